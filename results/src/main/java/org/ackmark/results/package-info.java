@@ -29,7 +29,7 @@
  *   history       runs over time, and their change points
  *   machines      disks, ranked
  * Output
- *   table         tables for a terminal
+ *   table         the table of a run, for a terminal
  *   export        the formats of other tools
  *   ci            a comparison for build servers
  *   report        the HTML report

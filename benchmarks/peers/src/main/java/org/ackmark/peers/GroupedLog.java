@@ -14,7 +14,7 @@ import org.ackmark.wal.spi.ForeignLog;
  *
  * <p>The committer waits like the committer of Ackmark's {@code group} variant, as long as waiting helps. It spins before it sleeps, and gives the writers that were just acknowledged the duration of one write to join the next group. Otherwise the writers would split into two alternating groups.
  */
-public final class GroupedLog implements ReceiptedLog {
+public final class GroupedLog implements AckTrackingLog {
   /** The description of this adapter's work, for {@code LogProvider.adapterWork}. */
   public static final String WORK = "groups commits";
 
@@ -57,7 +57,7 @@ public final class GroupedLog implements ReceiptedLog {
   }
 
   private final Store store;
-  private final Receipts receipts;
+  private final AckTracker receipts;
   private final AtomicReference<Turn> turn = new AtomicReference<>(Turn.NOBODY);
   private final Thread committer;
   private RecordGroup filling = new RecordGroup(); // guarded by this
@@ -76,7 +76,7 @@ public final class GroupedLog implements ReceiptedLog {
   /** Takes ownership of the store, which is closed with this log. */
   public GroupedLog(Store store) {
     this.store = store;
-    this.receipts = new Receipts(store.records());
+    this.receipts = new AckTracker(store.records());
     this.takenToken = store.records();
     this.committer = Thread.ofPlatform().daemon().name("group-commit").unstarted(this::work);
     committer.start();
@@ -92,7 +92,7 @@ public final class GroupedLog implements ReceiptedLog {
       }
       token = receipts.next();
       filling.add(record);
-      full = filling.byteCount() >= MAX_GROUP_BYTES || filling.size() >= Receipts.MAX_PENDING / 4;
+      full = filling.byteCount() >= MAX_GROUP_BYTES || filling.size() >= AckTracker.MAX_PENDING / 4;
     }
     if (token == expectedToken && listened && turn.get() == Turn.OFFERED) {
       LockSupport.unpark(committer);
@@ -244,7 +244,7 @@ public final class GroupedLog implements ReceiptedLog {
   }
 
   @Override
-  public Receipts receipts() {
+  public AckTracker receipts() {
     return receipts;
   }
 

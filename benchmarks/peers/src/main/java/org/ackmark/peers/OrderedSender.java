@@ -16,14 +16,14 @@ public final class OrderedSender<T> {
     void append(long token, T record) throws Exception;
   }
 
-  private final Receipts receipts;
+  private final AckTracker receipts;
   private final Library<T> library;
-  private final AtomicReferenceArray<T> unsent = new AtomicReferenceArray<>(Receipts.MAX_PENDING);
+  private final AtomicReferenceArray<T> unsent = new AtomicReferenceArray<>(AckTracker.MAX_PENDING);
   private final AtomicBoolean sending = new AtomicBoolean();
   private volatile long nextToken; // written by the thread that is sending
 
   /** Begins with the next token of {@code receipts}, which it fails if the library throws. */
-  public OrderedSender(Receipts receipts, Library<T> library) {
+  public OrderedSender(AckTracker receipts, Library<T> library) {
     this.receipts = receipts;
     this.library = library;
     this.nextToken = receipts.lastToken() + 1;
@@ -31,8 +31,8 @@ public final class OrderedSender<T> {
 
   /** Sends a record, or queues it behind earlier records. Pass each token exactly once. */
   public void send(long token, T record) throws IOException {
-    unsent.set(Receipts.index(token), record);
-    while (unsent.get(Receipts.index(nextToken)) != null && sending.compareAndSet(false, true)) {
+    unsent.set(AckTracker.index(token), record);
+    while (unsent.get(AckTracker.index(nextToken)) != null && sending.compareAndSet(false, true)) {
       sendReady(); // if it throws, nobody sends again: the log would have a hole
       sending.set(false);
     }
@@ -41,8 +41,8 @@ public final class OrderedSender<T> {
   private void sendReady() throws IOException {
     long token = nextToken;
     try {
-      for (T record; (record = unsent.get(Receipts.index(token))) != null; token++) {
-        unsent.setRelease(Receipts.index(token), null);
+      for (T record; (record = unsent.get(AckTracker.index(token))) != null; token++) {
+        unsent.setRelease(AckTracker.index(token), null);
         library.append(token, record);
       }
       nextToken = token;

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OrderedSenderTest {
-  private final Receipts receipts = new Receipts(0);
+  private final AckTracker receipts = new AckTracker(0);
   private final List<String> sent = new ArrayList<>();
   private final OrderedSender<String> sender =
       new OrderedSender<>(

@@ -21,7 +21,7 @@ import org.ackmark.results.machines.Machines;
 import org.ackmark.results.machines.MachinesReader;
 import org.ackmark.results.machines.Price;
 import org.ackmark.results.report.MachinesPage;
-import org.ackmark.results.machines.DiskWords;
+import org.ackmark.results.machines.DiskLegend;
 import org.ackmark.results.machines.MachinesTable;
 import org.ackmark.results.text.TableStyle;
 import picocli.CommandLine.Command;
@@ -108,7 +108,7 @@ final class MachinesCommand extends ResultCommand {
       if (json
           || format == Format.CSV
           || format == Format.JSON) { // the other formats include this warning
-        DiskWords.differentUnits(machines)
+        DiskLegend.differentUnits(machines)
             .ifPresent(
                 units -> terminal.note("do not compare prices in different units: " + units));
       }

@@ -31,7 +31,7 @@ public abstract class RecordingCommand extends ResultCommand {
   @Spec private CommandSpec spec;
 
   @Mixin protected DirectoryOption directory;
-  @Mixin protected ForeignLogOptions logs;
+  @Mixin protected ThirdPartyLogOptions logs;
 
   @Option(
       names = "--out",
@@ -94,7 +94,7 @@ public abstract class RecordingCommand extends ResultCommand {
    */
   protected final void requireOpening(Collection<LogProvider> own)
       throws IOException, InterruptedException {
-    OwnLogs.requireOpening(own, directory.path());
+    PluginValidator.requireOpening(own, directory.path());
   }
 
   /**
@@ -114,7 +114,7 @@ public abstract class RecordingCommand extends ResultCommand {
       throw new UsageException("run " + run.id() + " is complete: there is nothing to resume");
     }
     List<String> words =
-        new StoppedOptions(run, resume, stored).repeatedBy(spec.commandLine().getParseResult());
+        new ResumeOptions(run, resume, stored).repeatedBy(spec.commandLine().getParseResult());
     C stopped = type.cast(parsed(run, words).commandSpec().userObject());
     stopped.goOn(run, this);
     return stopped;

@@ -51,7 +51,7 @@ public final class ReplicationOptions {
   private List<String> protocols = new ArrayList<>();
 
   @Mixin private EngineOption engine;
-  @Mixin private PlaceOptions places = new PlaceOptions(1);
+  @Mixin private PlacementOptions places = new PlacementOptions(1);
   @Mixin private ZoneOptions zones = new ZoneOptions();
 
   @Option(

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.bench.input.Place;
+import org.ackmark.bench.input.SourceLocation;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.profile.WatchedFiles;
@@ -69,7 +69,7 @@ public final class WorkloadOption {
     String commit = log.syncsEachCommit() ? "sync" : "write";
     if (taken.recordBytes().isPresent() && bytes > MAX_RECORD_BYTES) {
       throw new UsageException(
-          Place.of(file.toString()),
+          SourceLocation.of(file.toString()),
           "the average %s of '%s' is %s, but the maximum record size is %s; specify %s"
               .formatted(
                   commit,

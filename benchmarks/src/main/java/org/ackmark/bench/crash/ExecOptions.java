@@ -6,7 +6,7 @@ import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.crash.driver.Commands;
 import org.ackmark.bench.crash.driver.Driver;
-import org.ackmark.bench.crash.driver.DriverPromise;
+import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.input.UsageException;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -76,7 +76,7 @@ final class ExecOptions {
           "With --exec, the most severe crash that acknowledged writes must survive: power, kernel,"
               + " process or nothing. Append ',1s' to limit the loss in more severe crashes, or"
               + " ',order' to forbid gaps (default: power).")
-  private DriverPromise promise = DriverPromise.POWER;
+  private DriverGuarantee promise = DriverGuarantee.POWER;
 
   @Option(
       names = "--recover-within",
@@ -172,7 +172,7 @@ final class ExecOptions {
     if (run.isBlank()) {
       throw new UsageException("--run needs a command");
     }
-    return Driver.of(run, user, DriverPromise.POWER, recoverWithinNs)
+    return Driver.of(run, user, DriverGuarantee.POWER, recoverWithinNs)
         .with(new Commands(prepare, check(), cutAfterNs));
   }
 
@@ -195,10 +195,10 @@ final class ExecOptions {
     return Driver.of(exec, user, promise, recoverWithinNs).withOperations(operations);
   }
 
-  static final class PromiseConverter implements ITypeConverter<DriverPromise> {
+  static final class PromiseConverter implements ITypeConverter<DriverGuarantee> {
     @Override
-    public DriverPromise convert(String text) {
-      return DriverPromise.parse(text);
+    public DriverGuarantee convert(String text) {
+      return DriverGuarantee.parse(text);
     }
   }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.command.ExitCode;
-import org.ackmark.bench.command.ForeignLogOptions;
+import org.ackmark.bench.command.ThirdPartyLogOptions;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.SavedState;
@@ -68,7 +68,7 @@ final class ReplayOptions {
    *
    * @param program the driver to use instead of the stored one, if any
    */
-  ExitCode run(Path directory, ForeignLogOptions logs, ExecOptions program, Terminal terminal)
+  ExitCode run(Path directory, ThirdPartyLogOptions logs, ExecOptions program, Terminal terminal)
       throws IOException, InterruptedException {
     logs.load();
     Path state = state();
@@ -146,7 +146,7 @@ final class ReplayOptions {
   }
 
   private ExitCode repeated(
-      Path state, ExecOptions program, Path folder, ForeignLogOptions logs, Terminal terminal)
+      Path state, ExecOptions program, Path folder, ThirdPartyLogOptions logs, Terminal terminal)
       throws IOException {
     requireNothingOfDrivers(program);
     if (mount) {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleFunction;
 import org.ackmark.bench.floor.Pairing.CommitParts;
-import org.ackmark.bench.measure.Warmth;
+import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Quartiles;
 import org.ackmark.results.text.Columns;
@@ -55,7 +55,7 @@ final class PairedText {
     text.line("");
     notes(load, pairing).forEach(text::paragraph);
     double compilerCores = pairing.compilerCores().median();
-    if (compilerCores > Warmth.MAX_COMPILER_CORES) {
+    if (compilerCores > WarmUpStats.MAX_COMPILER_CORES) {
       text.paragraph(
           "~ The JIT compiler used %s of a core during the measurement; increase --pairs to reduce its effect."
               .formatted(Quantities.percent(100 * compilerCores)));

@@ -22,13 +22,13 @@ public record Fields(Mapping mapping) {
     mapping.entries().forEach((key, entry) -> requireKnown(key, entry.keyPlace(), keys));
   }
 
-  private static void requireKnown(String key, Place place, Collection<String> keys) {
+  private static void requireKnown(String key, SourceLocation place, Collection<String> keys) {
     if (!keys.contains(key)) {
       throw new UsageException(place, "unknown key '" + key + "'; " + NearestName.hint(key, keys));
     }
   }
 
-  public Place place() {
+  public SourceLocation place() {
     return mapping.place();
   }
 
@@ -37,7 +37,7 @@ public record Fields(Mapping mapping) {
     return mapping.entries().keySet();
   }
 
-  public Place placeOf(String key) {
+  public SourceLocation placeOf(String key) {
     return mapping.entries().get(key).keyPlace();
   }
 

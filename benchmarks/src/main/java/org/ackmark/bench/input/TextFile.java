@@ -35,7 +35,7 @@ public final class TextFile {
    * @throws UsageException if the file is missing, unreadable, too large, or not text
    */
   public static String read(Path file, String noun) {
-    Place place = Place.of(file.toString());
+    SourceLocation place = SourceLocation.of(file.toString());
     if (!Files.exists(file) || Files.isDirectory(file)) {
       throw new UsageException(
           place, Files.exists(file) ? "is a directory, not a " + noun : "there is no such " + noun);

@@ -9,7 +9,7 @@ public final class UsageException extends RuntimeException {
   }
 
   /** Creates the exception for a mistake in a file. The message begins with the source location. */
-  public UsageException(Place place, String sentence) {
+  public UsageException(SourceLocation place, String sentence) {
     super(place + ": " + sentence);
   }
 

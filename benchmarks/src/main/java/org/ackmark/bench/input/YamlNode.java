@@ -11,7 +11,7 @@ import java.util.Map;
  */
 public sealed interface YamlNode {
 
-  Place place();
+  SourceLocation place();
 
   /** Describes this node for messages. */
   String kind();
@@ -27,14 +27,14 @@ public sealed interface YamlNode {
     throw new UsageException(place(), what + " must be a mapping of keys, not " + kind());
   }
 
-  record Scalar(Place place, String text) implements YamlNode {
+  record Scalar(SourceLocation place, String text) implements YamlNode {
     @Override
     public String kind() {
       return "'" + text + "'";
     }
   }
 
-  record Sequence(Place place, List<YamlNode> items) implements YamlNode {
+  record Sequence(SourceLocation place, List<YamlNode> items) implements YamlNode {
     public Sequence {
       items = List.copyOf(items);
     }
@@ -46,7 +46,7 @@ public sealed interface YamlNode {
   }
 
   /** Keys and their values, in the order written. */
-  record Mapping(Place place, Map<String, Entry> entries) implements YamlNode {
+  record Mapping(SourceLocation place, Map<String, Entry> entries) implements YamlNode {
     public Mapping {
       entries = Collections.unmodifiableMap(new LinkedHashMap<>(entries));
     }
@@ -86,5 +86,5 @@ public sealed interface YamlNode {
   }
 
   /** The value of a key, and the place of the key. */
-  record Entry(Place keyPlace, YamlNode value) {}
+  record Entry(SourceLocation keyPlace, YamlNode value) {}
 }

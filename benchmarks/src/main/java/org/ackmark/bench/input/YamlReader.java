@@ -45,7 +45,7 @@ public record YamlReader(String file, String noun) {
   private Mapping mapping(String text) {
     Node root = composed(text);
     if (root == null) {
-      throw new UsageException(Place.of(file), "the " + noun + " is empty");
+      throw new UsageException(SourceLocation.of(file), "the " + noun + " is empty");
     }
     return node(root).mapping("a " + noun);
   }
@@ -66,7 +66,7 @@ public record YamlReader(String file, String noun) {
               : "invalid YAML: " + oneLine(context + e.getProblem()));
     } catch (YAMLException e) {
       throw new UsageException(
-          Place.of(file),
+          SourceLocation.of(file),
           e.getMessage().startsWith("Nesting Depth")
               ? "lists and mappings are nested more than " + MAX_DEPTH + " deep"
               : "invalid YAML: " + oneLine(e.getMessage()));
@@ -123,14 +123,14 @@ public record YamlReader(String file, String noun) {
     throw new UsageException(place(node), "a key must be plain text");
   }
 
-  private Place place(Node node) {
+  private SourceLocation place(Node node) {
     return place(node.getStartMark());
   }
 
-  private Place place(Mark mark) {
+  private SourceLocation place(Mark mark) {
     return mark == null
-        ? Place.of(file)
-        : new Place(file, mark.getLine() + 1, mark.getColumn() + 1);
+        ? SourceLocation.of(file)
+        : new SourceLocation(file, mark.getLine() + 1, mark.getColumn() + 1);
   }
 
   private static String oneLine(String text) {

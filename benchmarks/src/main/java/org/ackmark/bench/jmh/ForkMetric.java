@@ -3,7 +3,7 @@ package org.ackmark.bench.jmh;
 import java.util.Arrays;
 import java.util.Optional;
 import org.ackmark.results.Cost;
-import org.ackmark.results.answer.Engines;
+import org.ackmark.results.answer.StoreComparison;
 
 /**
  * The metrics that a benchmark iteration reports as JMH secondary results, in addition to the
@@ -68,7 +68,7 @@ public enum ForkMetric {
   /** The share of the syncs in the predicted median. */
   SYNC_P50_NS("syncP50Ns", "ns"),
   /** Share of the CPU time that this process took, where it is only a client. */
-  CLIENT_CPU_PERCENT(Engines.CLIENT_CPU_PERCENT, "percent"),
+  CLIENT_CPU_PERCENT(StoreComparison.CLIENT_CPU_PERCENT, "percent"),
   /** Time at which a replica was slowed or stopped, since the start of the measured time. */
   FAULT_AT_NS("faultAtNs", "ns"),
   /** Time at which the replica was restored, since the start of the measured time. */

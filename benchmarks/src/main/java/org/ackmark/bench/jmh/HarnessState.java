@@ -12,7 +12,7 @@ import org.ackmark.bench.measure.Load;
 import org.ackmark.bench.measure.Trial;
 import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.WarmUp;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.process.JvmAssignment;
 import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.subject.Handicap;
@@ -35,7 +35,7 @@ class HarnessState {
   private Path workspace; // null unless started by hand
   private Path table; // socket of the turn table; null if there are no turns
   private Trial trial;
-  private TurnTaker turns; // null unless the next or current iteration runs in turns
+  private TimeSliceRunner turns; // null unless the next or current iteration runs in turns
   private boolean warmingUp;
   private boolean forecastIsDue;
 
@@ -92,7 +92,7 @@ class HarnessState {
       trial = null;
     } finally {
       if (workspace != null) {
-        Folders.delete(workspace);
+        DirectoryTrees.delete(workspace);
       }
     }
   }
@@ -108,11 +108,11 @@ class HarnessState {
     }
   }
 
-  private TurnTaker.Slices slicesOf(Load load) {
-    return new TurnTaker.Slices() {
+  private TimeSliceRunner.Slices slicesOf(Load load) {
+    return new TimeSliceRunner.Slices() {
       @Override
       public void begin() throws IOException, InterruptedException {
-        trial.resume(load, TurnTable.SLICE_NS);
+        trial.resume(load, TimeSliceCoordinator.SLICE_NS);
       }
 
       @Override
@@ -140,7 +140,7 @@ class HarnessState {
       trial.forecast();
     }
     if (warmingUp && table != null) {
-      turns = TurnTaker.join(table);
+      turns = TimeSliceRunner.join(table);
     }
   }
 }

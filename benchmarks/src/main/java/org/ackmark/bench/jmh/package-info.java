@@ -21,7 +21,7 @@
  * blocks than if they ran one after another.
  *
  * <pre>
- *   TurnTable (the run)  &lt;--ready--  TurnTaker (a fork, warm and idle)
+ *   TimeSliceCoordinator (the run)  &lt;--ready--  TimeSliceRunner (a fork, warm and idle)
  *                        --begin--&gt;                  to all, when all are ready
  *                        ---go----&gt;  Slices.begin    one at a time, in mirrored and shifted order
  *                        &lt;--done---  Slices.end

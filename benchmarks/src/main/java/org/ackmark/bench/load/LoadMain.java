@@ -18,7 +18,7 @@ import org.ackmark.bench.measure.Trial;
 import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.WorkerLoop;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.bench.replicas.KeptNodes;
+import org.ackmark.bench.replicas.ReusedNodes;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.bench.subject.OpenedLog;
@@ -55,7 +55,7 @@ final class LoadMain {
   }
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    System.setProperty(KeptNodes.PROPERTY, "true");
+    System.setProperty(ReusedNodes.PROPERTY, "true");
     WorkerLoop.serve(Request.class, request -> new LoadMain(request).run());
   }
 

@@ -2,7 +2,7 @@ package org.ackmark.bench.load;
 
 import java.util.List;
 import java.util.Map;
-import org.ackmark.bench.measure.Warmth;
+import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.results.Latency;
 
 /**
@@ -36,7 +36,7 @@ record LoadResult(
     List<Double> perSecond,
     Map<String, Long> counts,
     LoadEvidence evidence,
-    Warmth warmth) {
+    WarmUpStats warmth) {
   static LoadResult failed(String why) {
     return new LoadResult(
         why,

@@ -14,7 +14,7 @@ import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.measure.Watchdog;
 import org.ackmark.bench.measure.Worker;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.replicas.Replicas;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogFiles;
@@ -118,7 +118,7 @@ final class RateRunner implements AutoCloseable {
       Path logs = folder.getKey().resolve("log");
       for (Path each :
           plan.replicated() ? Replicas.folders(logs, folder.getValue()) : List.of(logs)) {
-        Folders.delete(each);
+        DirectoryTrees.delete(each);
       }
     }
     used.clear();

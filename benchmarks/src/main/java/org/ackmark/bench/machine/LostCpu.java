@@ -17,11 +17,11 @@ public final class LostCpu {
   private static final long NS_PER_US = 1_000;
 
   private final KernelFiles files;
-  private final CgroupFolders groups;
+  private final CgroupDirectories groups;
 
   public LostCpu(KernelFiles files) {
     this.files = files;
-    this.groups = CgroupFolders.read(files, MountTable.read(files));
+    this.groups = CgroupDirectories.read(files, MountTable.read(files));
   }
 
   /** The CPU time that some processes have used so far, and the time that they were denied. */

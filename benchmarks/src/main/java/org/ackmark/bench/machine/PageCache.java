@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 
 /** Drops files from the kernel's page cache, as a restart would. Needs no root. Thread-safe. */
 public final class PageCache {
@@ -27,7 +27,7 @@ public final class PageCache {
    */
   public static boolean evict(Path folder) throws IOException {
     Path real = folder.toRealPath(); // a walk does not follow a link
-    Folders.sync(real, true); // the kernel does not drop dirty pages
+    DirectoryTrees.sync(real, true); // the kernel does not drop dirty pages
     Optional<CacheCalls> calls = CacheCalls.link();
     if (calls.isEmpty()) {
       return false;

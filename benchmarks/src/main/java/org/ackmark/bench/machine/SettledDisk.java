@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 
 /**
  * Syncs pending writes and waits for the disk to become idle, so that write-back does not disturb
@@ -22,7 +22,7 @@ final class SettledDisk {
   static void await(MeasuredDirectory directory, Collection<Path> folders)
       throws IOException, InterruptedException {
     for (Path folder : folders) {
-      Folders.sync(folder, true);
+      DirectoryTrees.sync(folder, true);
     }
     awaitIdle(directory.disks());
   }

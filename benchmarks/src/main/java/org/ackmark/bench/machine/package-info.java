@@ -3,7 +3,7 @@
  * and their kernel counters.
  *
  * <pre>
- *   Surroundings ── CpuInfo, CgroupFolders, NetworkReader
+ *   EnvironmentReader ── CpuInfo, CgroupDirectories, NetworkReader
  *              └─── MeasuredDirectory  Mount ── BlockDevice ── BlockDevice … (dm, md, loop, disk)
  * </pre>
  *

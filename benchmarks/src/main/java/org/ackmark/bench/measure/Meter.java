@@ -114,7 +114,7 @@ final class Meter {
   }
 
   /** Ends the iteration. Call it before closing the log, whose last sync must not count. */
-  Sample finish(Warmth warmUp, Forecast forecast, Outage outage) throws IOException {
+  Sample finish(WarmUpStats warmUp, Forecast forecast, Outage outage) throws IOException {
     Iteration ended = iteration;
     iteration = null;
     long allocatedByWatch = ended.watch.stop();
@@ -141,7 +141,7 @@ final class Meter {
         ended.watch.sawEnd(),
         ended.series.finish(),
         ended.series.perSecond(),
-        new Warmth(
+        new WarmUpStats(
             compilerCores,
             warmUp.warmUpNs(),
             warmUp.warmUpCommits(),

@@ -36,7 +36,7 @@ public record Sample(
     boolean endedAtBytes,
     List<LatencyInterval> intervals,
     List<Double> perSecond,
-    Warmth warmth,
+    WarmUpStats warmth,
     Double lostCpuPercent,
     long throttledNs,
     Forecast forecast,

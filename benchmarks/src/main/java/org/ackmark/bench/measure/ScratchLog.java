@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.wal.WalOptions;
@@ -103,7 +103,7 @@ record ScratchLog(Assignment assignment) implements AutoCloseable {
     try {
       if (Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS)
           .equals(Files.getOwner(Path.of("/proc/self")))) {
-        Folders.delete(directory);
+        DirectoryTrees.delete(directory);
       }
     } catch (NoSuchFileException e) {
       // another JVM is removing it
@@ -112,6 +112,6 @@ record ScratchLog(Assignment assignment) implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    Folders.delete(Path.of(assignment.log().directory()));
+    DirectoryTrees.delete(Path.of(assignment.log().directory()));
   }
 }

@@ -32,7 +32,7 @@ public final class Trial implements AutoCloseable {
   private final Meter meter;
   private final BackgroundWriter backgroundWriter; // null for none
   private boolean warmingUp;
-  private Warmth warmth;
+  private WarmUpStats warmth;
   private Outage outage; // of this iteration; null if no fault is planned
   private Forecast forecast; // null where there is none
 

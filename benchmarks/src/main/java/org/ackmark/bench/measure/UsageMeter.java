@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.machine.UsageCounter;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
@@ -54,7 +54,7 @@ final class UsageMeter {
     return new UsageMeter(
         counter::read,
         counter::deviceBytes,
-        writesBack ? () -> Folders.sync(log.folder(), false) : null);
+        writesBack ? () -> DirectoryTrees.sync(log.folder(), false) : null);
   }
 
   /**

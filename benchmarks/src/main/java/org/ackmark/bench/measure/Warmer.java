@@ -102,8 +102,8 @@ final class Warmer {
   }
 
   /** Returns the evidence so far, without the compiler's share. */
-  Warmth warmth() {
-    return new Warmth(null, spentNs, commits.get(), cutShort, null);
+  WarmUpStats warmth() {
+    return new WarmUpStats(null, spentNs, commits.get(), cutShort, null);
   }
 
   /** Counts a metered iteration as part of the warm-up. */

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.ackmark.bench.process.JavaCommand;
-import org.ackmark.bench.replicas.KeptNodes;
+import org.ackmark.bench.replicas.ReusedNodes;
 import org.ackmark.results.Quantities;
 
 /**
@@ -171,6 +171,6 @@ public final class Worker implements AutoCloseable {
     kill(List.of(ended.toHandle()));
     Files.delete(errors);
     ScratchLog.removeLeftovers();
-    KeptNodes.removeLeftovers(ended.pid());
+    ReusedNodes.removeLeftovers(ended.pid());
   }
 }

@@ -12,7 +12,7 @@ import java.util.Locale;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.BuildStep;
 import org.ackmark.bench.process.Checkout;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 
 /**
  * Builds Ackmark's two distribution archives and holds their paths.
@@ -35,7 +35,7 @@ record Archives(Path withRuntime, Path withoutRuntime) {
                 new UsageException(
                     "ackmark package builds from source; run it in a source checkout"));
     Path target = root.resolve("benchmarks").resolve(TARGET);
-    Folders.delete(target); // jlink writes into no directory that exists
+    DirectoryTrees.delete(target); // jlink writes into no directory that exists
     String platform = platform();
     BuildStep.run(
         root,

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.BuildStep;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 
 /**
  * Installs and uninstalls Ackmark under a prefix such as {@code ~/.local}. Each version has its own
@@ -64,7 +64,7 @@ record Installation(Path prefix) {
     for (Path old : installed()) {
       shared.remove(old);
       if (!old.equals(version) && !old.toRealPath().equals(replaced)) {
-        Folders.delete(old);
+        DirectoryTrees.delete(old);
       }
     }
     return shared.add(version);
@@ -84,7 +84,7 @@ record Installation(Path prefix) {
     for (Path version : installed()) {
       new SharedLinks(prefix).remove(version);
     }
-    Folders.delete(versions());
+    DirectoryTrees.delete(versions());
   }
 
   private List<Path> installed() throws IOException {

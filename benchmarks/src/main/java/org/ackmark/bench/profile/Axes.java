@@ -4,7 +4,7 @@ import java.math.BigInteger;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.ackmark.bench.input.Place;
+import org.ackmark.bench.input.SourceLocation;
 import org.ackmark.bench.input.UsageException;
 
 /**
@@ -23,7 +23,7 @@ final class Axes {
         .reduce(BigInteger.ONE, BigInteger::multiply);
   }
 
-  static void require(BigInteger points, int blocks, Place place) {
+  static void require(BigInteger points, int blocks, SourceLocation place) {
     BigInteger observations = points.multiply(BigInteger.valueOf(blocks));
     if (observations.compareTo(BigInteger.valueOf(MAX_OBSERVATIONS)) > 0) {
       throw new UsageException(

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.input.NearestName;
-import org.ackmark.bench.input.Place;
+import org.ackmark.bench.input.SourceLocation;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Entry;
@@ -19,7 +19,7 @@ import org.ackmark.bench.input.YamlNode.Sequence;
  */
 final class Overrides {
   private static final String WORKLOADS = "workloads";
-  private static final Mapping NONE = new Mapping(Place.of("-p"), Map.of());
+  private static final Mapping NONE = new Mapping(SourceLocation.of("-p"), Map.of());
 
   /** The keys whose value is a path or a name, in which a comma makes no list. */
   private static final List<String> TEXTS = List.of("workloads.zones", "workloads.leader");
@@ -67,7 +67,7 @@ final class Overrides {
   }
 
   private static Mapping layer(String option) {
-    Place place = Place.of("-p " + option);
+    SourceLocation place = SourceLocation.of("-p " + option);
     int equals = option.indexOf('=');
     if (equals <= 0) {
       throw new UsageException(place, "an override must be key=value, as in blocks=4");
@@ -78,7 +78,7 @@ final class Overrides {
     return nested(place, key, TEXTS.contains(key) ? new Scalar(place, text) : value(place, text));
   }
 
-  private static void requireKnown(Place place, String key) {
+  private static void requireKnown(SourceLocation place, String key) {
     List<String> keys = keys();
     if (!keys.contains(key)) {
       List<String> sameEnd = keys.stream().filter(k -> k.endsWith("." + key)).toList();
@@ -90,14 +90,14 @@ final class Overrides {
     }
   }
 
-  private static Mapping nested(Place place, String key, YamlNode value) {
+  private static Mapping nested(SourceLocation place, String key, YamlNode value) {
     int dot = key.indexOf('.');
     return dot < 0
         ? new Mapping(place, Map.of(key, new Entry(place, value)))
         : nested(place, key.substring(0, dot), nested(place, key.substring(dot + 1), value));
   }
 
-  private static YamlNode value(Place place, String text) {
+  private static YamlNode value(SourceLocation place, String text) {
     if (!text.contains(",")) {
       return new Scalar(place, text);
     }

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.Fields;
-import org.ackmark.bench.input.Place;
+import org.ackmark.bench.input.SourceLocation;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
@@ -95,7 +95,7 @@ public final class ProfileReader {
     }
   }
 
-  private static void requireNoCycle(List<ProfileSource> chain, ProfileSource base, Place place) {
+  private static void requireNoCycle(List<ProfileSource> chain, ProfileSource base, SourceLocation place) {
     if (chain.contains(base)) {
       String cycle =
           Stream.concat(chain.stream(), Stream.of(base))
@@ -210,7 +210,7 @@ public final class ProfileReader {
         .toList();
   }
 
-  private static void requireNew(Set<String> ids, Point point, Place place) {
+  private static void requireNew(Set<String> ids, Point point, SourceLocation place) {
     if (!ids.add(point.id())) {
       throw new UsageException(
           place,
@@ -218,7 +218,7 @@ public final class ProfileReader {
     }
   }
 
-  private static void requireUsed(Set<String> used, ProfileEntry variant, Place place) {
+  private static void requireUsed(Set<String> used, ProfileEntry variant, SourceLocation place) {
     if (!used.contains(variant.label())) {
       throw new UsageException(place, "no workload runs variant '" + variant.label() + "'");
     }

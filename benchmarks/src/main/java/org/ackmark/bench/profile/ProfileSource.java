@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.input.NearestName;
-import org.ackmark.bench.input.Place;
+import org.ackmark.bench.input.SourceLocation;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.input.YamlReader;
@@ -64,7 +64,7 @@ record ProfileSource(String name, Path file) {
     if (!Files.isRegularFile(file)) {
       String problem = Files.exists(file) ? "that is not a file" : "there is no such file";
       throw new UsageException(
-          Place.of(title()),
+          SourceLocation.of(title()),
           problem + "; specify a YAML file, or one of " + String.join(", ", EMBEDDED));
     }
     return YamlReader.read(file, PROFILE);

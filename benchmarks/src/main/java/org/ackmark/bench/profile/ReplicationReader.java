@@ -13,7 +13,7 @@ import org.ackmark.bench.replicas.spec.Hedge;
 import org.ackmark.bench.replicas.spec.Link;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Protocol;
-import org.ackmark.bench.replicas.spec.RatisWays;
+import org.ackmark.bench.replicas.spec.RatisModes;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.quorum.ratis.RatisReads;
 import org.ackmark.quorum.ratis.RatisSync;
@@ -140,11 +140,11 @@ record ReplicationReader(Fields fields) {
    *
    * @param ratis how Ratis reaches the level; null for other protocols
    */
-  private record Depth(Level level, RatisWays ratis) {
+  private record Depth(Level level, RatisModes ratis) {
     static Stream<Depth> of(RatisSync sync, List<RatisReads> reads) {
       return reads.isEmpty()
-          ? Stream.of(new Depth(sync.level(), RatisWays.of(sync)))
-          : reads.stream().map(each -> new Depth(sync.level(), new RatisWays(sync, each)));
+          ? Stream.of(new Depth(sync.level(), RatisModes.of(sync)))
+          : reads.stream().map(each -> new Depth(sync.level(), new RatisModes(sync, each)));
     }
   }
 
@@ -161,7 +161,7 @@ record ReplicationReader(Fields fields) {
       return levels.stream().map(level -> new Depth(level, null)).toList();
     }
     Stream<RatisSync> asked =
-        syncs.isEmpty() ? levels.stream().map(RatisWays::safest) : syncs.stream();
+        syncs.isEmpty() ? levels.stream().map(RatisModes::safest) : syncs.stream();
     return asked.flatMap(sync -> Depth.of(sync, reads)).toList();
   }
 

@@ -12,9 +12,7 @@
  *   Points
  * </pre>
  *
- * <p>A profile is embedded ({@code smoke}, {@code quick}, {@code quorum}, {@code quorum-ratis},
- * {@code quorum-faults}, {@code quorum-hedging}, {@code quorum-zones}, {@code gate}, {@code
- * standard}, {@code full}, {@code quorum-full}) or a file, named by a path that contains a slash or
+ * <p>A profile is built in, such as {@code quick}, or is a file, named by a path that contains a slash or
  * ends in {@code .yaml} or {@code .yml}.
  *
  * <p>{@code benchmarks/docs/profiles.md} describes each key; a test compares it with the readers.

@@ -9,7 +9,7 @@ import org.ackmark.bench.command.DirectoryOption;
 import org.ackmark.bench.command.EngineOption;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.OptionValues;
-import org.ackmark.bench.command.PlaceOptions;
+import org.ackmark.bench.command.PlacementOptions;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.replicas.spec.Placement;
@@ -62,7 +62,7 @@ final class CheckCommand extends AckmarkCommand {
 
   @Mixin private DirectoryOption directory;
   @Mixin private EngineOption engine;
-  @Mixin private PlaceOptions places = new PlaceOptions(1);
+  @Mixin private PlacementOptions places = new PlacementOptions(1);
 
   @Parameters(
       arity = "0..1",
@@ -127,7 +127,7 @@ final class CheckCommand extends AckmarkCommand {
     }
     try {
       return check();
-    } catch (ChangingLeaders.HistoryLostException e) {
+    } catch (FailoverStore.HistoryLostException e) {
       terminal.error(e.getMessage());
       return ExitCode.DATA_LOST;
     }
@@ -173,14 +173,14 @@ final class CheckCommand extends AckmarkCommand {
       }
     }
     long each = operations / (changes + 1) + 1;
-    try (ChangingLeaders store =
-        new ChangingLeaders(asked, options, folder, PosixDisk::new, each)) {
+    try (FailoverStore store =
+        new FailoverStore(asked, options, folder, PosixDisk::new, each)) {
       return historyWithChanges(asked, workload, store);
     }
   }
 
   private History historyWithChanges(
-      Replication asked, RecordedClients workload, ChangingLeaders store)
+      Replication asked, RecordedClients workload, FailoverStore store)
       throws IOException, InterruptedException {
     try {
       History history = history(asked, workload, store);

@@ -138,7 +138,7 @@ public record RecordedClients(int clients, int keys, long operations, int getPer
           } else {
             recorder.fail(ticket);
           }
-        } catch (TooFewReplicasException | ChangingLeaders.LeaderLostException e) {
+        } catch (TooFewReplicasException | FailoverStore.LeaderLostException e) {
           recorder.info(ticket);
         }
       }

@@ -9,7 +9,7 @@ import org.ackmark.bench.command.DirectoryOption;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.OptionValues;
-import org.ackmark.bench.command.PlaceOptions;
+import org.ackmark.bench.command.PlacementOptions;
 import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.input.UsageException;
@@ -60,7 +60,7 @@ final class StaleCommand extends ResultCommand {
   private static final int MAX_READS = 1_000_000;
 
   @Mixin private DirectoryOption directory;
-  @Mixin private PlaceOptions places = new PlaceOptions(0);
+  @Mixin private PlacementOptions places = new PlacementOptions(0);
 
   @Option(
       names = "--quorum",

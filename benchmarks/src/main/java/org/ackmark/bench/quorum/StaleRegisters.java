@@ -9,7 +9,7 @@ import org.ackmark.bench.replicas.Replicas;
 import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.replicas.node.StampMessage;
-import org.ackmark.bench.replicas.node.ReplicaPart;
+import org.ackmark.bench.replicas.node.ReplicaConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ final class StaleRegisters implements AutoCloseable {
   private final Nodes nodes;
   private final TimedNetwork network;
   private final RegisterStore store;
-  private final List<DistantClock> clocks; // one for each replica
+  private final List<ClockOffsetEstimator> clocks; // one for each replica
   private final Deque<AutoCloseable> opened = new ArrayDeque<>(); // the last one first
   private long written;
 
@@ -85,7 +85,7 @@ final class StaleRegisters implements AutoCloseable {
     opened.push(timer);
     opened.push(nodes);
     openAll(
-        new ReplicaPart(ReplicaPart.Role.REGISTERS, options, replication.quorum().level(), false));
+        new ReplicaConfig(ReplicaConfig.Role.REGISTERS, options, replication.quorum().level(), false));
     Network links = Replicas.emulated(replication.link(), nodes.network(), timer);
     NodeId first = nodes.elsewhere().getFirst();
     network = new TimedNetwork(lagNs == 0 ? links : new LaggingReplica(links, timer, first, lagNs));
@@ -93,10 +93,10 @@ final class StaleRegisters implements AutoCloseable {
         RegisterOptions.lww(nodes.elsewhere(), replication.quorum(), ReadRepair.NONE);
     store = new RegisterStore(nodes.here(), 0, registers.withTimeout(TIMEOUT), network, timer);
     opened.push(store);
-    clocks = nodes.elsewhere().stream().map(_ -> new DistantClock()).toList();
+    clocks = nodes.elsewhere().stream().map(_ -> new ClockOffsetEstimator()).toList();
   }
 
-  private void openAll(ReplicaPart part) throws IOException, InterruptedException {
+  private void openAll(ReplicaConfig part) throws IOException, InterruptedException {
     try {
       nodes.serve((_, _, _) -> {}); // clients receive no requests
       for (NodeId node : nodes.elsewhere()) {

@@ -62,7 +62,7 @@ final class Forecaster {
 
   /** Measures for up to two seconds, and returns the prediction for W replicas. */
   Forecast forecast(int w) throws IOException, InterruptedException {
-    int share = KeptNodes.wanted() ? KEPT_SHARE : 1;
+    int share = ReusedNodes.wanted() ? KEPT_SHARE : 1;
     rounds(1, COLD_ROUNDS / share, COLD_NS / share);
     answers.values().forEach(List::clear);
     rounds(MIN_ROUNDS, MAX_ROUNDS / share, TIME_NS / share);

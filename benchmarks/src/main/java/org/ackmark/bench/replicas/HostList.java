@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.replicas.spec.Hosts.Host;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.tcp.Secret;
@@ -161,7 +161,7 @@ final class HostList implements AutoCloseable {
   public void close() throws IOException {
     Closing.all(started);
     if (errors != null) {
-      Folders.delete(errors);
+      DirectoryTrees.delete(errors);
     }
   }
 }

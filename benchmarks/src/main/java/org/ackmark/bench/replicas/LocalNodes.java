@@ -3,7 +3,7 @@ package org.ackmark.bench.replicas;
 import org.ackmark.bench.replicas.node.RunningReplica;
 import org.ackmark.bench.replicas.node.Closing;
 import org.ackmark.bench.replicas.node.Names;
-import org.ackmark.bench.replicas.node.ReplicaPart;
+import org.ackmark.bench.replicas.node.ReplicaConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -48,7 +48,7 @@ public final class LocalNodes implements Nodes {
   }
 
   @Override
-  public void open(NodeId node, ReplicaPart part) throws IOException {
+  public void open(NodeId node, ReplicaConfig part) throws IOException {
     RunningReplica open = part.open(node, Replicas.folder(directory, node), disk(node));
     parts.put(node, open);
     network.join(node, open.service());

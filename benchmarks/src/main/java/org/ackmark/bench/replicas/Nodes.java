@@ -1,6 +1,6 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.node.ReplicaPart;
+import org.ackmark.bench.replicas.node.ReplicaConfig;
 import java.io.IOException;
 import java.util.List;
 import org.ackmark.quorum.log.Workers;
@@ -37,7 +37,7 @@ public interface Nodes extends AutoCloseable {
   void serve(Service service);
 
   /** Opens the replica on another node, and blocks until it is open. */
-  void open(NodeId node, ReplicaPart part) throws IOException, InterruptedException;
+  void open(NodeId node, ReplicaConfig part) throws IOException, InterruptedException;
 
   /** Returns the sum of the other replicas' counters. May send requests. */
   WalCounters counters() throws IOException, InterruptedException;

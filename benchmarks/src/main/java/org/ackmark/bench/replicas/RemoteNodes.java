@@ -4,7 +4,7 @@ import org.ackmark.bench.replicas.node.ControlMessage;
 import org.ackmark.bench.replicas.node.Closing;
 import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.bench.replicas.node.NodeServer;
-import org.ackmark.bench.replicas.node.ReplicaPart;
+import org.ackmark.bench.replicas.node.ReplicaConfig;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;
@@ -101,7 +101,7 @@ final class RemoteNodes implements Nodes {
   }
 
   @Override
-  public void open(NodeId node, ReplicaPart part) throws IOException, InterruptedException {
+  public void open(NodeId node, ReplicaConfig part) throws IOException, InterruptedException {
     opened.add(node);
     ask(node, new ControlMessage.Open(part));
   }

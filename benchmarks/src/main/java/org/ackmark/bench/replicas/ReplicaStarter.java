@@ -3,7 +3,7 @@ package org.ackmark.bench.replicas;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Link;
-import org.ackmark.bench.replicas.node.HeldPort;
+import org.ackmark.bench.replicas.node.ReservedPort;
 import org.ackmark.bench.replicas.node.Namespace;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.node.NodeServer;
@@ -67,14 +67,14 @@ public final class ReplicaStarter {
    */
   static RemoteNodes started(int count, Path directory, Link link)
       throws IOException, InterruptedException {
-    OwnNodes own = KeptNodes.wanted() ? KeptNodes.in(directory, link) : new OwnNodes(false);
+    OwnNodes own = ReusedNodes.wanted() ? ReusedNodes.in(directory, link) : new OwnNodes(false);
     String secret = own.secret;
     List<NodeId> others = Names.nodes(count).subList(1, count);
     try {
       for (NodeId node : others.stream().skip(own.addresses().size()).toList()) {
         Path folder = directory.resolve(node.name());
         if (link == null) {
-          own.add(NodeProcess.here(own.keep(new HeldPort()), node, folder, secret));
+          own.add(NodeProcess.here(own.keep(new ReservedPort()), node, folder, secret));
         } else {
           Namespace place = Namespace.make(node.number(), link.bandwidthBytesPerSecond());
           own.add(NodeProcess.in(own.keep(place), node, folder, secret));

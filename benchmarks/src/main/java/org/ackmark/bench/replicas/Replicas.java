@@ -7,14 +7,14 @@ import org.ackmark.bench.replicas.node.Closing;
 import org.ackmark.bench.replicas.etcd.EtcdCluster;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Link;
-import org.ackmark.bench.replicas.node.RatisPart;
+import org.ackmark.bench.replicas.node.RatisGroupConfig;
 import org.ackmark.bench.replicas.spec.Layout;
 import org.ackmark.bench.replicas.node.SyncProbe;
 import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.replicas.etcd.EtcdProgram;
 import org.ackmark.bench.replicas.node.Names;
-import org.ackmark.bench.replicas.node.ReplicaPart;
+import org.ackmark.bench.replicas.node.ReplicaConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -195,7 +195,7 @@ public final class Replicas implements AutoCloseable {
   }
 
   private WalCounters here() {
-    return own != null ? own.counters() : ReplicaPart.counters(logs);
+    return own != null ? own.counters() : ReplicaConfig.counters(logs);
   }
 
   /**
@@ -293,13 +293,13 @@ public final class Replicas implements AutoCloseable {
 
   /** Opens a store on Ratis, with the leader in this process like that of a log. */
   private KeyValue ratis() throws IOException, InterruptedException {
-    RatisPart group = RatisPart.onLoopback(nodes.all().size(), replication.ratis().sync());
-    ReplicaPart part =
-        new ReplicaPart(
-            ReplicaPart.Role.RATIS, options, replication.quorum().level(), false, group);
+    RatisGroupConfig group = RatisGroupConfig.onLoopback(nodes.all().size(), replication.ratis().sync());
+    ReplicaConfig part =
+        new ReplicaConfig(
+            ReplicaConfig.Role.RATIS, options, replication.quorum().level(), false, group);
     openElsewhere(part);
     RatisReplica leader = group.start(nodes.here(), folder(directory, nodes.here()));
-    own = RatisPart.running(leader);
+    own = RatisGroupConfig.running(leader);
     opened.push(own);
     leader.lead(ELECTION_TIMEOUT);
     return new RatisStore(leader, replication.ratis().reads(), TIMEOUT);
@@ -319,8 +319,8 @@ public final class Replicas implements AutoCloseable {
   /** Opens the followers, and returns the opener for the leader. */
   private LogOpener leader(boolean snapshots) throws IOException, InterruptedException {
     openElsewhere(
-        new ReplicaPart(
-            ReplicaPart.Role.FOLLOWER, options, replication.quorum().level(), snapshots));
+        new ReplicaConfig(
+            ReplicaConfig.Role.FOLLOWER, options, replication.quorum().level(), snapshots));
     LogCluster cluster =
         new LogCluster(
             nodes.here(),
@@ -330,7 +330,7 @@ public final class Replicas implements AutoCloseable {
             timer,
             nodes.workers(),
             LogOptions.DEFAULTS.withTimes(timeout(), retry()));
-    LogOpener counted = ReplicaPart.counting(LogOpener.of(options), logs);
+    LogOpener counted = ReplicaConfig.counting(LogOpener.of(options), logs);
     return QuorumWal.opener(cluster, counted, snapshots, nodes::serve);
   }
 
@@ -344,13 +344,13 @@ public final class Replicas implements AutoCloseable {
     return replication.fault() == Fault.NONE ? TIMEOUT : FAULT_TIMEOUT;
   }
 
-  private void openAll(ReplicaPart part) throws IOException, InterruptedException {
+  private void openAll(ReplicaConfig part) throws IOException, InterruptedException {
     openElsewhere(part);
     own = part.open(nodes.here(), folder(directory, nodes.here()), disk());
     opened.push(own);
   }
 
-  private void openElsewhere(ReplicaPart part) throws IOException, InterruptedException {
+  private void openElsewhere(ReplicaConfig part) throws IOException, InterruptedException {
     for (NodeId node : nodes.elsewhere()) {
       nodes.open(node, part);
     }
@@ -358,7 +358,7 @@ public final class Replicas implements AutoCloseable {
 
   private KeyValue registers() throws IOException, InterruptedException {
     openAll(
-        new ReplicaPart(ReplicaPart.Role.REGISTERS, options, replication.quorum().level(), false));
+        new ReplicaConfig(ReplicaConfig.Role.REGISTERS, options, replication.quorum().level(), false));
     nodes.serve(own.service());
     Network counting =
         (from, to, request, listener) -> {

@@ -6,10 +6,10 @@
  *   Replication (Protocol, Placement, Link, Fault, Hedge), Hosts      what to start, and where
  *   Replicas ── Nodes ─┬─ LocalNodes ─────────────────────────────┬── RunningReplica
  *                      └─ RemoteNodes ══ TCP ══ NodeServer ── NodeSession
- *   RecordedClients, ChangingLeaders      record a history for the checkers of the module quorum
- *   StaleRegisters, StaleReport           count reads that miss a write
  *   NicProbe, QuorumFloor                 measure the network, and a round trip with syncs
  * </pre>
+ *
+ * <p>The subpackage {@code spec} describes a setup, {@code node} hosts one replica, and {@code etcd} runs a cluster of etcd.
  *
  * <p>A node is the process {@code ackmark quorum node}. A node serves any number of sessions, one
  * per measured log or store. It has no log settings of its own; the measuring process sends them in

@@ -3,7 +3,7 @@ package org.ackmark.bench.run;
 import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.jmh.ForkMetric;
-import org.ackmark.bench.measure.Warmth;
+import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.results.Quantities;
 
 /**
@@ -39,10 +39,10 @@ record ForkResult(Map<ForkMetric, Double> metrics, double score, String failure,
   }
 
   /** Returns the evidence about the JIT compiler; empty for a single shot, or an older build. */
-  Optional<Warmth> warmth() {
+  Optional<WarmUpStats> warmth() {
     return metrics.containsKey(ForkMetric.WARM_UP_NS)
         ? Optional.of(
-            new Warmth(
+            new WarmUpStats(
                 metrics.get(ForkMetric.COMPILER_CORES),
                 count(ForkMetric.WARM_UP_NS),
                 count(ForkMetric.WARM_UP_COMMITS),

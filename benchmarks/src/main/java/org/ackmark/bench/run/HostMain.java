@@ -3,7 +3,7 @@ package org.ackmark.bench.run;
 import java.io.IOException;
 import java.util.List;
 import org.ackmark.bench.measure.WorkerLoop;
-import org.ackmark.bench.replicas.KeptNodes;
+import org.ackmark.bench.replicas.ReusedNodes;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
@@ -30,7 +30,7 @@ final class HostMain {
     CommandLineOptions options = new CommandLineOptions(request.jmh.toArray(String[]::new));
     if (options.getForkCount().orElse(1) == 0) {
       request.jvmArguments.forEach(HostMain::setProperty);
-      System.setProperty(KeptNodes.PROPERTY, "true");
+      System.setProperty(ReusedNodes.PROPERTY, "true");
     }
     new Runner(
             new OptionsBuilder()

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.files.RunDirectory;
 
 /**
@@ -53,7 +53,7 @@ final class JmhParts implements AutoCloseable {
       results.writeJmh(parts);
     }
     if (discarded) {
-      Folders.delete(folder);
+      DirectoryTrees.delete(folder);
     }
   }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import org.ackmark.bench.jmh.ForkMetric;
-import org.ackmark.bench.measure.Warmth;
+import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.session.BlockRecord;
@@ -41,7 +41,7 @@ record ObservationAttempt(
     ForkResult result,
     Latency latency,
     Conditions conditions,
-    ClosedLoopLimit limit)
+    ClosedLoopBottleneck limit)
     implements BlockRecord.Measured {
   private static final double NS_PER_US = 1e3;
   private static final double NS_PER_SECOND = 1e9;
@@ -104,7 +104,7 @@ record ObservationAttempt(
     builder.probe(beforeNs, afterNs).latency(latency).conditions(conditions);
     addMetrics(builder, before, after);
     Cost cost = builder.ok().cost();
-    Optional<Warmth> warmth = result.warmth();
+    Optional<WarmUpStats> warmth = result.warmth();
     warmth.ifPresent(it -> it.addTo(builder));
     Optional.ofNullable(builder.ok().limit())
         .flatMap(limit -> warmth.map(it -> it.withColdCache(limit)))

@@ -12,7 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.ackmark.bench.jmh.ForkMetric;
-import org.ackmark.bench.jmh.TurnTable;
+import org.ackmark.bench.jmh.TimeSliceCoordinator;
 import org.ackmark.bench.machine.probe.DirectTrial;
 import org.ackmark.bench.machine.probe.Floor;
 import org.ackmark.bench.measure.Assignment;
@@ -97,14 +97,14 @@ record ObservationRunner(
   private List<ObservationAttempt> inTurns(List<PlannedObservation> arms, Floors floors)
       throws IOException, InterruptedException {
     long windowNs = windowInTurnsNs(arms.getFirst().point(), floors);
-    long iterationNs = TurnTable.iterationNs(arms.size(), windowNs);
+    long iterationNs = TimeSliceCoordinator.iterationNs(arms.size(), windowNs);
     List<Preparation> ready = new ArrayList<>();
     for (PlannedObservation arm : arms) {
       ready.add(prepare(arm, floors));
     }
     List<Future<ObservationAttempt>> running = new ArrayList<>();
     try (ExecutorService jvms = Executors.newFixedThreadPool(arms.size());
-        TurnTable table = TurnTable.open()) {
+        TimeSliceCoordinator table = TimeSliceCoordinator.open()) {
       for (int i = 0; i < arms.size(); i++) {
         PlannedObservation arm = arms.get(i);
         Preparation files = ready.get(i);
@@ -206,7 +206,7 @@ record ObservationRunner(
         result,
         latency,
         new Conditions(null, null, result.metrics().get(ForkMetric.LOST_CPU_PERCENT)),
-        ClosedLoopLimit.in(files.folder, Optional.ofNullable(replicaHosts)));
+        ClosedLoopBottleneck.in(files.folder, Optional.ofNullable(replicaHosts)));
   }
 
   private TrialRules rules(PlannedObservation subject, WarmUp warmUp) {

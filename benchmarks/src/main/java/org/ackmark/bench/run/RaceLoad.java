@@ -9,7 +9,7 @@ import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.ThreadKind;
-import org.ackmark.results.answer.Rivals;
+import org.ackmark.results.answer.ThirdPartyComparison;
 import org.ackmark.results.json.Redactor;
 
 /**
@@ -30,12 +30,12 @@ final class RaceLoad {
    *
    * @param results the directory of the race
    */
-  static Optional<LoadPlan> after(RunPlan race, Rivals rivals, Path results) {
+  static Optional<LoadPlan> after(RunPlan race, ThirdPartyComparison rivals, Path results) {
     int percent = race.profile().openLoadPercent();
     return rivals.peak().filter(_ -> percent > 0).map(peak -> plan(race, peak, percent, results));
   }
 
-  static LoadPlan plan(RunPlan race, Rivals.Peak peak, int percent, Path results) {
+  static LoadPlan plan(RunPlan race, ThirdPartyComparison.Peak peak, int percent, Path results) {
     List<LogSpec> logs =
         race.profile().logs().stream().filter(log -> peak.logs().contains(log.label())).toList();
     List<LogSpec> inTurn = new ArrayList<>();

@@ -23,8 +23,8 @@ import org.ackmark.bench.systems.SystemsCommand;
 import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.answer.Answers;
-import org.ackmark.results.answer.Engines;
-import org.ackmark.results.answer.Rivals;
+import org.ackmark.results.answer.StoreComparison;
+import org.ackmark.results.answer.ThirdPartyComparison;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.Losses;
@@ -176,7 +176,7 @@ public class RunCommand extends RecordingCommand {
     List<Observation> observations = recorded.observations();
     RunStatus status = recorded.run().status();
     Losses losses = KnownLosses.stored().of(plan.profile().logs(), recorded, terminal.err());
-    Rivals rivals = Rivals.of(recorded.run(), observations, losses);
+    ThirdPartyComparison rivals = ThirdPartyComparison.of(recorded.run(), observations, losses);
 
     RunDirectory directory = RunDirectory.open(results);
     ReplicaLosses ofReplicas = ReplicaLosses.read(directory);
@@ -199,7 +199,7 @@ public class RunCommand extends RecordingCommand {
         print((verbose ? table : table.brief()).render(terminal.style()));
       }
       showOtherLogs(plan, rivals);
-      print(Engines.of(observations).render(terminal.style()));
+      print(StoreComparison.of(observations).render(terminal.style()));
       if (race && !verbose) {
         notes().println("The report and --verbose show every log under every load.");
       }
@@ -227,7 +227,7 @@ public class RunCommand extends RecordingCommand {
     return broken ? ExitCode.DATA_LOST : ExitCode.of(status);
   }
 
-  private void showOtherLogs(RunPlan plan, Rivals rivals) {
+  private void showOtherLogs(RunPlan plan, ThirdPartyComparison rivals) {
     if (!plan.foreign().isEmpty()) {
       print(rivals.render(terminal.style()));
       MeasuredSystems measured = MeasuredSystems.in(SystemsCommand.folders());

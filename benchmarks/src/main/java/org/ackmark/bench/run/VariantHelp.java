@@ -3,7 +3,7 @@ package org.ackmark.bench.run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.ackmark.bench.command.ForeignLogOptions;
+import org.ackmark.bench.command.ThirdPartyLogOptions;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
@@ -42,7 +42,7 @@ final class VariantHelp {
 
   private static void addOwn(List<String> lines) {
     try {
-      new ForeignLogOptions().load();
+      new ThirdPartyLogOptions().load();
       for (LogProvider log : Logs.added()) {
         String what = "your own log: " + survived(log.guarantee());
         lines.add(String.format(Locale.ROOT, "  %-15s %s", log.name(), what));

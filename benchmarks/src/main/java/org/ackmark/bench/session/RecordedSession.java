@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.bench.machine.Surroundings;
+import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.doctor.Doctor;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
@@ -124,7 +124,7 @@ public final class RecordedSession {
       throws IOException, InterruptedException {
     List<Arm> arms = experiment.arms(console); // before creating the directory: a build may fail
     Instant now = Instant.now();
-    Environment environment = Surroundings.read(KernelFiles.live(), List.of(work.path()), now);
+    Environment environment = EnvironmentReader.read(KernelFiles.live(), List.of(work.path()), now);
     Redactor redactor = redactor(work);
     RunDirectory results = results(now, redactor);
     Run run = begun(results.id(), now).withArms(arms);

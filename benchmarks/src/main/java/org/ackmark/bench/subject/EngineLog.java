@@ -10,7 +10,7 @@ import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Parameters;
-import org.ackmark.results.answer.Rivals;
+import org.ackmark.results.answer.ThirdPartyComparison;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
@@ -77,7 +77,7 @@ record EngineLog(Replication group) implements LogSpec {
   }
 
   private static Parameters knobs(EtcdProgram etcd) {
-    return Parameters.of(Map.of(Rivals.VERSION, version(etcd), Rivals.SETTINGS, EtcdProgram.QUOTA));
+    return Parameters.of(Map.of(ThirdPartyComparison.VERSION, version(etcd), ThirdPartyComparison.SETTINGS, EtcdProgram.QUOTA));
   }
 
   /** A program that does not run fails its own observations, and must not end the whole run. */

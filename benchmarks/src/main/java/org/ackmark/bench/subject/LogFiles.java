@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.Replicas;
@@ -73,7 +73,7 @@ public record LogFiles(LogSpec log) {
   /** Returns the disk space in bytes that is needed here if each log writes {@code logBytes}. */
   public long neededBytes(long logBytes) {
     if (log.fileMethod().isPresent()) {
-      return replicasHere() * SegmentStock.bytes(options(), logBytes);
+      return replicasHere() * SegmentPool.bytes(options(), logBytes);
     }
     if (log.replication().filter(on -> on.protocol() == Protocol.ETCD).isPresent()) {
       return replicasHere() * (ETCD_COPIES * logBytes + ETCD_ALLOCATED_BYTES);
@@ -123,7 +123,7 @@ public record LogFiles(LogSpec log) {
     try (var entries = Files.newDirectoryStream(folder)) {
       for (Path entry : entries) {
         if (!log.recycles() || !entry.equals(own)) {
-          Folders.delete(entry);
+          DirectoryTrees.delete(entry);
         }
       }
     }
@@ -133,7 +133,7 @@ public record LogFiles(LogSpec log) {
     if (log.recycles()) {
       fillStocks(own, logBytes);
     }
-    WalOptions stocked = new SegmentStock(own, options(), logBytes).options();
+    WalOptions stocked = new SegmentPool(own, options(), logBytes).options();
     return new BuiltInLog(log.name(), stocked, log.replication());
   }
 
@@ -141,7 +141,7 @@ public record LogFiles(LogSpec log) {
     List<Path> folders =
         log.replication().isPresent() ? Replicas.folders(own, replicasHere()) : List.of(own);
     for (Path each : folders) {
-      new SegmentStock(each, options(), logBytes).prepare();
+      new SegmentPool(each, options(), logBytes).prepare();
     }
   }
 

@@ -10,7 +10,7 @@ import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Parameters;
-import org.ackmark.results.answer.Rivals;
+import org.ackmark.results.answer.ThirdPartyComparison;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
@@ -63,10 +63,10 @@ record PluginLog(LogProvider plugin) implements LogSpec {
 
   @Override
   public Parameters knobs() {
-    Map<String, Object> stated = new TreeMap<>(Map.of(Rivals.RIVAL, !plugin.isControl()));
-    plugin.version().ifPresent(text -> stated.put(Rivals.VERSION, text));
-    plugin.settings().ifPresent(text -> stated.put(Rivals.SETTINGS, text));
-    plugin.adapterWork().ifPresent(text -> stated.put(Rivals.ADAPTER_WORK, text));
+    Map<String, Object> stated = new TreeMap<>(Map.of(ThirdPartyComparison.RIVAL, !plugin.isControl()));
+    plugin.version().ifPresent(text -> stated.put(ThirdPartyComparison.VERSION, text));
+    plugin.settings().ifPresent(text -> stated.put(ThirdPartyComparison.SETTINGS, text));
+    plugin.adapterWork().ifPresent(text -> stated.put(ThirdPartyComparison.ADAPTER_WORK, text));
     return Parameters.of(stated);
   }
 

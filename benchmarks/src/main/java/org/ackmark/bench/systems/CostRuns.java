@@ -14,7 +14,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Run;
 import org.ackmark.results.ThreadKind;
-import org.ackmark.results.answer.Contender;
+import org.ackmark.results.answer.CandidateLog;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.systems.SettingCost;
 
@@ -66,7 +66,7 @@ record CostRuns(WorkDirectory work, Path folder, String fileSystem, long timeNs)
             ? "ackmark run --variant group --log " + log
             : "ackmark run -p variants=" + log;
     String commit = commit(Checkout.git());
-    Contender one =
+    CandidateLog one =
         new LocalCosts(Checkout.runs(), work.path())
             .stored()
             .filter(
@@ -87,7 +87,7 @@ record CostRuns(WorkDirectory work, Path folder, String fileSystem, long timeNs)
   }
 
   /** Returns the point that is most like the client of a driver; empty if there is none. */
-  static Optional<Contender> oneClient(List<Observation> observations, String log) {
+  static Optional<CandidateLog> oneClient(List<Observation> observations, String log) {
     List<Observation> alike =
         observations.stream()
             .filter(each -> each.point().variant().equals(log))
@@ -95,8 +95,8 @@ record CostRuns(WorkDirectory work, Path folder, String fileSystem, long timeNs)
             .filter(each -> each.point().recordBytes() == RECORD_BYTES)
             .filter(each -> each.point().params().equals(Parameters.none()))
             .toList();
-    return Contender.of(alike).stream()
-        .filter(Contender::valid)
+    return CandidateLog.of(alike).stream()
+        .filter(CandidateLog::valid)
         .min(Comparator.comparing(each -> each.summary().point().threadKind()));
   }
 

@@ -68,7 +68,7 @@ final class DiskCheck {
                     pattern, new Probe(directory, plan(totalNs)).run(progress), directory),
                 directory,
                 findings);
-    return result.withLimit(new LimitTrial(directory).run(LimitTrial.plan(pattern, totalNs)));
+    return result.withLimit(new BottleneckTrial(directory).run(BottleneckTrial.plan(pattern, totalNs)));
   }
 
   /**

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ackmark.bench.crash.driver.Driver;
-import org.ackmark.bench.crash.driver.DriverPromise;
+import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.process.Checkout;
@@ -90,8 +90,8 @@ record ListedSetting(
         : command.replace(DRIVERS, "'" + home.get().toAbsolutePath() + "'/" + DRIVERS);
   }
 
-  private DriverPromise promise() {
-    return DriverPromise.of(documented.bound());
+  private DriverGuarantee promise() {
+    return DriverGuarantee.of(documented.bound());
   }
 
   /** Returns the {@code ackmark crash} command that crashes it again. */
@@ -109,7 +109,7 @@ record ListedSetting(
             DISK_SIZE,
             what,
             user.isEmpty() ? "" : " --user " + user,
-            kind != Kind.EXEC || promise().equals(DriverPromise.POWER)
+            kind != Kind.EXEC || promise().equals(DriverGuarantee.POWER)
                 ? ""
                 : " --promise " + promise().text(),
             operations == Driver.OPERATIONS ? "" : " --operations " + operations);

@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.bench.machine.Surroundings;
+import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.results.ResultsException;
-import org.ackmark.results.answer.Contender;
+import org.ackmark.results.answer.CandidateLog;
 import org.ackmark.results.compare.EnvironmentDifference;
-import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.environment.Environment;
 import org.ackmark.results.files.RunDirectory;
@@ -38,7 +38,7 @@ record LocalCosts(Path runs, Environment here) {
   LocalCosts(Path runs, Path directory) {
     this(
         runs,
-        Surroundings.read(KernelFiles.live(), List.of(directory.toAbsolutePath()), Instant.now()));
+        EnvironmentReader.read(KernelFiles.live(), List.of(directory.toAbsolutePath()), Instant.now()));
   }
 
   /** Returns the measured variants by name. Blocks while it reads stored runs. */
@@ -95,8 +95,8 @@ record LocalCosts(Path runs, Environment here) {
   private Map<String, MeasuredVariant> measured(StoredRun run) {
     Map<String, List<MeasuredVariant.Load>> loads = new LinkedHashMap<>();
     if (claimsFigures(run)) {
-      Contender.of(run.observations()).stream()
-          .filter(Contender::valid)
+      CandidateLog.of(run.observations()).stream()
+          .filter(CandidateLog::valid)
           .sorted(Comparator.comparingInt(each -> each.summary().point().writers()))
           .forEach(each ->
               loads
@@ -116,7 +116,7 @@ record LocalCosts(Path runs, Environment here) {
                 variant,
                 run.run().id(),
                 each,
-                losses.of(variant).map(LossWords::found).orElse(null))));
+                losses.of(variant).map(LossLabels::found).orElse(null))));
     return measured;
   }
 }

@@ -42,7 +42,7 @@ final class LossRuns implements PowerLab.Schedule {
   private final CrashClass crashClass;
   private final CrashClass fault; // null for power cuts
   private final FileSystemType fileSystem;
-  private final Urgency urgency;
+  private final RunPriority urgency;
   private final Path folder;
   private final Path work;
   private final String kernel;
@@ -68,7 +68,7 @@ final class LossRuns implements PowerLab.Schedule {
   LossRuns(
       CrashClass crashClass,
       FileSystemType fileSystem,
-      Urgency urgency,
+      RunPriority urgency,
       Path folder,
       Path work,
       String kernel,
@@ -184,7 +184,7 @@ final class LossRuns implements PowerLab.Schedule {
   }
 
   private boolean isDue(SettingLoss loss) {
-    return !loss.isFull() && Urgency.of(loss).compareTo(urgency) <= 0;
+    return !loss.isFull() && RunPriority.of(loss).compareTo(urgency) <= 0;
   }
 
   private void keep() {

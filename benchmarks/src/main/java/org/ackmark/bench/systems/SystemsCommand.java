@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.bench.command.DirectoryOption;
 import org.ackmark.bench.command.ExitCode;
-import org.ackmark.bench.command.ForeignLogOptions;
+import org.ackmark.bench.command.ThirdPartyLogOptions;
 import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.command.Within;
@@ -70,7 +70,7 @@ public final class SystemsCommand extends ResultCommand {
   private static final long COST_NS = 3_000_000_000L;
 
   @Mixin private DirectoryOption directory;
-  @Mixin private ForeignLogOptions logs;
+  @Mixin private ThirdPartyLogOptions logs;
 
   @Parameters(
       arity = "0..*",

@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.bench.machine.Surroundings;
+import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.session.RunConsole;
@@ -57,7 +57,7 @@ final class SystemsMeasurement {
     this.scratch = work.folder("systems");
     this.left = new ArrayList<>(settings);
     this.console = console;
-    this.here = Surroundings.read(KernelFiles.live(), List.of(work.path()), Instant.now());
+    this.here = EnvironmentReader.read(KernelFiles.live(), List.of(work.path()), Instant.now());
     if (!Files.exists(folder.resolve(ENVIRONMENT))) {
       RunDirectory.createAt(folder, Redactor.standard()).write(here);
     }
@@ -125,7 +125,7 @@ final class SystemsMeasurement {
    */
   boolean losses(List<CrashClass> classes, List<FileSystemType> types, long endNs)
       throws IOException, InterruptedException {
-    for (Urgency urgency : Urgency.values()) {
+    for (RunPriority urgency : RunPriority.values()) {
       for (FileSystemType type : types) {
         for (CrashClass crashClass : classes) {
           if (!losses(crashClass, type, urgency, endNs)) {
@@ -137,7 +137,7 @@ final class SystemsMeasurement {
     return true;
   }
 
-  private boolean losses(CrashClass crashClass, FileSystemType type, Urgency urgency, long endNs)
+  private boolean losses(CrashClass crashClass, FileSystemType type, RunPriority urgency, long endNs)
       throws IOException, InterruptedException {
     String kernel = here.kernel().name() + " " + here.kernel().release();
     while (System.nanoTime() - endNs < 0) {

@@ -12,7 +12,7 @@ import org.ackmark.results.Objective.Outcome;
  * @param blocks the loads that show the typical block
  * @param loads the loads whose records count, which include the blocks
  */
-record BoundVerdict(Slo.Term term, List<SettingLoad> blocks, List<SettingLoad> loads) {
+record BoundVerdict(Slo.Term term, List<LoadTestResult> blocks, List<LoadTestResult> loads) {
   /** A result counts as clear if it is at least this factor away from the limit. */
   static final double CLEAR = 1.25;
 
@@ -21,7 +21,7 @@ record BoundVerdict(Slo.Term term, List<SettingLoad> blocks, List<SettingLoad> l
     if (typical == Outcome.NOT_MET || isBroken()) {
       return isSettingToBlame() ? Outcome.NOT_MET : Outcome.INCONCLUSIVE;
     }
-    return term.allows(Tails.ns(loads, term.statistic())) ? typical : Outcome.INCONCLUSIVE;
+    return term.allows(PooledLatency.ns(loads, term.statistic())) ? typical : Outcome.INCONCLUSIVE;
   }
 
   /** Returns whether the records miss the bound so clearly that more could only dilute the miss. */
@@ -29,22 +29,22 @@ record BoundVerdict(Slo.Term term, List<SettingLoad> blocks, List<SettingLoad> l
     return (isMax() || loads.size() >= TimeBudget.MIN_BLOCKS) && isBrokenBy(loads);
   }
 
-  private boolean isBrokenBy(List<SettingLoad> some) {
-    long ns = Tails.ns(some, term.statistic());
+  private boolean isBrokenBy(List<LoadTestResult> some) {
+    long ns = PooledLatency.ns(some, term.statistic());
     return isMax()
         ? !term.allows(ns)
-        : ns > CLEAR * term.limitNs() && Tails.isExact(some, term.statistic());
+        : ns > CLEAR * term.limitNs() && PooledLatency.isExact(some, term.statistic());
   }
 
-  private Outcome typical(List<SettingLoad> some) {
-    return some.isEmpty() ? Outcome.INCONCLUSIVE : Blocks.outcome(some, term);
+  private Outcome typical(List<LoadTestResult> some) {
+    return some.isEmpty() ? Outcome.INCONCLUSIVE : BlockStatistics.outcome(some, term);
   }
 
   private boolean isSettingToBlame() {
     if (isAlwaysTooSlow()) {
       return true;
     }
-    List<SettingLoad> own =
+    List<LoadTestResult> own =
         loads.stream().filter(load -> !load.misses(term) || !load.isExcused()).toList();
     // On a host that pauses, some slow loads show no cause; they do not outweigh those that do.
     long ownMisses = own.stream().filter(load -> load.misses(term)).count();

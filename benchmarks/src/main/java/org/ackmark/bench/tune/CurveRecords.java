@@ -41,7 +41,7 @@ record CurveRecords(TrialTable table, Candidate chosen) {
 
   private boolean hasTimes(Candidate candidate) {
     return table.tried().contains(candidate)
-        && table.of(candidate).stream().noneMatch(SettingLoad::failed);
+        && table.of(candidate).stream().noneMatch(LoadTestResult::failed);
   }
 
   private KnobCurve curve(SearchKnob knob, List<Candidate> tried) {
@@ -70,14 +70,14 @@ record CurveRecords(TrialTable table, Candidate chosen) {
   }
 
   private KnobCurve.Point point(Candidate candidate, String label, Long value) {
-    List<SettingLoad> trials = table.of(candidate);
+    List<LoadTestResult> trials = table.of(candidate);
     return new KnobCurve.Point(
         label,
         value,
         table.ns(candidate, Slo.Statistic.P50),
         table.ns(candidate, Slo.Statistic.P99),
         trials.size(),
-        trials.stream().anyMatch(SettingLoad::held),
+        trials.stream().anyMatch(LoadTestResult::held),
         candidate.equals(chosen));
   }
 }

@@ -158,7 +158,7 @@ final class KnobSearch {
     Candidate leader = leader();
     return candidate.log().level() == Level.SYNCED
         && leader.log().level() != Level.SYNCED
-        && table.of(leader).stream().anyMatch(SettingLoad::held)
+        && table.of(leader).stream().anyMatch(LoadTestResult::held)
         && table.ns(leader, Slo.Statistic.P99) < space.facts().syncNs();
   }
 

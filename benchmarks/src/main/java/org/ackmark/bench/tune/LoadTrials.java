@@ -30,13 +30,13 @@ final class LoadTrials implements SettingTrials {
   }
 
   @Override
-  public SettingLoad load(Candidate candidate, long ratePerSecond, Stage stage)
+  public LoadTestResult load(Candidate candidate, long ratePerSecond, Stage stage)
       throws IOException, InterruptedException {
     long windowNs = budget.windowNs(stage, ratePerSecond);
     RateTrial trial = observer.observe(candidate.log(), ratePerSecond, capacityPerSecond, windowNs);
     LatencyHistogram histogram =
         stage == Stage.VERIFICATION ? responses(results, trial.observation().histogram()) : null;
-    return SettingLoad.of(trial, budget.requirement().slo(), histogram);
+    return LoadTestResult.of(trial, budget.requirement().slo(), histogram);
   }
 
   /** Reads the response times of a load of this or an earlier attempt; null if there are none. */
@@ -68,7 +68,7 @@ final class LoadTrials implements SettingTrials {
   }
 
   @Override
-  public List<SettingLoad> judged(List<SettingLoad> loads) {
+  public List<LoadTestResult> judged(List<LoadTestResult> loads) {
     List<Observation> observations = observer.observations();
     UsualConditions usual = UsualConditions.of(observations);
     return loads.stream()

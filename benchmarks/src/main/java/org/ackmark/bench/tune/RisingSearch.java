@@ -60,7 +60,7 @@ final class RisingSearch {
   private final class Climber {
     private final Candidate candidate;
     private final RateOdds odds;
-    private SettingLoad last; // null before the first
+    private LoadTestResult last; // null before the first
     private int steps;
 
     Climber(Candidate candidate, double lowest, double highest) {
@@ -107,7 +107,7 @@ final class RisingSearch {
   }
 
   /** Returns the probability, from this trial alone, that the bounds hold at its rate. */
-  private double probability(SettingLoad trial) {
+  private double probability(LoadTestResult trial) {
     if (!trial.held()) {
       return 1 - MAX_PROBABILITY;
     }

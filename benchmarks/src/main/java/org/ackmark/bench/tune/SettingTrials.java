@@ -14,7 +14,7 @@ interface SettingTrials {
     VERIFICATION
   }
 
-  SettingLoad load(Candidate candidate, long ratePerSecond, Stage stage)
+  LoadTestResult load(Candidate candidate, long ratePerSecond, Stage stage)
       throws IOException, InterruptedException;
 
   /** Makes the next load use new files, because the old ones may be on a fast part of the disk. */
@@ -24,5 +24,5 @@ interface SettingTrials {
   long capacityPerSecond(Candidate candidate) throws IOException, InterruptedException;
 
   /** Returns the loads, marked as disturbed if their conditions were unusual for the run. */
-  List<SettingLoad> judged(List<SettingLoad> loads);
+  List<LoadTestResult> judged(List<LoadTestResult> loads);
 }

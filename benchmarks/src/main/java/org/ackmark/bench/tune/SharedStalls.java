@@ -22,8 +22,8 @@ final class SharedStalls {
   }
 
   /** A stall in most loads belongs to their setting, and one at a higher rate may be overload. */
-  private static Stream<SettingLoad> stalls(VerifiedSetting other, long ratePerSecond) {
-    List<SettingLoad> stalled =
+  private static Stream<LoadTestResult> stalls(VerifiedSetting other, long ratePerSecond) {
+    List<LoadTestResult> stalled =
         other.loads().stream()
             .filter(load -> other.slo().filter(slo -> slo.exceedsMax(load.response())).isPresent())
             .toList();

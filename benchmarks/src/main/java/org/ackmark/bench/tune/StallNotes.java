@@ -17,13 +17,13 @@ record StallNotes(VerifiedSetting setting) {
   /** Returns a sentence for each kind of miss that the figures of the answer do not show. */
   List<String> notes() {
     List<String> notes = new ArrayList<>();
-    List<SettingLoad> counted = misses(setting.blocks());
+    List<LoadTestResult> counted = misses(setting.blocks());
     if (!counted.isEmpty() && counted.size() < setting.blocks().size()) {
       notes.add(
           "The objective was missed in %s of %s individual load tests: %s."
               .formatted(counted.size(), setting.blocks().size(), worst(counted)));
     }
-    List<SettingLoad> leftOut = misses(setting.leftOut());
+    List<LoadTestResult> leftOut = misses(setting.leftOut());
     if (!leftOut.isEmpty()) {
       notes.add(
           "The setting missed the objective in %s: %s."
@@ -49,9 +49,9 @@ record StallNotes(VerifiedSetting setting) {
   }
 
   private Optional<String> interference() {
-    List<SettingLoad> all =
+    List<LoadTestResult> all =
         Stream.concat(setting.loads().stream(), setting.sharedStalls().stream()).toList();
-    List<SettingLoad> misses = misses(all);
+    List<LoadTestResult> misses = misses(all);
     long paused = count(misses, Interference.PAUSES);
     long compiling = count(misses, Interference.COMPILER);
     if (misses.isEmpty() || 2 * (paused + compiling) < misses.size()) {
@@ -79,19 +79,19 @@ record StallNotes(VerifiedSetting setting) {
                 Collectors.joining(" and ", "The measurements do meet ", " at " + rate + "/s."));
   }
 
-  private List<SettingLoad> misses(List<SettingLoad> loads) {
+  private List<LoadTestResult> misses(List<LoadTestResult> loads) {
     return loads.stream()
         .filter(load -> !load.held() || setting.terms().anyMatch(load::misses))
         .toList();
   }
 
-  private static long count(List<SettingLoad> loads, Interference cause) {
+  private static long count(List<LoadTestResult> loads, Interference cause) {
     return loads.stream().filter(load -> load.interference() == cause).count();
   }
 
-  private static String worst(List<SettingLoad> loads) {
-    return Tails.measured(loads).isEmpty()
+  private static String worst(List<LoadTestResult> loads) {
+    return PooledLatency.measured(loads).isEmpty()
         ? loads.getFirst().problem()
-        : "the slowest commit took " + Quantities.time(Tails.ns(loads, Slo.Statistic.MAX));
+        : "the slowest commit took " + Quantities.time(PooledLatency.ns(loads, Slo.Statistic.MAX));
   }
 }

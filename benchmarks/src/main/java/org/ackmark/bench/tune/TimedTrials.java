@@ -44,12 +44,12 @@ final class TimedTrials implements SettingTrials {
   }
 
   @Override
-  public SettingLoad load(Candidate candidate, long ratePerSecond, Stage stage)
+  public LoadTestResult load(Candidate candidate, long ratePerSecond, Stage stage)
       throws IOException, InterruptedException {
     long startNs = elapsedNs.getAsLong();
-    SettingLoad load =
+    LoadTestResult load =
         inTime(() -> trials.load(candidate, ratePerSecond, stage))
-            .orElseGet(() -> SettingLoad.stopped(ratePerSecond));
+            .orElseGet(() -> LoadTestResult.stopped(ratePerSecond));
     long overheadNs = elapsedNs.getAsLong() - startNs - budget.windowNs(stage, ratePerSecond);
     if (overheadNs > 0) { // a resumed run reads its earlier loads in no time
       boolean cold = warmJvms.add(WarmWorkers.key(candidate.log()));
@@ -75,7 +75,7 @@ final class TimedTrials implements SettingTrials {
   }
 
   @Override
-  public List<SettingLoad> judged(List<SettingLoad> loads) {
+  public List<LoadTestResult> judged(List<LoadTestResult> loads) {
     return trials.judged(loads);
   }
 

@@ -33,7 +33,7 @@ final class TrialTable {
   private static final double MAX_PULL = 0.2;
 
   private final SearchSpace space;
-  private final Map<Candidate, List<SettingLoad>> trials = new LinkedHashMap<>();
+  private final Map<Candidate, List<LoadTestResult>> trials = new LinkedHashMap<>();
   private final Map<Candidate, Map<SearchKnob, List<Candidate>>> curves = new HashMap<>();
   private final Map<Candidate, Integer> changes = new HashMap<>();
 
@@ -41,7 +41,7 @@ final class TrialTable {
     this.space = space;
   }
 
-  void add(Candidate candidate, SettingLoad trial) {
+  void add(Candidate candidate, LoadTestResult trial) {
     trials.computeIfAbsent(candidate, _ -> new ArrayList<>()).add(trial);
     changes.computeIfAbsent(candidate, Candidate::changes);
   }
@@ -50,7 +50,7 @@ final class TrialTable {
     return trials.keySet();
   }
 
-  List<SettingLoad> of(Candidate candidate) {
+  List<LoadTestResult> of(Candidate candidate) {
     return trials.getOrDefault(candidate, List.of());
   }
 
@@ -78,10 +78,10 @@ final class TrialTable {
   }
 
   long ns(Candidate candidate, Slo.Statistic metric) {
-    return Blocks.centerNs(of(candidate), metric);
+    return BlockStatistics.centerNs(of(candidate), metric);
   }
 
-  private double score(SettingLoad trial) {
+  private double score(LoadTestResult trial) {
     double excess =
         space.requirement().slo().stream()
             .flatMap(slo -> slo.terms().stream())
@@ -144,8 +144,8 @@ final class TrialTable {
 
   /** Returns why a setting that was tried is not a finalist. */
   RuledOut ruledOut(Candidate candidate) {
-    List<SettingLoad> its = of(candidate);
-    return its.stream().noneMatch(SettingLoad::held)
+    List<LoadTestResult> its = of(candidate);
+    return its.stream().noneMatch(LoadTestResult::held)
         ? new RuledOut(candidate, its.getLast().problem(), null)
         : new RuledOut(candidate, "slower in the search", ns(candidate, Slo.Statistic.P99));
   }

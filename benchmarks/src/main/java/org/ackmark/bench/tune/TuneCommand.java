@@ -55,7 +55,7 @@ import picocli.CommandLine.Option;
       "",
       "Considers only settings within your data loss limit. Short trials search",
       "log variants and their parameters: delay, groups in flight, interval, lag and",
-      "preallocation. The best two are measured again in new processes on new files."
+      "preallocation. The best two are measured again on new files."
     },
     exitCodeList = {
       "0:a setting meets the objective",

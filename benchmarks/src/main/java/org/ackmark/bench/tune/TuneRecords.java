@@ -12,7 +12,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossBound;
-import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.stats.Interval;
@@ -147,7 +147,7 @@ final class TuneRecords {
 
   /** Returns each bounded statistic that all blocks have; none if that is only the p99. */
   private List<Time> boundedTimes(VerifiedSetting setting) {
-    List<SettingLoad> blocks = Tails.measured(setting.blocks());
+    List<LoadTestResult> blocks = PooledLatency.measured(setting.blocks());
     List<Slo.Statistic> bounded =
         requirement.slo().stream()
             .flatMap(slo -> slo.statistics().stream())
@@ -192,7 +192,7 @@ final class TuneRecords {
         ? null
         : setting.blocks().stream()
             .filter(block -> !block.held())
-            .map(SettingLoad::problem)
+            .map(LoadTestResult::problem)
             .findFirst()
             .orElse(null);
   }
@@ -252,7 +252,7 @@ final class TuneRecords {
                     ? "simulated"
                     : "measured on " + row.fileSystem())
                 + ": lost "
-                + LossWords.found(row).replace("simulated ", ""))
+                + LossLabels.found(row).replace("simulated ", ""))
         .orElse("promised");
   }
 
@@ -279,7 +279,7 @@ final class TuneRecords {
           .formatted(best.disturbed(), made);
     }
     Optional<Slo.Term> open =
-        best.tightest().filter(term -> Blocks.outcome(best.blocks(), term) == Outcome.INCONCLUSIVE);
+        best.tightest().filter(term -> BlockStatistics.outcome(best.blocks(), term) == Outcome.INCONCLUSIVE);
     long blocks = open.map(term -> neededBlocks(best, term)).orElse(2L * best.blocks().size());
     if (blocks > MAX_BLOCKS) {
       return "The result is too close to the latency limit for a verdict. Adjust --slo slightly.";
@@ -294,8 +294,8 @@ final class TuneRecords {
 
   /** An interval shrinks with the root of the blocks; it must end before the limit. */
   private static long neededBlocks(VerifiedSetting best, Slo.Term term) {
-    Interval ns = Blocks.intervalNs(best.blocks(), term.statistic());
-    double centre = Math.log((double) Blocks.centerNs(best.blocks(), term.statistic()));
+    Interval ns = BlockStatistics.intervalNs(best.blocks(), term.statistic());
+    double centre = Math.log((double) BlockStatistics.centerNs(best.blocks(), term.statistic()));
     double half = Math.log(ns.high() / ns.low()) / 2;
     double distance = Math.abs(Math.log((double) term.limitNs()) - centre);
     double times = distance == 0 ? MAX_BLOCKS : Math.pow(half / distance, 2);

@@ -14,7 +14,7 @@ import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.profile.TunedFile;
 import org.ackmark.bench.replicas.MeasuredRoutes;
 import org.ackmark.bench.session.BlockProbe;
@@ -131,7 +131,7 @@ final class TuneSession implements Experiment {
           new TuneRecords(candidates.space(), budget, losses.known())
               .of(tuning)
               .withNotes(zones)
-              .withNotes(LimitNotes.of(tuning.best().blocks(), observations()));
+              .withNotes(BottleneckNotes.of(tuning.best().blocks(), observations()));
       return stored(recording);
     } finally {
       recording.console().overwrite("");
@@ -185,7 +185,7 @@ final class TuneSession implements Experiment {
     try {
       return Optional.of(Recovery.measured(folder, withinNs.getAsLong(), plan.recordBytes()));
     } finally {
-      Folders.delete(folder);
+      DirectoryTrees.delete(folder);
     }
   }
 

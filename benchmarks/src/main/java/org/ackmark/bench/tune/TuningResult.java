@@ -28,7 +28,7 @@ record TuningResult(
     Optional<Recovery> recovery,
     TrialTable trials) {
   /** A setting that may lose more, and its load. */
-  record Looser(Candidate candidate, SettingLoad trial) {}
+  record Looser(Candidate candidate, LoadTestResult trial) {}
 
   Outcome outcome() {
     return best.outcome();

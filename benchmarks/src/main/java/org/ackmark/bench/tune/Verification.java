@@ -35,7 +35,7 @@ final class Verification {
   private final Optional<Slo> slo;
   private final List<Finalist> finalists;
   private final long reservedNs;
-  private final List<Map<Finalist, SettingLoad>> blocks = new ArrayList<>();
+  private final List<Map<Finalist, LoadTestResult>> blocks = new ArrayList<>();
 
   /** Creates a verification that leaves {@code reservedNs} of the budget for later work. */
   Verification(TimedTrials trials, Optional<Slo> slo, List<Finalist> finalists, long reservedNs) {
@@ -63,9 +63,9 @@ final class Verification {
       return false;
     }
     trials.renewFiles(); // all loads of a block write to the same files
-    Map<Finalist, SettingLoad> block = new HashMap<>();
+    Map<Finalist, LoadTestResult> block = new HashMap<>();
     for (Finalist each : blocks.size() % 2 == 0 ? settings : settings.reversed()) {
-      SettingLoad load =
+      LoadTestResult load =
           trials.load(each.candidate(), each.ratePerSecond(), SettingTrials.Stage.VERIFICATION);
       if (load.wasStopped()) {
         blocks.add(block); // the load before it may have stalled
@@ -126,7 +126,7 @@ final class Verification {
                     (double) block.get(favourite.finalist()).p99Ns()
                         / block.get(rival.finalist()).p99Ns()))
             .toArray();
-    return SignedRank.centerInterval(logRatios, Blocks.CONFIDENCE).high() > Math.log(TOLERANCE);
+    return SignedRank.centerInterval(logRatios, BlockStatistics.CONFIDENCE).high() > Math.log(TOLERANCE);
   }
 
   /**
@@ -134,17 +134,17 @@ final class Verification {
    * meets the requirement even with those blocks needs no others in their place.
    */
   private List<VerifiedSetting> verified() {
-    List<Map<Finalist, SettingLoad>> judged = blocks.stream().map(this::judged).toList();
-    List<VerifiedSetting> strict = verified(judged, SettingLoad::disturbed);
+    List<Map<Finalist, LoadTestResult>> judged = blocks.stream().map(this::judged).toList();
+    List<VerifiedSetting> strict = verified(judged, LoadTestResult::disturbed);
     List<VerifiedSetting> all = verified(judged, _ -> false);
     return metCount(all) > metCount(strict) ? all : strict;
   }
 
   /** Marks all loads of a block as disturbed if one of them was. */
-  private Map<Finalist, SettingLoad> judged(Map<Finalist, SettingLoad> block) {
+  private Map<Finalist, LoadTestResult> judged(Map<Finalist, LoadTestResult> block) {
     boolean disturbed =
-        trials.judged(List.copyOf(block.values())).stream().anyMatch(SettingLoad::disturbed);
-    Map<Finalist, SettingLoad> judged = new HashMap<>(block);
+        trials.judged(List.copyOf(block.values())).stream().anyMatch(LoadTestResult::disturbed);
+    Map<Finalist, LoadTestResult> judged = new HashMap<>(block);
     judged.replaceAll((_, load) -> load.disturbed(disturbed));
     return judged;
   }
@@ -154,18 +154,18 @@ final class Verification {
   }
 
   private List<VerifiedSetting> verified(
-      List<Map<Finalist, SettingLoad>> judged, Predicate<SettingLoad> isLeftOut) {
+      List<Map<Finalist, LoadTestResult>> judged, Predicate<LoadTestResult> isLeftOut) {
     List<VerifiedSetting> verified = new ArrayList<>();
     for (Finalist each : finalists) {
-      List<SettingLoad> loads = loads(each, judged);
-      List<SettingLoad> counted = loads.stream().filter(isLeftOut.negate()).toList();
-      List<SettingLoad> leftOut = loads.stream().filter(isLeftOut).toList();
+      List<LoadTestResult> loads = loads(each, judged);
+      List<LoadTestResult> counted = loads.stream().filter(isLeftOut.negate()).toList();
+      List<LoadTestResult> leftOut = loads.stream().filter(isLeftOut).toList();
       verified.add(new VerifiedSetting(each, slo, counted, leftOut, List.of(), null));
     }
     return verified.stream().map(each -> SharedStalls.addedTo(each, verified)).toList();
   }
 
-  private static List<SettingLoad> loads(Finalist finalist, List<Map<Finalist, SettingLoad>> from) {
+  private static List<LoadTestResult> loads(Finalist finalist, List<Map<Finalist, LoadTestResult>> from) {
     return from.stream().map(block -> block.get(finalist)).filter(Objects::nonNull).toList();
   }
 }

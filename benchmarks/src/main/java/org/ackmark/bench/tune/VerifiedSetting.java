@@ -23,22 +23,22 @@ import org.ackmark.results.stats.Interval;
 record VerifiedSetting(
     Finalist finalist,
     Optional<Slo> slo,
-    List<SettingLoad> blocks,
-    List<SettingLoad> leftOut,
-    List<SettingLoad> sharedStalls,
+    List<LoadTestResult> blocks,
+    List<LoadTestResult> leftOut,
+    List<LoadTestResult> sharedStalls,
     String brokenPromise) {
   /** Creates the result of a setting whose blocks all count. */
   VerifiedSetting(
-      Finalist finalist, Optional<Slo> slo, List<SettingLoad> blocks, String brokenPromise) {
+      Finalist finalist, Optional<Slo> slo, List<LoadTestResult> blocks, String brokenPromise) {
     this(finalist, slo, blocks, List.of(), List.of(), brokenPromise);
   }
 
-  VerifiedSetting withSharedStalls(List<SettingLoad> stalls) {
+  VerifiedSetting withSharedStalls(List<LoadTestResult> stalls) {
     return new VerifiedSetting(finalist, slo, blocks, leftOut, stalls, brokenPromise);
   }
 
   /** Returns all of its loads, disturbed or not. */
-  List<SettingLoad> loads() {
+  List<LoadTestResult> loads() {
     return Stream.concat(blocks.stream(), leftOut.stream()).toList();
   }
 
@@ -71,8 +71,8 @@ record VerifiedSetting(
   }
 
   /** A pause can itself mark its block as disturbed, so its records count nevertheless. */
-  private List<SettingLoad> counted(Slo.Statistic statistic) {
-    Stream<SettingLoad> kept =
+  private List<LoadTestResult> counted(Slo.Statistic statistic) {
+    Stream<LoadTestResult> kept =
         leftOut.stream()
             .filter(
                 it -> statistic == Slo.Statistic.MAX || it.interference() == Interference.PAUSES);
@@ -82,7 +82,7 @@ record VerifiedSetting(
   /** Returns whether there was a stall or a failure that further blocks must not outvote. */
   boolean isBroken() {
     return !sharedStalls.isEmpty()
-        || loads().stream().anyMatch(SettingLoad::failed)
+        || loads().stream().anyMatch(LoadTestResult::failed)
         || verdicts().anyMatch(BoundVerdict::isBroken);
   }
 
@@ -100,7 +100,7 @@ record VerifiedSetting(
     double share =
         terms()
             .mapToDouble(
-                term -> (double) Blocks.centerNs(blocks, term.statistic()) / term.limitNs())
+                term -> (double) BlockStatistics.centerNs(blocks, term.statistic()) / term.limitNs())
             .max()
             .orElse(0);
     return outcome() == Outcome.MET
@@ -110,24 +110,24 @@ record VerifiedSetting(
 
   /** Returns the reason if every load failed, so that nothing is known about the setting. */
   Optional<String> failure() {
-    return blocks.stream().allMatch(SettingLoad::failed)
-        ? blocks.stream().map(SettingLoad::problem).findFirst()
+    return blocks.stream().allMatch(LoadTestResult::failed)
+        ? blocks.stream().map(LoadTestResult::problem).findFirst()
         : Optional.empty();
   }
 
   /** Returns whether the rate is held. A failed load is a miss that no other load makes up for. */
   Outcome held() {
-    List<SettingLoad> failed = loads().stream().filter(SettingLoad::failed).toList();
-    Outcome outcome = failed.isEmpty() ? Blocks.held(blocks) : Outcome.NOT_MET;
-    List<SettingLoad> missed =
+    List<LoadTestResult> failed = loads().stream().filter(LoadTestResult::failed).toList();
+    Outcome outcome = failed.isEmpty() ? BlockStatistics.held(blocks) : Outcome.NOT_MET;
+    List<LoadTestResult> missed =
         failed.isEmpty() ? blocks.stream().filter(block -> !block.held()).toList() : failed;
-    boolean excused = 2 * missed.stream().filter(SettingLoad::isExcused).count() > missed.size();
+    boolean excused = 2 * missed.stream().filter(LoadTestResult::isExcused).count() > missed.size();
     return outcome == Outcome.NOT_MET && excused ? Outcome.INCONCLUSIVE : outcome;
   }
 
   /** Returns the typical block's p99, which ranks settings; the largest long without blocks. */
   long p99Ns() {
-    return blocks.isEmpty() ? Long.MAX_VALUE : Blocks.centerNs(blocks, Slo.Statistic.P99);
+    return blocks.isEmpty() ? Long.MAX_VALUE : BlockStatistics.centerNs(blocks, Slo.Statistic.P99);
   }
 
   /**
@@ -135,10 +135,10 @@ record VerifiedSetting(
    * long if no block has response times.
    */
   long ns(Slo.Statistic statistic) {
-    List<SettingLoad> measured = Tails.measured(blocks);
+    List<LoadTestResult> measured = PooledLatency.measured(blocks);
     return measured.isEmpty()
         ? Long.MAX_VALUE
-        : Math.max(Blocks.centerNs(measured, statistic), Tails.ns(counted(statistic), statistic));
+        : Math.max(BlockStatistics.centerNs(measured, statistic), PooledLatency.ns(counted(statistic), statistic));
   }
 
   /**
@@ -149,7 +149,7 @@ record VerifiedSetting(
     if (blocks.isEmpty()) {
       return Interval.unbounded();
     }
-    Interval typical = Blocks.intervalNs(blocks, statistic);
+    Interval typical = BlockStatistics.intervalNs(blocks, statistic);
     return new Interval(typical.low(), Math.max(typical.high(), (double) ns(statistic)));
   }
 

@@ -47,7 +47,7 @@ record ZoneLoads(Requirement requirement, SettingTrials trials) {
     for (Layout layout : terms.otherLayouts()) {
       Candidate there =
           new Candidate(best.candidate().log().on(Optional.of(verified.in(layout))), false);
-      SettingLoad load = trials.load(there, best.ratePerSecond(), SettingTrials.Stage.SEARCH);
+      LoadTestResult load = trials.load(there, best.ratePerSecond(), SettingTrials.Stage.SEARCH);
       notes.add("With the %s: %s.".formatted(layout.zoning(w).words(), times(load)));
     }
     notes.add(home.stop(terms.n(), w).map(stop -> "While one zone is down, " + stop).orElse(""));
@@ -56,7 +56,7 @@ record ZoneLoads(Requirement requirement, SettingTrials trials) {
     return notes;
   }
 
-  private String times(SettingLoad load) {
+  private String times(LoadTestResult load) {
     if (load.failed()) {
       return load.wasStopped()
           ? "not measured (" + load.problem() + ")"

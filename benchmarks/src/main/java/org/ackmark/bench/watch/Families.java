@@ -26,7 +26,7 @@ final class Families {
 
   private final Map<Key, Family> families = new LinkedHashMap<>();
   private final Map<String, Integer> inFolder = new HashMap<>();
-  private final Recent<String, Family> byPath = new Recent<>(MAX_CACHED_PATHS, _ -> {});
+  private final LruMap<String, Family> byPath = new LruMap<>(MAX_CACHED_PATHS, _ -> {});
   private final Redactor redactor;
 
   Families(Redactor redactor) {

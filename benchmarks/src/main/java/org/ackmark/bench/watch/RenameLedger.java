@@ -62,7 +62,7 @@ final class RenameLedger {
   }
 
   private final Map<String, Tally> tallies = new LinkedHashMap<>();
-  private final Recent<String, Folder> folders = new Recent<>(MAX_FOLDERS, this::forget);
+  private final LruMap<String, Folder> folders = new LruMap<>(MAX_FOLDERS, this::forget);
   private final Redactor redactor;
   private long forgotten;
 

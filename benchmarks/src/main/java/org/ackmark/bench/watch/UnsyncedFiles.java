@@ -14,7 +14,7 @@ import org.ackmark.results.watch.SyncMethod;
 final class UnsyncedFiles {
   static final int MAX_FILES = 20_000;
 
-  private final Recent<Long, WrittenFile> files = new Recent<>(MAX_FILES, this::forget);
+  private final LruMap<Long, WrittenFile> files = new LruMap<>(MAX_FILES, this::forget);
   private final Set<WrittenFile> unsynced = new LinkedHashSet<>();
   private long lastWriteNs;
   private long forgotten;

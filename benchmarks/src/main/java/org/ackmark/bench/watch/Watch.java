@@ -30,18 +30,18 @@ record Watch(
 
   /** Blocks until the watch has ended. On return, also by an exception, nothing is traced. */
   WatchResult run(Start start, Redactor redactor) throws IOException, InterruptedException {
-    Ledger ledger = new Ledger(redactor);
-    Closing.End end;
+    CallAggregator ledger = new CallAggregator(redactor);
+    WatchResultBuilder.End end;
     try (ProgramTrace trace = ProgramTrace.attach(pid, ledger)) {
       if (!interrupted.getAsBoolean()) {
         start.run();
       }
       Ending ending = follow(trace, ledger.startNs);
       end =
-          new Closing.End(
+          new WatchResultBuilder.End(
               ending, trace.stop(), trace.processes(), trace.lostEvents(), trace.forgottenFiles());
     }
-    return new Closing(ledger).result(program, end);
+    return new WatchResultBuilder(ledger).result(program, end);
   }
 
   private Ending follow(ProgramTrace trace, long startNs) throws IOException, InterruptedException {

@@ -136,11 +136,11 @@ public final class WatchCommand extends ResultCommand {
 
   private ExitCode startAndWatch(Interruption interruption)
       throws IOException, InterruptedException {
-    HeldCommand.requireProgram(command.getFirst());
+    SuspendedCommand.requireProgram(command.getFirst());
     ProgramTrace.requirePossible();
     claimFolder();
     String program = NamePattern.fileName(command.getFirst());
-    try (HeldCommand held = HeldCommand.start(command)) {
+    try (SuspendedCommand held = SuspendedCommand.start(command)) {
       // No progress is shown: the terminal is the command's.
       Watch watch = new Watch(program, held.pid(), time, interruption::requested, _ -> {});
       WatchResult result = watch.run(held::release, redactor);

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.bench.machine.Surroundings;
+import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
@@ -351,7 +351,7 @@ class CompareCommandTest {
             .withArms(arms)
             .ended(RunStatus.COMPLETE, null, startedAt.plusSeconds(60));
     directory.write(run);
-    directory.write(Surroundings.read(KernelFiles.live(), List.of(folder), startedAt));
+    directory.write(EnvironmentReader.read(KernelFiles.live(), List.of(folder), startedAt));
     return directory;
   }
 

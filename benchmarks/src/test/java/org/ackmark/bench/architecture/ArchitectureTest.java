@@ -62,11 +62,11 @@ public class ArchitectureTest {
           "process.Tool",
           "crash.driver.DriverProcess",
           "crash.killed.VictimProcess",
-          "crash.power.Neighbour",
+          "crash.power.BackgroundSyncer",
           "measure.Worker",
           "replicas.etcd.EtcdMember",
           "replicas.node.NodeProcess",
-          "watch.HeldCommand");
+          "watch.SuspendedCommand");
 
   private static final ArchRule NO_CYCLE =
       slices().matching("org.ackmark.(**)").should().beFreeOfCycles();

@@ -53,7 +53,7 @@ class ForeignLogIT {
   }
 
   private void name(String provider) throws IOException {
-    Files.writeString(folder.resolve(LogPlaces.SERVICE), provider);
+    Files.writeString(folder.resolve(PluginPaths.SERVICE), provider);
   }
 
   private Invocation dryRun(String command, String... words) {
@@ -105,8 +105,8 @@ class ForeignLogIT {
     name("Outside");
     assertRefused("did you mean 'outside'?", "--log", "outsid");
     assertRefused("did you mean 'outside'?", "--variant", "outsid");
-    Files.delete(folder.resolve(LogPlaces.SERVICE));
-    assertRefused("no jar or directory in --log-path contains a file " + LogPlaces.SERVICE);
+    Files.delete(folder.resolve(PluginPaths.SERVICE));
+    assertRefused("no jar or directory in --log-path contains a file " + PluginPaths.SERVICE);
   }
 
   @ParameterizedTest
@@ -154,7 +154,7 @@ class ForeignLogIT {
     Path home = Files.createDirectory(folder.resolve("home"));
     Path own = SOURCE.compile(Files.createDirectories(home.resolve("plugins/own")));
     Files.createDirectory(home.resolve("plugins/other"));
-    assertEquals(List.of(own.toRealPath()), LogPlaces.of(List.of(own), List.of(home, home, own)));
+    assertEquals(List.of(own.toRealPath()), PluginPaths.of(List.of(own), List.of(home, home, own)));
   }
 
   @ParameterizedTest

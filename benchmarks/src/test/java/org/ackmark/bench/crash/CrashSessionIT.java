@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.ackmark.bench.crash.driver.Driver;
-import org.ackmark.bench.crash.driver.DriverPromise;
+import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.process.Interruption;
@@ -112,7 +112,7 @@ class CrashSessionIT {
     Path file =
         Files.writeString(
             folder.resolve("driver"), "case $1 in run) " + loop + ";; check) echo end 0;; esac");
-    Driver driver = Driver.of("sh " + file, "", DriverPromise.parse("nothing"), 60_000_000_000L);
+    Driver driver = Driver.of("sh " + file, "", DriverGuarantee.parse("nothing"), 60_000_000_000L);
     Path out = folder.resolve("out");
     CrashResult result =
         run(Optional.of(out), Optional.empty(), List.of(), Optional.of(driver), CrashClass.KILL);

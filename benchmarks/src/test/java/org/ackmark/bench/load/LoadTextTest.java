@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.limit.Samples;
 import org.ackmark.bench.measure.WarmUp;
-import org.ackmark.bench.measure.Warmth;
+import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.SessionOptions;
@@ -37,7 +37,7 @@ class LoadTextTest {
   private static final Latency RESPONSE =
       new Latency(612_000L, 1_410_000L, 4_100_000L, 9_000_000L, null);
 
-  private Warmth warmth = new Warmth(0.0, 0, 100_000, false, null);
+  private WarmUpStats warmth = new WarmUpStats(0.0, 0, 100_000, false, null);
   private Map<String, Long> counts =
       Map.of(
           "clampedValues", 2L,
@@ -130,7 +130,7 @@ class LoadTextTest {
 
   @Test
   void shouldNameAWorkingCompilerButNotForAGrossOverload() {
-    warmth = new Warmth(0.2, 0, 100_000, false, null);
+    warmth = new WarmUpStats(0.2, 0, 100_000, false, null);
     assertTrue(withAcknowledged(100_000).cold());
     assertEquals(Limit.Cause.COMPILER, withAcknowledged(90_000).limit().cause());
     assertNotEquals(Limit.Cause.COMPILER, withAcknowledged(10_000).limit().cause());

@@ -26,7 +26,7 @@ class MachineTest {
   }
 
   private static Environment machine(KernelFiles files) {
-    return Surroundings.read(files, List.of(), Instant.EPOCH);
+    return EnvironmentReader.read(files, List.of(), Instant.EPOCH);
   }
 
   private static Optional<Object> fact(Environment machine, String name) {
@@ -110,7 +110,7 @@ class MachineTest {
   @Test
   void shouldOmitFactsOfMissingFiles() {
     Environment nothing =
-        Surroundings.read(
+        EnvironmentReader.read(
             KernelFiles.under(root.resolve("none")), List.of(Path.of("/no/such")), Instant.EPOCH);
     assertEquals("unknown", nothing.kernel().release());
     assertNull(nothing.kernel().virtualization());
@@ -138,7 +138,7 @@ class MachineTest {
   void shouldKeepSecretsAndPathsOutOfTheArguments() {
     assertEquals(
         List.of("-Xmx2g", "-ea", "-agentlib:jdwp…", "-javaagent…", "-XX:HeapDumpPath=…"),
-        Surroundings.arguments(
+        EnvironmentReader.arguments(
             List.of(
                 "-Xmx2g",
                 "-Dpassword=secret",

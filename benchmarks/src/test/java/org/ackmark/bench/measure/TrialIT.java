@@ -121,7 +121,7 @@ class TrialIT {
     try (Trial trial =
         open(
             Variant.SYNC_FULL, ThreadKind.PLATFORM, 1, rules(WarmUp.AUTO, true, 0, false), disks)) {
-      Warmth warmth = trial.measure(trial.load(), 50 * MS, false).warmth();
+      WarmUpStats warmth = trial.measure(trial.load(), 50 * MS, false).warmth();
       assertTrue(warmth.warmUpCommits() > trial.target().log().appendedLsn(), warmth::toString);
       assertFalse(Files.exists(scratch.getFirst().getParent()));
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.BuildStep;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -117,7 +117,7 @@ class InstallationTest {
   @Test
   void shouldMendItsLinksAfterAVersionWasDeletedByHand() throws Exception {
     installation.install(archive("1"));
-    Folders.delete(installation.prefix().resolve("lib/ackmark"));
+    DirectoryTrees.delete(installation.prefix().resolve("lib/ackmark"));
     assertEquals(List.of(), installation.install(archive("2")));
     assertEquals("2", Files.readString(installation.prefix().resolve("share/man/ackmark.1")));
   }

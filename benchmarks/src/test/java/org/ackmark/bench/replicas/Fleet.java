@@ -1,11 +1,11 @@
 package org.ackmark.bench.replicas;
 
 import org.ackmark.bench.replicas.node.Closing;
-import org.ackmark.bench.replicas.node.HeldPort;
+import org.ackmark.bench.replicas.node.ReservedPort;
 import org.ackmark.bench.replicas.node.Namespace;
 import org.ackmark.bench.replicas.node.NodeProcess;
 import org.ackmark.bench.replicas.node.Names;
-import org.ackmark.bench.replicas.node.ReplicaPart;
+import org.ackmark.bench.replicas.node.ReplicaConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -80,7 +80,7 @@ final class Fleet implements AutoCloseable {
           starts.add(() -> NodeProcess.in(namespace, node, directory, SECRET));
         } else {
           starts.add(
-              () -> NodeProcess.here(fleet.own.keep(new HeldPort()), node, directory, SECRET));
+              () -> NodeProcess.here(fleet.own.keep(new ReservedPort()), node, directory, SECRET));
         }
       }
       fleet.start(starts);
@@ -130,7 +130,7 @@ final class Fleet implements AutoCloseable {
   }
 
   private KeyValue registers(Quorum quorum) throws Exception {
-    open(ReplicaPart.Role.REGISTERS);
+    open(ReplicaConfig.Role.REGISTERS);
     LogStore copy =
         LogStore.open(disk(), LogOpener.of(SMALL), StoreOptions.DEFAULTS.withLevel(Level.SYNCED));
     opened.add(copy);
@@ -147,7 +147,7 @@ final class Fleet implements AutoCloseable {
   }
 
   private KeyValue onLog(Quorum quorum) throws Exception {
-    open(ReplicaPart.Role.FOLLOWER);
+    open(ReplicaConfig.Role.FOLLOWER);
     while (true) {
       try {
         return led(nodes, quorum, timeout, disk());
@@ -207,10 +207,10 @@ final class Fleet implements AutoCloseable {
     return store;
   }
 
-  private void open(ReplicaPart.Role role) throws IOException, InterruptedException {
+  private void open(ReplicaConfig.Role role) throws IOException, InterruptedException {
     for (NodeId node : nodes.elsewhere()) {
       nodes.open(
-          node, new ReplicaPart(role, SMALL, Level.SYNCED, role == ReplicaPart.Role.FOLLOWER));
+          node, new ReplicaConfig(role, SMALL, Level.SYNCED, role == ReplicaConfig.Role.FOLLOWER));
     }
   }
 

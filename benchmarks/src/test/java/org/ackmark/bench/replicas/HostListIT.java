@@ -1,11 +1,11 @@
 package org.ackmark.bench.replicas;
 
 import org.ackmark.bench.replicas.spec.Hosts;
-import org.ackmark.bench.replicas.node.HeldPort;
+import org.ackmark.bench.replicas.node.ReservedPort;
 import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.bench.replicas.node.NodeServer;
 import org.ackmark.bench.replicas.node.Names;
-import org.ackmark.bench.replicas.node.ReplicaPart;
+import org.ackmark.bench.replicas.node.ReplicaConfig;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -33,9 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class HostListIT {
   private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
-  private static final ReplicaPart FOLLOWER =
-      new ReplicaPart(
-          ReplicaPart.Role.FOLLOWER,
+  private static final ReplicaConfig FOLLOWER =
+      new ReplicaConfig(
+          ReplicaConfig.Role.FOLLOWER,
           WalOptions.of(Variant.GROUP).withSegmentBytes(1 << 20),
           Level.SYNCED,
           false);
@@ -47,7 +47,7 @@ class HostListIT {
     Path odd = Files.createDirectories(folder.resolve("it's a $(touch pwned) folder"));
     Path secret = Files.writeString(odd.resolve("the secret"), "a secret of the tests alone");
     Path directory = odd.resolve("the data");
-    try (HeldPort port = new HeldPort()) {
+    try (ReservedPort port = new ReservedPort()) {
       Host host =
           new Host(1, "127.0.0.1", port.number(), "me@there", program(odd), directory.toString());
       Hosts hosts = new Hosts(List.of(host), secret.toString(), null, TimeUnit.SECONDS.toNanos(60));
@@ -89,7 +89,7 @@ class HostListIT {
 
   @Test
   void shouldSayWhichHostDoesNotAnswer() throws Exception {
-    try (HeldPort port = new HeldPort()) {
+    try (ReservedPort port = new ReservedPort()) {
       Hosts hosts = new Hosts(List.of(host("127.0.0.1", port.number())), null, null, TIMEOUT_NS);
       NodeException failed = assertThrows(NodeException.class, () -> HostList.describe(hosts));
       String said = failed.getMessage();

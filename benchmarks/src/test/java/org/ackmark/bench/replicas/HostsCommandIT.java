@@ -1,6 +1,6 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.node.HeldPort;
+import org.ackmark.bench.replicas.node.ReservedPort;
 import org.ackmark.bench.replicas.node.NodeServer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -98,8 +98,8 @@ class HostsCommandIT {
 
   @Test
   void shouldReportANodeThatDoesNotAnswer() throws Exception {
-    try (HeldPort one = new HeldPort();
-        HeldPort two = new HeldPort()) {
+    try (ReservedPort one = new ReservedPort();
+        ReservedPort two = new ReservedPort()) {
       Path hosts = TwoNodes.hosts(path("hosts.yaml"), null, one.number(), two.number());
       requireRefused(5, "has not answered for 1 s: can't be reached", run(), hosts);
       requireRefused(5, "has not answered for 1 s: can't be reached", check(), hosts);

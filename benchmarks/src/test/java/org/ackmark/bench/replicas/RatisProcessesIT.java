@@ -6,7 +6,7 @@ import org.ackmark.bench.replicas.spec.Link;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.quorum.RecordedClients;
 import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.bench.replicas.spec.RatisWays;
+import org.ackmark.bench.replicas.spec.RatisModes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -48,7 +48,7 @@ class RatisProcessesIT {
             Placement.PROCESSES,
             Link.PLAIN,
             fault,
-            new RatisWays(RatisSync.FORCED, reads),
+            new RatisModes(RatisSync.FORCED, reads),
             null);
     WalOptions unused = WalOptions.of(Variant.GROUP);
     return new Replicas(replication, unused, folder.path(), PosixDisk::new, null);

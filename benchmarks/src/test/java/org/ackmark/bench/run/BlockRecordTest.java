@@ -85,7 +85,7 @@ class BlockRecordTest {
             new ForkResult(metrics, 1, null, null),
             Latency.none(),
             Conditions.unknown(),
-            new ClosedLoopLimit(2, null, new WriteCaps(null, null), false, false))
+            new ClosedLoopBottleneck(2, null, new WriteCaps(null, null), false, false))
         .between(
             syncs ? Long.valueOf(disturbed ? 10 * USUAL_NS : USUAL_NS) : null,
             syncs ? Long.valueOf(USUAL_NS) : null);

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.bench.machine.Surroundings;
+import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.bench.session.SessionOptions;
@@ -52,7 +52,7 @@ class KnownLossesTest {
   /** A run of costs, and one of crashes: what async loses on a simulated disk. */
   @BeforeEach
   void store() throws IOException {
-    Environment environment = Surroundings.read(KernelFiles.live(), List.of(folder), NOW);
+    Environment environment = EnvironmentReader.read(KernelFiles.live(), List.of(folder), NOW);
     results = RunDirectory.create(folder.resolve("costs"), NOW, "quick", Redactor.none());
     results.write(run(results.id()));
     results.write(environment);

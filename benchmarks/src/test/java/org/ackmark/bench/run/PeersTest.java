@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ackmark.bench.command.ForeignLogOptions;
+import org.ackmark.bench.command.ThirdPartyLogOptions;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.session.SessionOptions;
@@ -61,7 +61,7 @@ class PeersTest {
   @Test
   void shouldNeedThemForNoOtherProfile() {
     for (String profile : new String[] {null, "quick", "./peers.yaml"}) {
-      assertEquals(Optional.empty(), new ForeignLogOptions().addPeersIfNamed(profile));
+      assertEquals(Optional.empty(), new ThirdPartyLogOptions().addPeersIfNamed(profile));
     }
   }
 }

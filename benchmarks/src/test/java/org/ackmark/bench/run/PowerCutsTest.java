@@ -16,7 +16,7 @@ import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.simulated.SimulatedLab;
 import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.bench.machine.Surroundings;
+import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.bench.process.Interruption;
 import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.bench.session.Recording;
@@ -65,7 +65,7 @@ class PowerCutsTest {
             null, // a simulation needs no directory
             results,
             run(NOW),
-            Surroundings.read(KernelFiles.live(), List.of(folder), NOW),
+            EnvironmentReader.read(KernelFiles.live(), List.of(folder), NOW),
             new RunConsole(new PrintStream(notes, true, StandardCharsets.UTF_8), false),
             interruption);
   }

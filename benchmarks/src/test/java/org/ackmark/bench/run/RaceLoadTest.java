@@ -10,7 +10,7 @@ import java.util.Set;
 import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.answer.Rivals;
+import org.ackmark.results.answer.ThirdPartyComparison;
 import org.junit.jupiter.api.Test;
 
 class RaceLoadTest {
@@ -35,7 +35,7 @@ class RaceLoadTest {
             List.of(),
             new ArmChoice(Optional.empty(), List.of(), false),
             OptionalLong.of(1));
-    Rivals.Peak peak = new Rivals.Peak(200_000, 1024, Set.of("group", "group-growing"));
+    ThirdPartyComparison.Peak peak = new ThirdPartyComparison.Peak(200_000, 1024, Set.of("group", "group-growing"));
     return RaceLoad.plan(race, peak, 50, RESULTS);
   }
 

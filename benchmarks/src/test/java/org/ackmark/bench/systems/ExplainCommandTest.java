@@ -12,7 +12,7 @@ import java.util.Set;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.cli.RecordedRun;
 import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.bench.machine.Surroundings;
+import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.results.files.RunDirectory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +56,6 @@ class ExplainCommandTest {
 
   private void measuredHere(Path run) {
     RunDirectory.open(run)
-        .write(Surroundings.read(KernelFiles.live(), List.of(runs), RecordedRun.START));
+        .write(EnvironmentReader.read(KernelFiles.live(), List.of(runs), RecordedRun.START));
   }
 }

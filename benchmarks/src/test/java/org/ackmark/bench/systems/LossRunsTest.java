@@ -41,10 +41,10 @@ class LossRunsTest {
   private final CrashNotes notes = new CrashNotes(stage -> {}, detail -> {});
 
   private LossRuns begin(long leftNs) {
-    return begin(Urgency.LOSING, leftNs);
+    return begin(RunPriority.LOSING, leftNs);
   }
 
-  private LossRuns begin(Urgency urgency, long leftNs) {
+  private LossRuns begin(RunPriority urgency, long leftNs) {
     long endNs = System.nanoTime() + leftNs;
     LossRuns runs =
         new LossRuns(
@@ -147,7 +147,7 @@ class LossRunsTest {
   private int controlsOn(String kernel) {
     CrashNotes fresh = new CrashNotes(stage -> {}, detail -> {});
     new LossRuns(
-            CrashClass.POWER, FileSystemType.EXT4, Urgency.LOSING, folder, WORK, kernel, 0, fresh)
+            CrashClass.POWER, FileSystemType.EXT4, RunPriority.LOSING, folder, WORK, kernel, 0, fresh)
         .addControls(measured());
     return fresh.controls().size();
   }
@@ -163,12 +163,12 @@ class LossRunsTest {
 
   @Test
   void shouldLeaveTimeForOtherFileSystemsAfterAFewRuns() {
-    LossRuns runs = begin(Urgency.HARDLY_TRIED, Long.MAX_VALUE / 2);
+    LossRuns runs = begin(RunPriority.HARDLY_TRIED, Long.MAX_VALUE / 2);
     for (var next = runs.next(); next.isPresent(); next = runs.next()) {
       crash(next.get());
     }
     assertEquals(3, measured().losses().getFirst().runs().size());
-    assertTrue(begin(Urgency.LOST_NOTHING, Long.MAX_VALUE / 2).next().isPresent());
+    assertTrue(begin(RunPriority.LOST_NOTHING, Long.MAX_VALUE / 2).next().isPresent());
   }
 
   private LossRuns beginFaults() {
@@ -177,7 +177,7 @@ class LossRunsTest {
         new LossRuns(
             CrashClass.EIO,
             FileSystemType.EXT4,
-            Urgency.LOSING,
+            RunPriority.LOSING,
             folder,
             WORK,
             "Linux 6.18",

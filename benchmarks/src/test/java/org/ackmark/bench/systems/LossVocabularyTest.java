@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.ackmark.bench.crash.driver.DriverPromise;
+import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlReader;
 import org.ackmark.bench.objective.Loss;
@@ -99,7 +99,7 @@ class LossVocabularyTest {
 
   @Test
   void shouldReadAPromiseInTheSameWords() {
-    assertEquals("kernel,1s,order", DriverPromise.parse("OS, 1s, Order").text());
-    assertEquals("nothing", DriverPromise.parse("none").text());
+    assertEquals("kernel,1s,order", DriverGuarantee.parse("OS, 1s, Order").text());
+    assertEquals("nothing", DriverGuarantee.parse("none").text());
   }
 }

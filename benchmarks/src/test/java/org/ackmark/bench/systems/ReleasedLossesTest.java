@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.ackmark.bench.crash.driver.Driver;
-import org.ackmark.bench.crash.driver.DriverPromise;
+import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.crash.power.Reproducer;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashResult;
@@ -48,7 +48,7 @@ class ReleasedLossesTest {
   @Test
   void shouldNotChangeThePromiseOfAKeptDriverState() throws IOException {
     Driver driver = Reproducer.read(RELEASED.resolve("driver/power-unsynced-ext4-2.gz")).driver();
-    assertEquals(DriverPromise.parse("process,1ms,order"), driver.promise());
+    assertEquals(DriverGuarantee.parse("process,1ms,order"), driver.promise());
     assertEquals(LossBound.NOTHING, driver.log().mayLose(CrashClass.KILL));
     assertEquals(LossBound.ofTime(MS), driver.log().mayLose(CrashClass.POWER));
     assertEquals(rows("driver").getFirst().log(), driver.log());

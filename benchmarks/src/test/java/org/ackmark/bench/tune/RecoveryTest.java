@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.Compression;
 import org.ackmark.bench.machine.PageCache;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,7 +39,7 @@ class RecoveryTest {
       String note = Recovery.measured(folder, WITHIN_NS, 4096).note(1000);
       assertTrue(note.contains("could not be evicted from the page cache"), note);
     } finally {
-      Folders.delete(folder);
+      DirectoryTrees.delete(folder);
     }
   }
 }

@@ -50,7 +50,7 @@ final class SimulatedTrials implements SettingTrials {
   private final Set<Integer> hiccups = new HashSet<>();
   private ToDoubleFunction<WalOptions> model; // null for the times that log() has set
   private ToDoubleFunction<WalOptions> median; // null for half of the p99
-  private IntFunction<SettingLoad> given; // null if the verification is simulated, too
+  private IntFunction<LoadTestResult> given; // null if the verification is simulated, too
   private double stallChance;
   private double stallFactor;
   private long overheadNs = 2_500_000_000L;
@@ -119,8 +119,8 @@ final class SimulatedTrials implements SettingTrials {
     return inTime;
   }
 
-  static SettingLoad held(long p99Ns) {
-    return new SettingLoad(0, 20_000, response(p99Ns / 2, p99Ns), null, false);
+  static LoadTestResult held(long p99Ns) {
+    return new LoadTestResult(0, 20_000, response(p99Ns / 2, p99Ns), null, false);
   }
 
   /** Sets the p99 that a log shows in short trials only. */
@@ -147,7 +147,7 @@ final class SimulatedTrials implements SettingTrials {
   }
 
   /** Sets the result of each load of the verification, counted from 0. */
-  SimulatedTrials verifying(IntFunction<SettingLoad> results) {
+  SimulatedTrials verifying(IntFunction<LoadTestResult> results) {
     given = results;
     return this;
   }
@@ -159,11 +159,11 @@ final class SimulatedTrials implements SettingTrials {
   }
 
   @Override
-  public SettingLoad load(Candidate candidate, long ratePerSecond, Stage stage) {
+  public LoadTestResult load(Candidate candidate, long ratePerSecond, Stage stage) {
     long setupNs = (long) (overheadNs * (0.8 + 0.4 * random.nextDouble()));
     if (!spend(setupNs + budget.windowNs(stage, ratePerSecond))) {
       stoppedLoads++;
-      return SettingLoad.stopped(ratePerSecond);
+      return LoadTestResult.stopped(ratePerSecond);
     }
     loads++;
     WalOptions options = candidate.options();
@@ -196,13 +196,13 @@ final class SimulatedTrials implements SettingTrials {
     LatencyHistogram times =
         stage == Stage.VERIFICATION && stallChance > 0 ? histogram(response) : null;
     return ratePerSecond > held || hiccups.contains(loads)
-        ? new SettingLoad(
+        ? new LoadTestResult(
             loads,
             ratePerSecond,
             response(500_000_000, 1_000_000_000),
             "missed its rate",
             disturbed)
-        : new SettingLoad(loads, ratePerSecond, response, null, disturbed, null, times);
+        : new LoadTestResult(loads, ratePerSecond, response, null, disturbed, null, times);
   }
 
   private static LatencyHistogram histogram(Latency response) {
@@ -231,7 +231,7 @@ final class SimulatedTrials implements SettingTrials {
   }
 
   @Override
-  public List<SettingLoad> judged(List<SettingLoad> loads) {
+  public List<LoadTestResult> judged(List<LoadTestResult> loads) {
     return loads;
   }
 }

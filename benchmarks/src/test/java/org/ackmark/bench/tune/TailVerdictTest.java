@@ -34,22 +34,22 @@ class TailVerdictTest {
   private static final long MS = 1_000_000;
   private static final String MAX = "max<500ms,800/s";
   private static final String P99 = "p99<10ms,800/s";
-  private static final SettingLoad QUICK = stalled(0, null);
-  private static final SettingLoad STALLED = stalled(30, null);
-  private static final SettingLoad PAUSED = stalled(30, Interference.PAUSES);
+  private static final LoadTestResult QUICK = stalled(0, null);
+  private static final LoadTestResult STALLED = stalled(30, null);
+  private static final LoadTestResult PAUSED = stalled(30, Interference.PAUSES);
 
   /** Returns a load in which that share of the records takes 900 ms, and the others 2 ms. */
-  private static SettingLoad stalled(long percent, Interference cause) {
+  private static LoadTestResult stalled(long percent, Interference cause) {
     LatencyHistogram times = new LatencyHistogram();
     times.record(2 * MS, 24 * (100 - percent));
     if (percent > 0) {
       times.record(900 * MS, 24 * percent);
     }
-    return new SettingLoad(0, 800, times.latency(), null, false, cause, times);
+    return new LoadTestResult(0, 800, times.latency(), null, false, cause, times);
   }
 
   /** Tunes on a machine whose loads of the verification, counted from 0, are given. */
-  private static TuneResult tune(String requirement, IntFunction<SettingLoad> loads) {
+  private static TuneResult tune(String requirement, IntFunction<LoadTestResult> loads) {
     Requirement asked = Requirement.parse(requirement);
     Candidates all =
         Candidates.of(asked, new Candidates.Facts(200_000, null, 4096), Optional.empty());
@@ -59,7 +59,7 @@ class TailVerdictTest {
         .of(machine.tune(all, budget.budgetNs(), Map.of()));
   }
 
-  private static IntFunction<SettingLoad> inFirstBlock(SettingLoad load) {
+  private static IntFunction<LoadTestResult> inFirstBlock(LoadTestResult load) {
     return number -> number < TimeBudget.FINALISTS ? load : QUICK;
   }
 
@@ -88,16 +88,16 @@ class TailVerdictTest {
 
   @Test
   void shouldNotConfirmAPercentileWhoseHistogramIsLost() {
-    SettingLoad lost = new SettingLoad(0, 800, stalled(2, null).response(), null, false);
+    LoadTestResult lost = new LoadTestResult(0, 800, stalled(2, null).response(), null, false);
     assertAnswer(Outcome.INCONCLUSIVE, "p99 900 ms", tune(P99, inFirstBlock(lost)));
   }
 
   @Test
   void shouldNotOutvoteAFailedLoad() {
-    SettingLoad failed = new SettingLoad(0, 800, Latency.none(), "the log hung", false);
+    LoadTestResult failed = new LoadTestResult(0, 800, Latency.none(), "the log hung", false);
     assertAnswer(Outcome.NOT_MET, "the log hung", tune("800/s", inFirstBlock(failed)));
     assertAnswer(Outcome.NOT_MET, "the log hung", tune(MAX, inFirstBlock(failed)));
-    SettingLoad behind = new SettingLoad(0, 800, QUICK.response(), "missed its rate", false);
+    LoadTestResult behind = new LoadTestResult(0, 800, QUICK.response(), "missed its rate", false);
     assertAnswer(Outcome.MET, "The objective was missed in 1 of", tune(MAX, inFirstBlock(behind)));
   }
 
@@ -111,12 +111,12 @@ class TailVerdictTest {
 
   @Test
   void shouldNotRecommendTheFinalistThatAStallHappenedToSpare() {
-    for (SettingLoad stall : List.of(STALLED, PAUSED, PAUSED.disturbed(true))) {
+    for (LoadTestResult stall : List.of(STALLED, PAUSED, PAUSED.disturbed(true))) {
       for (int hit : List.of(0, 1, 4, 9)) {
         assertAnswer(Outcome.INCONCLUSIVE, "900 ms", tune(MAX, n -> n == hit ? stall : QUICK));
       }
     }
-    IntFunction<SettingLoad> alwaysTheSecond = n -> n % 4 == 1 || n % 4 == 2 ? STALLED : QUICK;
+    IntFunction<LoadTestResult> alwaysTheSecond = n -> n % 4 == 1 || n % 4 == 2 ? STALLED : QUICK;
     assertAnswer(Outcome.MET, "max 2.00 ms", tune(MAX, alwaysTheSecond));
   }
 
@@ -146,9 +146,9 @@ class TailVerdictTest {
 
   @Test
   void shouldNotSayNoBecauseOfTheCompiler() {
-    SettingLoad slow = stalled(60, Interference.COMPILER);
-    SettingLoad missed =
-        new SettingLoad(0, 800, slow.response(), "missed", false, Interference.COMPILER, null);
+    LoadTestResult slow = stalled(60, Interference.COMPILER);
+    LoadTestResult missed =
+        new LoadTestResult(0, 800, slow.response(), "missed", false, Interference.COMPILER, null);
     assertAnswer(Outcome.INCONCLUSIVE, "JIT compilation may be the cause", tune(P99, _ -> slow));
     assertAnswer(
         Outcome.INCONCLUSIVE, "JIT compilation may be the cause", tune("800/s", _ -> missed));

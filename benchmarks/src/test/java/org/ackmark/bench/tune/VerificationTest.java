@@ -46,7 +46,7 @@ class VerificationTest {
     List<VerifiedSetting> verified =
         verify(machine().hiccup(1).hiccup(2).disturbed(load -> load == 1), 5 * MINUTE_NS);
     assertEquals(Outcome.MET, verified.getFirst().outcome());
-    assertTrue(verified.getFirst().blocks().stream().allMatch(SettingLoad::held));
+    assertTrue(verified.getFirst().blocks().stream().allMatch(LoadTestResult::held));
     assertEquals(1, verified.getFirst().disturbed());
     assertEquals(1, verified.getLast().disturbed(), "the block is left out for both");
   }
@@ -63,16 +63,16 @@ class VerificationTest {
   void shouldDistinguishAFinalStallFromAnOverload() {
     Latency stalled = new Latency(MS / 5, 55 * MS, null, 60 * MS, "too few values");
     Latency overloaded = new Latency(30 * MS, 59 * MS, null, 60 * MS, "too few values");
-    assertTrue(SettingLoad.isAllowedStall(60 * MS, stalled, EASY.slo()));
-    assertFalse(SettingLoad.isAllowedStall(60 * MS, overloaded, EASY.slo()));
-    assertFalse(SettingLoad.isAllowedStall(300 * MS, stalled, EASY.slo()));
-    assertFalse(SettingLoad.isAllowedStall(60 * MS, stalled, Optional.empty()));
+    assertTrue(LoadTestResult.isAllowedStall(60 * MS, stalled, EASY.slo()));
+    assertFalse(LoadTestResult.isAllowedStall(60 * MS, overloaded, EASY.slo()));
+    assertFalse(LoadTestResult.isAllowedStall(300 * MS, stalled, EASY.slo()));
+    assertFalse(LoadTestResult.isAllowedStall(60 * MS, stalled, Optional.empty()));
   }
 
   @Test
   void shouldNotTakeTooFewValuesForAnEndlessWait() {
     Latency few = new Latency(MS, null, null, 3 * MS, "too few values");
-    assertEquals(3 * MS, new SettingLoad(0, 500, few, null, false).ns(Slo.Statistic.P99));
-    assertEquals(SettingLoad.FAILED_NS, SettingLoad.stopped(500).ns(Slo.Statistic.P99));
+    assertEquals(3 * MS, new LoadTestResult(0, 500, few, null, false).ns(Slo.Statistic.P99));
+    assertEquals(LoadTestResult.FAILED_NS, LoadTestResult.stopped(500).ns(Slo.Statistic.P99));
   }
 }

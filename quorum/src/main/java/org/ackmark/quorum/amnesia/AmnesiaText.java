@@ -18,12 +18,13 @@ public final class AmnesiaText {
         A write is acknowledged at %s by W of N replicas. Then k of them crash and lose their unsynced
         data. The tables show the smallest R for which every read returns the write (-: none):
         %s
-        The rule R + W - k > N held for %,d of %,d combinations of N, R, W and k;
+        The rule %s held for %,d of %,d combinations of N, R, W and k;
         %,d of them can lose a write. Restart scenarios tested: %,d
         """,
         level,
         MinReads.render("k", cells.stream().map(AmnesiaText::result).toList()),
-        cells.stream().filter(AmnesiaCell::asPredicted).count(),
+        level == Level.SYNCED ? "R + W > N" : "R + W - k > N",
+cells.stream().filter(AmnesiaCell::asPredicted).count(),
         cells.size(),
         cells.stream().filter(cell -> !cell.foundSafe()).count(),
         cells.stream().mapToLong(AmnesiaCell::tried).sum());

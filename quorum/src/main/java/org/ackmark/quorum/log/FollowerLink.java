@@ -2,7 +2,7 @@ package org.ackmark.quorum.log;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.ackmark.quorum.log.Flights.Flight;
+import org.ackmark.quorum.log.InFlightRequests.Flight;
 import org.ackmark.quorum.log.LogReply.Failed;
 import org.ackmark.quorum.log.LogReply.Refused;
 import org.ackmark.quorum.log.LogReply.Stands;
@@ -30,7 +30,7 @@ final class FollowerLink {
   private final NodeId node;
   private final SnapshotSender shipping;
 
-  private final Flights flights; // guarded by this, as is all below
+  private final InFlightRequests flights; // guarded by this, as is all below
   private ReplicaStatus standing; // null before the first reply
   private boolean greeted; // has reported its state in this term
   private boolean adopted;
@@ -47,7 +47,7 @@ final class FollowerLink {
     this.lead = lead;
     this.node = node;
     this.shipping = new SnapshotSender(lead, this);
-    this.flights = new Flights(cluster.options().windowBytes());
+    this.flights = new InFlightRequests(cluster.options().windowBytes());
     this.heardNs = cluster.timer().nowNs();
   }
 

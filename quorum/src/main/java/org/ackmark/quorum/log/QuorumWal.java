@@ -55,13 +55,13 @@ public final class QuorumWal implements Wal {
   private final Leader leader;
   private final AtomicBoolean closed = new AtomicBoolean();
   private final Reads reads;
-  private final CutGate gate;
+  private final TruncationLock gate;
 
   private QuorumWal(LogCluster cluster, Replica own, Rules rules) {
     this.cluster = cluster;
     this.own = own;
     this.leader = new Leader(cluster, own, rules);
-    this.gate = new CutGate(cluster.workers());
+    this.gate = new TruncationLock(cluster.workers());
     this.reads = new Reads(leader, own.log(), gate, closed::get);
     requireReachable(cluster.quorum().level());
   }

@@ -22,9 +22,9 @@ final class Reads {
   private final BooleanSupplier closing;
   private final Leader leader;
   private final Wal own;
-  private final CutGate gate;
+  private final TruncationLock gate;
 
-  Reads(Leader leader, Wal own, CutGate gate, BooleanSupplier closing) {
+  Reads(Leader leader, Wal own, TruncationLock gate, BooleanSupplier closing) {
     this.closing = closing;
     this.leader = leader;
     this.own = own;

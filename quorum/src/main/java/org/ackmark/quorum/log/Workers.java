@@ -39,7 +39,7 @@ public interface Workers extends AutoCloseable {
           background.close();
           completions.close();
         };
-    return new GivenWorkers(completions, background, true, closing);
+    return new ExecutorWorkers(completions, background, true, closing);
   }
 
   /**
@@ -58,6 +58,6 @@ public interface Workers extends AutoCloseable {
   /** Returns workers that run everything on the timer's thread without delay, for simulations. */
   static Workers on(Timer timer) {
     Executor timed = task -> timer.schedule(0, task);
-    return new GivenWorkers(timed, timed, false, () -> {});
+    return new ExecutorWorkers(timed, timed, false, () -> {});
   }
 }

@@ -73,7 +73,7 @@ public final class RegisterStore implements KeyValue {
       throw new IllegalArgumentException("incarnation=" + incarnation);
     }
     CoordinatorContext means = new CoordinatorContext(self, options, network, timer);
-    TagGuard guard = new TagGuard(self.number(), incarnation);
+    TagGenerator guard = new TagGenerator(self.number(), incarnation);
     this(means, Tagging.of(means, guard), Repair.of(means));
   }
 

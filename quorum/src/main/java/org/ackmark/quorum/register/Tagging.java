@@ -14,7 +14,7 @@ interface Tagging {
   /** Returns a tag that this coordinator has never used before. */
   CompletionStage<Tag> next(Bytes key, long deadlineNs);
 
-  static Tagging of(CoordinatorContext means, TagGuard guard) {
+  static Tagging of(CoordinatorContext means, TagGenerator guard) {
     return switch (means.options().protocol()) {
       case LWW -> byClock(means, guard);
       case ABD -> byQuery(means, guard, means.options().quorum().r());
@@ -22,13 +22,13 @@ interface Tagging {
   }
 
   /** Uses the writer's wall clock, whatever tags the replicas hold. */
-  static Tagging byClock(CoordinatorContext means, TagGuard guard) {
+  static Tagging byClock(CoordinatorContext means, TagGenerator guard) {
     return (key, deadlineNs) ->
         CompletableFuture.completedStage(guard.at(means.timer().wallMicros()));
   }
 
   /** Uses a tag above the highest one that {@code replicas} replicas hold. */
-  static Tagging byQuery(CoordinatorContext means, TagGuard guard, int replicas) {
+  static Tagging byQuery(CoordinatorContext means, TagGenerator guard, int replicas) {
     HedgeDelay hedge = HedgeDelay.of(means.options().hedging());
     return (key, deadlineNs) ->
         new Round<>(means, Phase.QUERY_TAG, RegisterMessage.TagHeld.class, replicas)

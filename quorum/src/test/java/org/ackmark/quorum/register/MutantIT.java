@@ -67,7 +67,7 @@ class MutantIT {
 
   private static RegisterStore correct(CoordinatorContext means, int writer, int incarnation) {
     return new RegisterStore(
-        means, Tagging.of(means, new TagGuard(writer, incarnation)), Repair.of(means));
+        means, Tagging.of(means, new TagGenerator(writer, incarnation)), Repair.of(means));
   }
 
   @FunctionalInterface
@@ -79,28 +79,28 @@ class MutantIT {
     return setup.coordinating((means, incarnation) ->
         new RegisterStore(
             means,
-            Tagging.of(means, new TagGuard(means.self().number(), incarnation)),
+            Tagging.of(means, new TagGenerator(means.self().number(), incarnation)),
             repairing.of(means)));
   }
 
   @FunctionalInterface
   private interface TaggingOf {
-    Tagging of(CoordinatorContext means, TagGuard guard);
+    Tagging of(CoordinatorContext means, TagGenerator guard);
   }
 
   private static Setup tagging(Setup setup, TaggingOf tagging) {
     return setup.coordinating((means, incarnation) ->
         new RegisterStore(
             means,
-            tagging.of(means, new TagGuard(means.self().number(), incarnation)),
+            tagging.of(means, new TagGenerator(means.self().number(), incarnation)),
             Repair.of(means)));
   }
 
-  private static Tagging byMajority(CoordinatorContext means, TagGuard guard) {
+  private static Tagging byMajority(CoordinatorContext means, TagGenerator guard) {
     return Tagging.byQuery(means, guard, 2);
   }
 
-  private static Tagging byCounting(TagGuard guard) {
+  private static Tagging byCounting(TagGenerator guard) {
     return (key, deadlineNs) -> CompletableFuture.completedStage(guard.above(Tag.NONE));
   }
 
@@ -108,7 +108,7 @@ class MutantIT {
   private static RegisterStore reusing(CoordinatorContext means, int incarnation) {
     Tagging tagging =
         (key, deadlineNs) ->
-            Tagging.byQuery(means, new TagGuard(means.self().number(), incarnation), 2)
+            Tagging.byQuery(means, new TagGenerator(means.self().number(), incarnation), 2)
                 .next(key, deadlineNs);
     return new RegisterStore(means, tagging, Repair.of(means));
   }

@@ -51,8 +51,8 @@ class TagTest {
 
   @Test
   void shouldNeverMakeTheSameTagTwice() {
-    TagGuard counting = new TagGuard(3, 1);
-    TagGuard timed = new TagGuard(3, 0);
+    TagGenerator counting = new TagGenerator(3, 1);
+    TagGenerator timed = new TagGenerator(3, 0);
     Set<Tag> made = new HashSet<>();
     for (int i = 0; i < 100; i++) {
       assertTrue(made.add(counting.above(Tag.abd(5, 9, 9))));

@@ -120,7 +120,7 @@ class MisbehavingPeerIT {
 
   /** Each alone would be in the way for as long as a handshake may take. */
   @Test
-  void shouldLetThoseInWhoGoOnWhileThousandsSayNothing() throws Exception {
+  void shouldServeClientsDespiteIdleConnections() throws Exception {
     TcpNetwork early = client();
     Deque<RawPeer> silent = new ArrayDeque<>();
     for (int i = 0; i < 3_000; i++) {

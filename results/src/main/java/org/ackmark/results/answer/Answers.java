@@ -34,7 +34,7 @@ public record Answers(List<Answer> all, List<String> notes) {
 
   /** Returns the recommendations for single logs; none if it compares builds or has no commits. */
   static Answers of(Run run, List<Observation> observations, Losses losses) {
-    List<Contender> contenders = run.arms() == null ? Contender.of(observations) : List.of();
+    List<CandidateLog> contenders = run.arms() == null ? CandidateLog.of(observations) : List.of();
     return contenders.isEmpty()
         ? new Answers(List.of(), List.of())
         : new Choices(run, contenders, losses).answers();

@@ -13,11 +13,11 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Run;
-import org.ackmark.results.answer.Contender.LoadLevel;
+import org.ackmark.results.answer.CandidateLog.LoadLevel;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossBound;
-import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.text.Phrases;
 
@@ -35,17 +35,17 @@ final class Choices {
   private static final MathContext DIGITS = new MathContext(3); // the fourth digit is noise
 
   private final Run run;
-  private final List<Contender> contenders;
+  private final List<CandidateLog> contenders;
   private final Losses losses;
 
-  Choices(Run run, List<Contender> contenders, Losses losses) {
+  Choices(Run run, List<CandidateLog> contenders, Losses losses) {
     this.run = run;
     this.contenders = contenders;
     this.losses = losses;
   }
 
   /** The log chosen for one load, and the logs that are as fast. */
-  private record Choice(Contender taken, List<Contender> alike) {}
+  private record Choice(CandidateLog taken, List<CandidateLog> alike) {}
 
   Answers answers() {
     List<String> notes = new ArrayList<>();
@@ -75,20 +75,20 @@ final class Choices {
   }
 
   /** Returns whether a log keeps its guarantee and its results are valid. */
-  private boolean counts(Contender contender) {
+  private boolean counts(CandidateLog contender) {
     return contender.valid()
         && losses.broken(contender.variant()).isEmpty()
         && contender.guarantee() != Guarantee.NOTHING;
   }
 
-  private boolean hasSimulatedLoss(Contender contender) {
+  private boolean hasSimulatedLoss(CandidateLog contender) {
     return losses
         .of(contender.variant())
         .filter(row -> row.crashClass() == CrashClass.SIMULATED)
         .isPresent();
   }
 
-  private AnswerPromise promise(Contender contender) {
+  private AnswerPromise promise(CandidateLog contender) {
     return AnswerPromise.of(contender.summary().point(), run);
   }
 
@@ -104,12 +104,12 @@ final class Choices {
 
   /** Returns the choices for the highest load and for the lowest. */
   private List<Choice> choices(AnswerPromise promise) {
-    List<Contender> rivals =
+    List<CandidateLog> rivals =
         contenders.stream()
             .filter(this::counts)
             .filter(contender -> promise.keptBy(promise(contender)))
             .toList();
-    List<LoadLevel> loads = rivals.stream().map(Contender::load).distinct().sorted().toList();
+    List<LoadLevel> loads = rivals.stream().map(CandidateLog::load).distinct().sorted().toList();
     return loads.isEmpty()
         ? List.of()
         : Stream.of(loads.getLast(), loads.getFirst())
@@ -120,15 +120,15 @@ final class Choices {
 
   /** Chooses the fastest log; among equally fast ones, that with the strongest guarantee. */
   @SuppressWarnings("ReferenceEquality") // identity is intended
-  private Choice choice(List<Contender> rivals) {
-    Contender fastest =
-        rivals.stream().max(Comparator.comparingDouble(Contender::perSecond)).orElseThrow();
-    List<Contender> first = rivals.stream().filter(rival -> !fastest.leads(rival)).toList();
-    Contender taken =
+  private Choice choice(List<CandidateLog> rivals) {
+    CandidateLog fastest =
+        rivals.stream().max(Comparator.comparingDouble(CandidateLog::perSecond)).orElseThrow();
+    List<CandidateLog> first = rivals.stream().filter(rival -> !fastest.leads(rival)).toList();
+    CandidateLog taken =
         first.stream()
             .min(
                 Comparator.comparing(this::promise, AnswerPromise.ORDER)
-                    .thenComparing(Contender::perSecond, Comparator.reverseOrder()))
+                    .thenComparing(CandidateLog::perSecond, Comparator.reverseOrder()))
             .orElseThrow();
     return new Choice(taken, first.stream().filter(rival -> rival != taken).toList());
   }
@@ -162,12 +162,12 @@ final class Choices {
             choice.alike.isEmpty() ? "" : " (" + alike(choice.alike) + ")");
   }
 
-  private static String alike(List<Contender> others) {
+  private static String alike(List<CandidateLog> others) {
     return named(others) + (others.size() == 1 ? " is as fast" : " are as fast");
   }
 
-  private static String named(List<Contender> contenders) {
-    List<String> names = contenders.stream().map(Contender::variant).distinct().toList();
+  private static String named(List<CandidateLog> contenders) {
+    List<String> names = contenders.stream().map(CandidateLog::variant).distinct().toList();
     return Phrases.first(names.size() <= MAX_NAMED ? MAX_NAMED : MAX_NAMED - 1, ", ", names);
   }
 
@@ -177,7 +177,7 @@ final class Choices {
     CrashClass crash =
         promise.survives() == Guarantee.OS_CRASH ? CrashClass.KERNEL : CrashClass.KILL;
     return (ofPower ? losses.of(variant) : conclusiveRow(variant, crash))
-        .map(row -> "%s lost %s".formatted(variant, LossWords.found(row)))
+        .map(row -> "%s lost %s".formatted(variant, LossLabels.found(row)))
         .or(() ->
             conclusiveRow(variant, CrashClass.SIMULATED).flatMap(row -> simulated(row, crash)))
         .orElse("data loss of " + variant + " was not measured");
@@ -191,7 +191,7 @@ final class Choices {
   private static Optional<String> simulated(CrashRow row, CrashClass crash) {
     String variant = row.log().variant();
     if (row.outcome().lostNothing()) {
-      return Optional.of(variant + " lost " + LossWords.found(row));
+      return Optional.of(variant + " lost " + LossLabels.found(row));
     }
     String died = crash == CrashClass.KERNEL ? "kernel" : "process";
     return row.outcome().isConclusive()
@@ -208,7 +208,7 @@ final class Choices {
   }
 
   private Optional<String> leftOut() {
-    List<Contender> unreliable = contenders.stream().filter(c -> !c.valid()).toList();
+    List<CandidateLog> unreliable = contenders.stream().filter(c -> !c.valid()).toList();
     return unreliable.isEmpty()
         ? Optional.empty()
         : Optional.of("Left out: the disturbed or failed rows of " + named(unreliable) + ".");

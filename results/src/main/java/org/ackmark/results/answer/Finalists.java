@@ -10,7 +10,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Status;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.summary.Pace;
+import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.summary.Summary;
 
 /**
@@ -71,7 +71,7 @@ public record Finalists(int count, Set<String> foreign) {
 
   private static double bestRate(List<Observation> trials) {
     return Summary.used(trials).stream()
-        .map(Pace::of)
+        .map(Throughput::of)
         .filter(Objects::nonNull)
         .max(Double::compare)
         .orElse(0.0);

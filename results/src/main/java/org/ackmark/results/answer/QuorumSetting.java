@@ -13,7 +13,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Zoning;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.summary.Pace;
+import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Phrases;
 
@@ -21,7 +21,7 @@ import org.ackmark.results.text.Phrases;
  * One setting of the replicated log (replica count, write quorum and durability level), with its
  * fault tolerance and measured performance. Immutable.
  */
-public record QuorumSetting(Contender measured) {
+public record QuorumSetting(CandidateLog measured) {
   /** The safest first: by the machines that may fail, then by the level, then by the copies. */
   public static final Comparator<QuorumSetting> BY_SAFETY =
       Comparator.comparingInt(QuorumSetting::machinesSurvived)
@@ -53,8 +53,8 @@ public record QuorumSetting(Contender measured) {
             .toList();
     List<QuorumSetting> all =
         Groups.by(ofLogs, Observation::point).values().stream()
-            .map(own -> new QuorumSetting(new Contender(Summary.of(own).getFirst(), own)))
-            .filter(setting -> Pace.of(setting.measured.summary()) != null)
+            .map(own -> new QuorumSetting(new CandidateLog(Summary.of(own).getFirst(), own)))
+            .filter(setting -> Throughput.of(setting.measured.summary()) != null)
             .sorted(BY_SAFETY)
             .toList();
     return List.copyOf(Groups.by(all, QuorumSetting::conditions).values());
@@ -160,7 +160,7 @@ public record QuorumSetting(Contender measured) {
 
   private Map<Integer, Double> ratesByBlock() {
     Map<Integer, Double> rates = new HashMap<>();
-    Summary.used(measured.all()).forEach(it -> rates.put(it.block(), Pace.of(it)));
+    Summary.used(measured.all()).forEach(it -> rates.put(it.block(), Throughput.of(it)));
     return rates;
   }
 

@@ -20,7 +20,7 @@ public final class Annotations {
     String name = result.outcome().toString().toLowerCase(Locale.ROOT);
     lines.append(command(kind(result.outcome()), "Ackmark: " + name, result.sentence()));
     for (String kind : List.of("error", "warning")) {
-      JudgedEffect.worstFirst(result.comparisons()).stream()
+      EvaluatedEffect.worstFirst(result.comparisons()).stream()
           .filter(judged -> kind(judged.outcome()).equals(kind))
           .limit(MAX_PER_KIND)
           .forEach(judged -> lines.append(command(kind, judged.title(), judged.sentence())));

@@ -64,7 +64,7 @@ public record GateResult(
       return problem;
     }
     Map<Outcome, Integer> counts = new EnumMap<>(Outcome.class);
-    List<JudgedEffect> judged = JudgedEffect.worstFirst(comparisons);
+    List<EvaluatedEffect> judged = EvaluatedEffect.worstFirst(comparisons);
     judged.forEach(effect -> counts.merge(effect.outcome(), 1, Integer::sum));
     StringJoiner text = new StringJoiner(", ");
     counts.forEach((outcome, count) -> text.add(count + " " + word(outcome)));

@@ -48,7 +48,7 @@ public final class JUnitReport {
   }
 
   private void write() throws XMLStreamException {
-    List<JudgedEffect> judged = result.comparisons().stream().flatMap(JudgedEffect::of).toList();
+    List<EvaluatedEffect> judged = result.comparisons().stream().flatMap(EvaluatedEffect::of).toList();
     Outcome outcome = result.outcome();
     boolean error = outcome == Outcome.INCONCLUSIVE || outcome == Outcome.FAILED;
     xml.writeStartDocument("UTF-8", "1.0");
@@ -60,7 +60,7 @@ public final class JUnitReport {
     attribute("skipped", count(judged, Outcome.INCONCLUSIVE));
     attribute("time", 0);
     writeProperties();
-    for (JudgedEffect effect : judged) {
+    for (EvaluatedEffect effect : judged) {
       String benchmark = effect.effect().point().benchmark();
       writeCase(name(effect), benchmark, effect.outcome(), effect.sentence());
     }
@@ -113,7 +113,7 @@ public final class JUnitReport {
   }
 
   /** Returns a case name that is stable across runs. It names the arm only if there are several. */
-  private String name(JudgedEffect judged) {
+  private String name(EvaluatedEffect judged) {
     String point = PointName.of(judged.effect().point());
     return result.comparisons().size() == 1
         ? point
@@ -143,7 +143,7 @@ public final class JUnitReport {
     xml.writeAttribute(name, writable(value.toString()));
   }
 
-  private static int count(List<JudgedEffect> judged, Outcome outcome) {
+  private static int count(List<EvaluatedEffect> judged, Outcome outcome) {
     return (int) judged.stream().filter(effect -> effect.outcome() == outcome).count();
   }
 

@@ -60,7 +60,7 @@ public final class StepSummary {
   private static List<String> parts(GateResult result) {
     List<String> parts = new ArrayList<>();
     parts.add(head(result));
-    List<JudgedEffect> judged = JudgedEffect.worstFirst(result.comparisons());
+    List<EvaluatedEffect> judged = EvaluatedEffect.worstFirst(result.comparisons());
     for (int i = 0; i < judged.size(); i++) {
       if (i == MAX_ROWS_SHOWN) {
         parts.add("\n<details><summary>" + (judged.size() - i) + " more</summary>\n");
@@ -102,7 +102,7 @@ public final class StepSummary {
     return commits.isEmpty() ? name : name + " (" + String.join(", ", commits) + ")";
   }
 
-  private static String row(JudgedEffect judged) {
+  private static String row(EvaluatedEffect judged) {
     List<String> cells = new ArrayList<>();
     cells.add(judged.outcome().toString());
     cells.add(judged.title());

@@ -32,7 +32,7 @@ final class Family {
 
   private Effect judged(LogEffect e, double pAdjusted, int family) {
     Verdict estimated =
-        Judgement.of(
+        VerdictRule.of(
             e.interval(),
             pAdjusted,
             e.margin().log(),

@@ -18,7 +18,7 @@ public final class FailureText {
   /** Returns the lines of all violated guarantees and warnings, with an empty line after each. */
   static List<String> lines(CrashResult result, TableStyle style) {
     List<String> lines = new ArrayList<>();
-    for (BrokenPromise broken : BrokenPromise.of(result)) {
+    for (GuaranteeViolation broken : GuaranteeViolation.of(result)) {
       String title = "x " + broken.title() + (broken.repeated() ? "; the cause is the same" : "");
       style.wrapped(title, INDENT).forEach(line -> lines.add(style.warning(line)));
       broken
@@ -43,12 +43,12 @@ public final class FailureText {
 
   /** Returns what a state lost and why, indented. */
   private static List<String> lines(FailingState state, TableStyle style) {
-    return lines(BrokenPromise.facts(state), style);
+    return lines(GuaranteeViolation.facts(state), style);
   }
 
   /** Returns only why a state violated its guarantee, indented. */
   public static List<String> causes(FailingState state, TableStyle style) {
-    Map<String, List<String>> facts = BrokenPromise.facts(state);
+    Map<String, List<String>> facts = GuaranteeViolation.facts(state);
     facts.remove("Found");
     return lines(facts, style);
   }

@@ -97,32 +97,32 @@ public final class LossTable {
     lines.add("Each cell is the worst of its crash states:");
     define(
         lines,
-        LossWords.NONE,
+        LossLabels.NONE,
         "Every acknowledged record survived, in at least %s states from %s runs."
             .formatted(CrashOutcome.MIN_STATES, CrashOutcome.MIN_RUNS));
     define(lines, "a time", "The span from the oldest lost acknowledgement to the newest.");
     if (outcomes().anyMatch(CrashOutcome::lostAWholeRun)) {
-      define(lines, LossWords.ALL_OF_RUN, LossWords.ALL_OF_RUN_MEANING);
+      define(lines, LossLabels.ALL_OF_RUN, LossLabels.ALL_OF_RUN_MEANING);
     }
-    if (result.rows().stream().anyMatch(LossWords::isUnbounded)) {
+    if (result.rows().stream().anyMatch(LossLabels::isUnbounded)) {
       define(
-          lines, LossWords.UNBOUNDED, "The loss has no limit: a longer run would have lost more.");
+          lines, LossLabels.UNBOUNDED, "The loss has no limit: a longer run would have lost more.");
     }
-    if (result.rows().stream().anyMatch(LossWords::isScaledDown)) {
+    if (result.rows().stream().anyMatch(LossLabels::isScaledDown)) {
       define(
           lines,
-          LossWords.BOUNDED,
+          LossLabels.BOUNDED,
           "The log lost records, but stayed within its byte limit, which the simulation scales"
               + " down. Time is not simulated.");
     }
     if (has(CrashVerdict.BROKEN)) {
       define(
-          lines, LossWords.BROKEN, "The log lost more than allowed, or did not recover correctly.");
+          lines, LossLabels.BROKEN, "The log lost more than allowed, or did not recover correctly.");
     }
     if (outcomes().anyMatch(outcome -> outcome.lostNothing() && !outcome.isConclusive())) {
       define(
           lines,
-          LossWords.TOO_FEW,
+          LossLabels.TOO_FEW,
           "Nothing was lost, but too few crashes were tested to be sure.");
     }
     if (!result.costs().isEmpty()) {
@@ -223,7 +223,7 @@ public final class LossTable {
           lines.add(
               new Line(
                   log.variant(),
-                  LossWords.allowed(log),
+                  LossLabels.allowed(log),
                   costs.stream().filter(c -> c.point().variant().equals(log.variant())).findFirst(),
                   crash -> lost(log, crash))));
       lines.add(tried("runs", CrashOutcome::independentRuns));
@@ -297,7 +297,7 @@ public final class LossTable {
     }
 
     private String lost(CrashRow row) {
-      return row.hasVerdict() ? LossWords.lost(row) : footnotes.notAvailable(row.reason());
+      return row.hasVerdict() ? LossLabels.lost(row) : footnotes.notAvailable(row.reason());
     }
 
     private List<String> lines(Grid grid) {

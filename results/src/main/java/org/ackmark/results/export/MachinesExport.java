@@ -10,7 +10,7 @@ import org.ackmark.results.json.JsonText;
 import org.ackmark.results.machines.Machines;
 import org.ackmark.results.machines.RankedDisk;
 import org.ackmark.results.machines.DiskColumn;
-import org.ackmark.results.machines.DiskWords;
+import org.ackmark.results.machines.DiskLegend;
 import org.ackmark.results.text.Markdown;
 
 /**
@@ -67,12 +67,12 @@ public final class MachinesExport {
               .collect(Collectors.joining("", "|", "")));
       group.disks().forEach(disk -> lines.add(row(columns.stream().map(c -> c.text(disk)))));
       lines.add("");
-      DiskWords.remarks(group).forEach(remark -> lines.add("- " + Markdown.escaped(remark)));
-      if (!DiskWords.remarks(group).isEmpty()) {
+      DiskLegend.remarks(group).forEach(remark -> lines.add("- " + Markdown.escaped(remark)));
+      if (!DiskLegend.remarks(group).isEmpty()) {
         lines.add("");
       }
     }
-    DiskWords.reading(machines).forEach(sentence -> lines.add(Markdown.escaped(sentence)));
+    DiskLegend.reading(machines).forEach(sentence -> lines.add(Markdown.escaped(sentence)));
     return String.join("\n", lines) + "\n";
   }
 

@@ -48,7 +48,7 @@ public record Contents(List<FoundRun> runs, List<Packed> archives, List<String> 
 
   private static Contents at(Path path, String within, int levels) {
     if (!Files.isDirectory(path)) {
-      return Files.isRegularFile(path) && ArchiveForm.isNamedSo(name(path))
+      return Files.isRegularFile(path) && ArchiveFormat.isNamedSo(name(path))
           ? new Contents(List.of(), List.of(new Packed(within, path)), List.of())
           : NONE;
     }

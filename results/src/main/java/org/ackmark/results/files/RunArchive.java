@@ -124,8 +124,8 @@ public final class RunArchive implements AutoCloseable {
   }
 
   private void unpack(InputStream in) throws IOException {
-    in.mark(ArchiveForm.MAGIC_BYTES);
-    ArchiveForm form = ArchiveForm.of(in.readNBytes(ArchiveForm.MAGIC_BYTES));
+    in.mark(ArchiveFormat.MAGIC_BYTES);
+    ArchiveFormat form = ArchiveFormat.of(in.readNBytes(ArchiveFormat.MAGIC_BYTES));
     in.reset();
     if (form.refusal().isPresent()) {
       throw new ResultsException(archive, form.refusal().get());
@@ -152,7 +152,7 @@ public final class RunArchive implements AutoCloseable {
   private void unpack(String name, InputStream content) throws IOException {
     int end = name.lastIndexOf('/') + 1;
     String file = name.substring(end);
-    if (ArchiveForm.isNamedSo(file)) {
+    if (ArchiveFormat.isNamedSo(file)) {
       copy(
           content,
           archives.computeIfAbsent(name, _ -> unpacked.resolve("archive-" + archives.size())));

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.environment.Device;
 import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Columns;
@@ -141,13 +141,13 @@ public enum DiskColumn {
   private static String lost(MeasuredDisk disk) {
     DurableLog log = disk.log();
     if (log == null) {
-      return disk.losesData() ? LossWords.BROKEN : null;
+      return disk.losesData() ? LossLabels.BROKEN : null;
     }
     if (log.loss() == null) {
       return "none (promised)";
     }
     boolean simulated = log.loss().crashClass() == CrashClass.SIMULATED;
-    return LossWords.lost(log.loss()) + (simulated ? " (simulated)" : "");
+    return LossLabels.lost(log.loss()) + (simulated ? " (simulated)" : "");
   }
 
   private static <T> T of(MeasuredDisk disk, Function<Device, T> fact) {

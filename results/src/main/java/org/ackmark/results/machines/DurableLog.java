@@ -1,6 +1,6 @@
 package org.ackmark.results.machines;
 
-import org.ackmark.results.answer.Contender;
+import org.ackmark.results.answer.CandidateLog;
 import org.ackmark.results.crash.CrashRow;
 
 /**
@@ -9,7 +9,7 @@ import org.ackmark.results.crash.CrashRow;
  *
  * @param loss its loss in crash tests; null if the run has no record of any
  */
-public record DurableLog(Contender contender, CrashRow loss) {
+public record DurableLog(CandidateLog contender, CrashRow loss) {
   public String variant() {
     return contender.summary().point().variant();
   }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.ackmark.results.ResultsException;
-import org.ackmark.results.files.ArchiveForm;
+import org.ackmark.results.files.ArchiveFormat;
 import org.ackmark.results.files.Contents;
 import org.ackmark.results.files.FoundRun;
 import org.ackmark.results.files.RunArchive;
@@ -153,7 +153,7 @@ public final class MachinesReader {
   }
 
   private Optional<DiskSource> readRun(FoundRun run, Place place, Place namedAfter) {
-    String name = DATE.matcher(ArchiveForm.withoutEnding(namedAfter.name())).replaceFirst("");
+    String name = DATE.matcher(ArchiveFormat.withoutEnding(namedAfter.name())).replaceFirst("");
     try {
       MeasuredDisk disk = MeasuredDisk.read(run, place.label, name);
       String home = place.label == null && disk.host().equals(name) ? namedAfter.home() : null;

@@ -29,7 +29,7 @@ public final class MachinesTable {
     MachinesTable table = new MachinesTable(style);
     List<String> lines = new ArrayList<>();
     machines.groups().forEach(group -> lines.addAll(table.lines(group)));
-    for (String sentence : DiskWords.reading(machines)) {
+    for (String sentence : DiskLegend.reading(machines)) {
       style.wrapped(sentence, MARGIN).forEach(line -> lines.add(style.faint(line)));
     }
     return String.join("\n", lines) + "\n";
@@ -52,7 +52,7 @@ public final class MachinesTable {
       lines.addAll(lines(part, group.disks()));
       lines.add("");
     }
-    List<String> remarks = DiskWords.remarks(group);
+    List<String> remarks = DiskLegend.remarks(group);
     for (String remark : remarks) {
       style.wrapped("~ " + remark, 4).forEach(line -> lines.add(style.warning(line)));
     }

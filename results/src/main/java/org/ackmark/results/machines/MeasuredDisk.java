@@ -12,7 +12,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
-import org.ackmark.results.answer.Contender;
+import org.ackmark.results.answer.CandidateLog;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.environment.Device;
@@ -21,7 +21,7 @@ import org.ackmark.results.environment.Target;
 import org.ackmark.results.files.FoundRun;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
-import org.ackmark.results.summary.Pace;
+import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.summary.Work;
 
 /**
@@ -77,8 +77,8 @@ public record MeasuredDisk(
     List<ProbePoint> syncs = files.exists(RunDirectory.PROBE) ? syncs(files.probe()) : List.of();
     Losses losses = new Losses(CrashResult.read(files));
     Run run = stored.run();
-    List<Contender> logs =
-        run.claimsFigures() ? Contender.of(ofBase(run, stored.observations())) : List.of();
+    List<CandidateLog> logs =
+        run.claimsFigures() ? CandidateLog.of(ofBase(run, stored.observations())) : List.of();
     DurableLog one = fastest(logs, 1, losses);
     DurableLog many = fastest(logs, MANY, losses);
     Work work = logs.isEmpty() ? null : Work.of(logs.getFirst().summary());
@@ -197,23 +197,23 @@ public record MeasuredDisk(
         .toList();
   }
 
-  private static boolean broken(Contender log, Losses losses) {
+  private static boolean broken(CandidateLog log, Losses losses) {
     return losses.broken(log.summary().point().variant()).isPresent();
   }
 
   /** Returns the fastest durable log, preferring valid results to disturbed ones. */
-  private static DurableLog fastest(List<Contender> logs, int writers, Losses losses) {
+  private static DurableLog fastest(List<CandidateLog> logs, int writers, Losses losses) {
     return logs.stream()
         .filter(log -> log.summary().point().guarantee() == Guarantee.POWER_LOSS)
         .filter(log -> log.summary().point().writers() == writers)
-        .filter(log -> Pace.of(log.summary()) != null && !broken(log, losses))
-        .max(Comparator.comparing(Contender::valid).thenComparingDouble(Contender::perSecond))
+        .filter(log -> Throughput.of(log.summary()) != null && !broken(log, losses))
+        .max(Comparator.comparing(CandidateLog::valid).thenComparingDouble(CandidateLog::perSecond))
         .map(log -> new DurableLog(log, losses.of(log.summary().point().variant()).orElse(null)))
         .orElse(null);
   }
 
   private static List<String> remarks(
-      Run run, List<Contender> logs, Losses losses, DurableLog one, DurableLog many) {
+      Run run, List<CandidateLog> logs, Losses losses, DurableLog one, DurableLog many) {
     List<String> remarks = new ArrayList<>();
     if (!run.claimsFigures()) {
       remarks.add("profile " + run.profileName() + " is too short to measure commit performance");

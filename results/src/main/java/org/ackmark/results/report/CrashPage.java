@@ -6,7 +6,7 @@ import java.util.List;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.crash.LossLabels;
 
 /**
  * Renders the HTML report for a crash test without performance measurements. Lists the violated
@@ -38,8 +38,8 @@ record CrashPage(CrashResult result) {
         row.log().variant(),
         row.crashClass().happened(),
         row.fileSystem(),
-        LossWords.allowed(row.log()),
-        row.hasVerdict() ? LossWords.lost(row) : "not judged: " + row.reason(),
+        LossLabels.allowed(row.log()),
+        row.hasVerdict() ? LossLabels.lost(row) : "not judged: " + row.reason(),
         row.outcome() == null ? "" : Quantities.number(row.outcome().statesDistinct()));
   }
 

@@ -5,7 +5,7 @@ import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.chart.TimelineDrawing;
 import java.util.ArrayList;
 import java.util.List;
-import org.ackmark.results.crash.BrokenPromise;
+import org.ackmark.results.crash.GuaranteeViolation;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.Diagnosis;
 import org.ackmark.results.crash.FailingState;
@@ -24,7 +24,7 @@ final class FailureSection {
   /** Returns a section for each guarantee violation that adds new information. */
   static List<Element> all(CrashResult result) {
     List<Element> sections = new ArrayList<>();
-    for (BrokenPromise broken : BrokenPromise.of(result)) {
+    for (GuaranteeViolation broken : GuaranteeViolation.of(result)) {
       if (sections.isEmpty() || !broken.repeated() && broken.state().isPresent()) {
         String id = "broken" + (sections.size() + 1);
         Element section = Html.section(id, "Guarantee violated", broken.title());
@@ -37,7 +37,7 @@ final class FailureSection {
 
   private static void explain(Element section, String id, FailingState state) {
     Element facts = Element.of("dl", "answers causes");
-    BrokenPromise.facts(state)
+    GuaranteeViolation.facts(state)
         .forEach((heading, sentences) -> {
           Element fact = Element.of("div").add(Html.text("dt", heading));
           sentences.forEach(sentence -> fact.add(withCode(sentence)));

@@ -8,7 +8,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.machines.Machines;
 import org.ackmark.results.machines.RankedDisk;
 import org.ackmark.results.machines.DiskColumn;
-import org.ackmark.results.machines.DiskWords;
+import org.ackmark.results.machines.DiskLegend;
 
 /**
  * Renders the HTML page that ranks disks from several machines in a sortable table. Disks are
@@ -29,11 +29,11 @@ public final class MachinesPage {
         Html.section("disks", "Ranked separately for each measurement method", message(machines));
     section.add(table(machines));
     Element reading = Element.of("div", "asides");
-    DiskWords.reading(machines).forEach(text -> reading.add(Html.text("p", "quiet", text)));
+    DiskLegend.reading(machines).forEach(text -> reading.add(Html.text("p", "quiet", text)));
     section.add(reading);
     Element notes = Element.of("ul", "marks");
     machines.groups().stream()
-        .flatMap(group -> DiskWords.remarks(group).stream())
+        .flatMap(group -> DiskLegend.remarks(group).stream())
         .forEach(remark -> notes.add(Html.text("li", remark)));
     if (!notes.empty()) {
       section.add(Element.of("div", "asides").add(Html.text("h3", "Marked with ~")).add(notes));

@@ -3,7 +3,7 @@ package org.ackmark.results.report;
 import org.ackmark.results.report.chart.Charts;
 import org.ackmark.results.report.chart.Chart;
 import org.ackmark.results.report.svg.Element;
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.Words;
 import org.ackmark.results.report.view.RunView;
 import java.net.URLEncoder;
@@ -20,7 +20,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Run;
 import org.ackmark.results.Status;
-import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.table.MetricColumn;
 
 /**
@@ -77,8 +77,8 @@ public final class Page {
     List<Element> shown = new ArrayList<>();
     if (measured) {
       if (runs.size() == 1) {
-        RivalsSection.of(runs.getFirst()).ifPresent(shown::add);
-        RivalsSection.ofEngines(runs.getFirst()).ifPresent(shown::add);
+        ThirdPartySection.of(runs.getFirst()).ifPresent(shown::add);
+        ThirdPartySection.ofEngines(runs.getFirst()).ifPresent(shown::add);
       }
       shown.addAll(runs.size() == 1 ? rankings() : List.of(pairOfRankings()));
       int tables = shown.size();
@@ -145,12 +145,12 @@ public final class Page {
           "guarantee",
           "The type of failure that an acknowledged commit survives. Compare only results with the"
               + " same guarantee.");
-      Html.fact(terms, "loss", LossWords.MEANING);
-      Html.fact(terms, "simulated", LossWords.SIMULATED_MEANING);
+      Html.fact(terms, "loss", LossLabels.MEANING);
+      Html.fact(terms, "simulated", LossLabels.SIMULATED_MEANING);
       Html.fact(
           terms, "writers", "The number of concurrent writes waiting for an acknowledgement.");
       MetricColumn.ofPage(
-              runs.stream().flatMap(run -> run.points().stream()).map(Measured::summary).toList())
+              runs.stream().flatMap(run -> run.points().stream()).map(PointResult::summary).toList())
           .forEach(column -> Html.fact(terms, column.name(), column.meaning()));
       Html.fact(
           terms,
@@ -265,7 +265,7 @@ public final class Page {
 
     static Element list(RunView view) {
       Map<Reason, List<String>> names = new LinkedHashMap<>();
-      for (Measured point : view.points()) {
+      for (PointResult point : view.points()) {
         for (Observation observation : point.all()) {
           if (observation.status() != Status.OK) {
             Reason reason = new Reason(observation.status(), observation.why());
@@ -278,7 +278,7 @@ public final class Page {
       return list;
     }
 
-    private static String name(Measured point, Observation observation) {
+    private static String name(PointResult point, Observation observation) {
       return "%s, block %s".formatted(Words.title(point), observation.block() + 1);
     }
 

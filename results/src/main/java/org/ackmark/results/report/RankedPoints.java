@@ -1,6 +1,6 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.Words;
 import org.ackmark.results.report.view.RunView;
 import java.util.Comparator;
@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.summary.Pace;
+import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Work;
 
@@ -21,7 +21,7 @@ import org.ackmark.results.summary.Work;
  * @param points the measured points: strongest guarantee first, then by load, then fastest first;
  *     within a guarantee, those that are struck out come last
  */
-public record RankedPoints(Work work, List<Measured> points, RunView run) {
+public record RankedPoints(Work work, List<PointResult> points, RunView run) {
   /** From this ratio on, "times as fast" reads better than a percentage. */
   private static final double TIMES = 2;
 
@@ -29,26 +29,26 @@ public record RankedPoints(Work work, List<Measured> points, RunView run) {
    * Returns one ranking for each workload. Points with an offered rate or a fault are not ranked.
    */
   public static List<RankedPoints> of(RunView view) {
-    List<Measured> points = view.withoutFaults().stream().filter(p -> !p.offered()).toList();
+    List<PointResult> points = view.withoutFaults().stream().filter(p -> !p.offered()).toList();
     return Groups.by(points, point -> Work.of(point.summary())).entrySet().stream()
         .map(entry -> new RankedPoints(entry.getKey(), ranked(entry.getValue(), view), view))
         .filter(ranking -> !ranking.points.isEmpty())
         .toList();
   }
 
-  private static List<Measured> ranked(List<Measured> points, RunView run) {
+  private static List<PointResult> ranked(List<PointResult> points, RunView run) {
     return points.stream()
         .filter(point -> point.summary().measured())
         .sorted(
-            Comparator.comparing((Measured m) -> m.guarantee(), Comparator.reverseOrder())
+            Comparator.comparing((PointResult m) -> m.guarantee(), Comparator.reverseOrder())
                 .thenComparing(run::struckOut)
-                .thenComparing(Measured::summary, Summary.ORDER))
+                .thenComparing(PointResult::summary, Summary.ORDER))
         .toList();
   }
 
   /** Returns the points of each guarantee, strongest first. */
-  SequencedMap<Guarantee, List<Measured>> byGuarantee() {
-    return Groups.by(points, Measured::guarantee);
+  SequencedMap<Guarantee, List<PointResult>> byGuarantee() {
+    return Groups.by(points, PointResult::guarantee);
   }
 
   /** Returns one sentence that compares the fastest and the slowest of the same guarantee. */
@@ -61,14 +61,14 @@ public record RankedPoints(Work work, List<Measured> points, RunView run) {
         .orElseGet(this::alone);
   }
 
-  private boolean counts(Measured measured) {
+  private boolean counts(PointResult measured) {
     return measured.contender().valid() && !run.struckOut(measured);
   }
 
   /** Returns the points of the first arm under the highest load that several of them share. */
-  private static List<Measured> rivals(List<Measured> points) {
+  private static List<PointResult> rivals(List<PointResult> points) {
     String arm = points.isEmpty() ? null : points.getFirst().summary().arm();
-    List<Measured> alike =
+    List<PointResult> alike =
         points.stream().filter(p -> Objects.equals(p.summary().arm(), arm)).toList();
     return Groups.by(alike, point -> Words.load(point.point())).values().stream()
         .filter(rivals -> rivals.size() > 1)
@@ -76,10 +76,10 @@ public record RankedPoints(Work work, List<Measured> points, RunView run) {
         .orElse(List.of());
   }
 
-  private static String contest(List<Measured> rivals) {
-    Comparator<Measured> byRate = Comparator.comparingDouble(point -> Pace.of(point.summary()));
-    Measured fastest = rivals.stream().max(byRate).orElseThrow();
-    Measured slowest = rivals.stream().min(byRate).orElseThrow();
+  private static String contest(List<PointResult> rivals) {
+    Comparator<PointResult> byRate = Comparator.comparingDouble(point -> Throughput.of(point.summary()));
+    PointResult fastest = rivals.stream().max(byRate).orElseThrow();
+    PointResult slowest = rivals.stream().min(byRate).orElseThrow();
     String load = Words.load(fastest.point());
     if (!fastest.contender().leads(slowest.contender())) {
       return "With %s, %s and %s differ only within measurement noise, at the same guarantee"
@@ -91,13 +91,13 @@ public record RankedPoints(Work work, List<Measured> points, RunView run) {
             load,
             fastest.name(),
             does(fastest),
-            faster(Pace.of(fastest.summary()) / Pace.of(slowest.summary())),
+            faster(Throughput.of(fastest.summary()) / Throughput.of(slowest.summary())),
             slowest.name(),
             once ? ", based on a single measurement" : "");
   }
 
-  private static String does(Measured measured) {
-    return Pace.ofReads(measured.summary()) ? "reads" : "commits";
+  private static String does(PointResult measured) {
+    return Throughput.ofReads(measured.summary()) ? "reads" : "commits";
   }
 
   private static String faster(double ratio) {
@@ -115,7 +115,7 @@ public record RankedPoints(Work work, List<Measured> points, RunView run) {
                 .formatted(
                     first.name(),
                     does(first),
-                    Quantities.rate(Pace.of(first.summary())),
+                    Quantities.rate(Throughput.of(first.summary())),
                     Words.load(first.point()),
                     Words.survived(first.guarantee())))
         .orElse("None of these throughput measurements is reliable");

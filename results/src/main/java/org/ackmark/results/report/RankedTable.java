@@ -3,10 +3,10 @@ package org.ackmark.results.report;
 import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.report.svg.LogScale;
 import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.svg.Outline;
+import org.ackmark.results.report.svg.SvgPath;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -19,8 +19,8 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.crash.LossWords;
-import org.ackmark.results.summary.Pace;
+import org.ackmark.results.crash.LossLabels;
+import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.WriteAmplification;
 import org.ackmark.results.table.MetricColumn;
@@ -59,7 +59,7 @@ final class RankedTable {
 
   /** A column's heading, alignment and cells. */
   private record Column(
-      String head, boolean numeric, BiFunction<Measured, Integer, Element> cell) {}
+      String head, boolean numeric, BiFunction<PointResult, Integer, Element> cell) {}
 
   Element element() {
     Element head = Element.of("tr").add(Html.text("th", "variant").with("scope", "col"));
@@ -93,7 +93,7 @@ final class RankedTable {
     return folded == null ? cell : cell.also(folded);
   }
 
-  private Element body(Guarantee guarantee, List<Measured> points, int firstRow) {
+  private Element body(Guarantee guarantee, List<PointResult> points, int firstRow) {
     Element promise =
         Element.of("th", "promise")
             .with("scope", "rowgroup")
@@ -108,7 +108,7 @@ final class RankedTable {
     return body;
   }
 
-  private Element row(Measured measured, int number) {
+  private Element row(PointResult measured, int number) {
     Element name = Element.of("th").with("scope", "row").add(swatch(measured, number));
     name.add(Html.text("span", "name", measured.name()));
     if (measured.summary().worst() != Status.OK) { // faint if the values come from other blocks
@@ -133,7 +133,7 @@ final class RankedTable {
     return row;
   }
 
-  private static String fate(Measured measured) {
+  private static String fate(PointResult measured) {
     Status worst = measured.summary().worst();
     long count = measured.count(worst);
     int all = measured.all().size();
@@ -141,7 +141,7 @@ final class RankedTable {
   }
 
   /** Returns the mark that identifies this variant in the charts. */
-  private Element swatch(Measured measured, int number) {
+  private Element swatch(PointResult measured, int number) {
     Canvas canvas = new Canvas(14, names);
     canvas.strip(14);
     canvas.style(measured.name()).mark(canvas, 7, 7, 4.5, false);
@@ -155,7 +155,7 @@ final class RankedTable {
    * Returns the columns. A known loss replaces the guarantee, which each group's heading repeats.
    */
   private List<Column> columns(boolean narrow) {
-    List<Measured> points = ranking.points();
+    List<PointResult> points = ranking.points();
     boolean lossKnown = points.stream().anyMatch(m -> ranking.run().lossOf(m).isPresent());
     List<Column> all = new ArrayList<>();
     all.add(
@@ -166,8 +166,8 @@ final class RankedTable {
         new Column(
             "writers", true, (m, _) -> number(Words.writers(m.point()), m.point().writers())));
     BlockStrip strip = new BlockStrip(points);
-    String pace = Pace.unit(points.getFirst().summary());
-    List<Summary> rows = points.stream().map(Measured::summary).toList();
+    String pace = Throughput.unit(points.getFirst().summary());
+    List<Summary> rows = points.stream().map(PointResult::summary).toList();
     for (MetricColumn metric : narrow ? MetricColumn.of(rows) : MetricColumn.ofPage(rows)) {
       boolean rate = metric.name().equals(pace);
       all.add(
@@ -184,7 +184,7 @@ final class RankedTable {
     return all.stream().filter(column -> !narrow || !FOLDED.containsKey(column.head)).toList();
   }
 
-  private Element loss(Measured measured) {
+  private Element loss(PointResult measured) {
     CrashRow loss = ranking.run().lossOf(measured).orElse(null);
     if (loss == null) {
       return measured.guarantee() == Guarantee.NOTHING
@@ -193,12 +193,12 @@ final class RankedTable {
           : Html.text("td", "number quiet", "not measured");
     }
     Element cell =
-        Html.text("td", loss.broken() ? "number broken" : "number", LossWords.lost(loss));
+        Html.text("td", loss.broken() ? "number broken" : "number", LossLabels.lost(loss));
     if (loss.crashClass() == CrashClass.SIMULATED) {
       cell.text(" ").add(Html.text("span", "note", "simulated"));
     }
     return cell.with(
-        "title", loss.broken() ? loss.reason() : "may lose " + LossWords.allowed(loss.log()));
+        "title", loss.broken() ? loss.reason() : "may lose " + LossLabels.allowed(loss.log()));
   }
 
   private static Element number(String text, double value) {
@@ -217,8 +217,8 @@ final class RankedTable {
   }
 
   /** Returns the median rate, with the range of its blocks below it. */
-  private static Element rate(Measured measured, MetricColumn column) {
-    Double median = Pace.of(measured.summary());
+  private static Element rate(PointResult measured, MetricColumn column) {
+    Double median = Throughput.of(measured.summary());
     if (median == null) {
       return cell(column, measured.summary());
     }
@@ -245,16 +245,16 @@ final class RankedTable {
 
     private final LogScale rates;
 
-    BlockStrip(List<Measured> points) {
+    BlockStrip(List<PointResult> points) {
       rates = LogScale.around(points.stream().flatMapToDouble(point -> point.contender().rates()));
     }
 
-    Element draw(String id, Measured measured) {
+    Element draw(String id, PointResult measured) {
       List<String> values = new ArrayList<>();
-      Outline dots = new Outline();
+      SvgPath dots = new SvgPath();
       List<Double> rings = new ArrayList<>();
       for (Observation observation : measured.all()) {
-        Double rate = Pace.of(observation);
+        Double rate = Throughput.of(observation);
         if (rate != null) {
           boolean valid = observation.status() == Status.OK;
           String mark = valid ? "" : " (" + Words.status(observation.status()) + ")";
@@ -271,7 +271,7 @@ final class RankedTable {
       canvas.line("rail", FRAME.left(), MIDDLE, FRAME.right(), MIDDLE);
       canvas.path("dots", dots);
       rings.forEach(x -> canvas.circle("ring", x, MIDDLE, 3));
-      Double median = Pace.of(measured.summary());
+      Double median = Throughput.of(measured.summary());
       if (median != null) {
         double x = FRAME.x(rates, median);
         canvas.line("median", x, 3, x, 17);
@@ -282,7 +282,7 @@ final class RankedTable {
               + measured.name()
               + ", "
               + Words.load(measured.point()),
-          "In " + Pace.unit(measured.summary()) + ": " + String.join(", ", values));
+          "In " + Throughput.unit(measured.summary()) + ": " + String.join(", ", values));
     }
   }
 }

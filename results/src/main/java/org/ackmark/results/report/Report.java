@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.results.ResultsException;
-import org.ackmark.results.crash.BrokenPromise;
+import org.ackmark.results.crash.GuaranteeViolation;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.files.RunDirectory;
@@ -63,7 +63,7 @@ public final class Report {
     return runs.size() > 1 || !StoredRun.ofCrashesOnly(runs.getFirst())
         ? Optional.empty()
         : CrashResult.read(RunDirectory.open(runs.getFirst())).stream()
-            .filter(result -> result.costs().isEmpty() && !BrokenPromise.of(result).isEmpty())
+            .filter(result -> result.costs().isEmpty() && !GuaranteeViolation.of(result).isEmpty())
             .findFirst();
   }
 }

@@ -1,6 +1,6 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.Words;
 import org.ackmark.results.report.view.RunView;
 import java.time.Duration;
@@ -68,7 +68,7 @@ final class RunNotes {
 
   private String under() {
     if (view.offered()) {
-      long rates = view.points().stream().map(Measured::offeredPerSecond).distinct().count();
+      long rates = view.points().stream().map(PointResult::offeredPerSecond).distinct().count();
       return "at " + Quantities.count(rates, "offered rate");
     }
     long loads = view.points().stream().map(p -> Words.load(p.point())).distinct().count();

@@ -7,7 +7,7 @@ import org.ackmark.results.report.svg.LinearScale;
 import org.ackmark.results.report.svg.Frame;
 import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.svg.Outline;
+import org.ackmark.results.report.svg.SvgPath;
 import org.ackmark.results.report.svg.Labels;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -170,7 +170,7 @@ final class WatchTimeline {
     canvas.line("grid", lane.left(), lane.top(), lane.right(), lane.top());
     canvas.textBefore("tick", lane.left() - 6, lane.top() + 4, text.apply(scale.max()));
     canvas.textBefore("tick", lane.left() - 6, lane.bottom() + 4, "0");
-    Outline area = Outline.from(lane.left(), lane.bottom());
+    SvgPath area = SvgPath.from(lane.left(), lane.bottom());
     for (int i = 0; i < rates.length; i++) {
       double y = lane.y(scale, rates[i]);
       area.to(x(lane, i), y).to(x(lane, i + 1), y);
@@ -181,7 +181,7 @@ final class WatchTimeline {
 
   private void strokes(Canvas canvas, List<Step> steps) {
     Frame lane = lane(canvas, "intervals with a sync", STROKE_HEIGHT);
-    Outline strokes = new Outline();
+    SvgPath strokes = new SvgPath();
     for (int i = 0; i < steps.size(); i++) {
       if (steps.get(i).syncs() > 0) {
         strokes.jump(x(lane, i + 0.5), lane.top()).to(x(lane, i + 0.5), lane.bottom());
@@ -224,7 +224,7 @@ final class WatchTimeline {
   private record Series(String name, SeriesStyle style, ToLongFunction<Step> ns) {}
 
   private void dots(Canvas canvas, Frame lane, LogScale scale, List<Step> steps, Series series) {
-    Outline dots = new Outline();
+    SvgPath dots = new SvgPath();
     for (int i = 0; i < steps.size(); i++) {
       long ns = series.ns.applyAsLong(steps.get(i));
       if (ns > 0) {
@@ -250,7 +250,7 @@ final class WatchTimeline {
       SlowCall call = result.slowest().get(moments.get(i));
       double y = lane.y(scale, (double) call.tookNs());
       double end = ends.get(i);
-      canvas.path("leader c5", Outline.from(places.get(i), top).to(end, lane.top()).to(end, y));
+      canvas.path("leader c5", SvgPath.from(places.get(i), top).to(end, lane.top()).to(end, y));
       canvas.line("line c5", lane.x(seconds, call.atNs() / 1e9), y, end, y);
       canvas.circle("ringed", end, y, 5);
       canvas

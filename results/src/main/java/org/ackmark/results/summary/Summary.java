@@ -99,7 +99,7 @@ public record Summary(
   }
 
   private static double rate(Summary summary) {
-    Double rate = Pace.of(summary);
+    Double rate = Throughput.of(summary);
     return rate == null ? -1 : rate;
   }
 

@@ -11,7 +11,7 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashControl;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.FailingState;
-import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.crash.LossLabels;
 
 /**
  * The accumulated crash test results for one storage system, durability setting and file system.
@@ -48,14 +48,14 @@ public record SettingLoss(
   /** The minimum number of states for a run without a loss to count. */
   public static final int STATES = 10;
 
-  public static final String NONE = LossWords.NONE;
+  public static final String NONE = LossLabels.NONE;
 
-  public static final String ALL_OF_THE_RUN = LossWords.ALL_OF_THE_RUN;
+  public static final String ALL_OF_THE_RUN = LossLabels.ALL_OF_THE_RUN;
 
   /** No limit is documented, and the runs could not show one. */
-  public static final String UNBOUNDED = LossWords.UNBOUNDED;
+  public static final String UNBOUNDED = LossLabels.UNBOUNDED;
 
-  public static final String TOO_FEW = LossWords.TOO_FEW;
+  public static final String TOO_FEW = LossLabels.TOO_FEW;
 
   public static final String DAMAGED = "damaged";
 

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashOutcome;
-import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Grid;
 import org.ackmark.results.text.Markdown;
@@ -191,7 +191,7 @@ public final class SystemsTable {
   private static String lost(SettingLoss loss) {
     String words = loss.words();
     return switch (words) {
-      case SettingLoss.ALL_OF_THE_RUN -> LossWords.ALL_OF_RUN; // three must fit side by side
+      case SettingLoss.ALL_OF_THE_RUN -> LossLabels.ALL_OF_RUN; // three must fit side by side
       case SettingLoss.TOO_FEW, SettingLoss.UNBOUNDED -> words;
       default -> words + (loss.isFull() ? "" : UNFINISHED);
     };
@@ -265,7 +265,7 @@ public final class SystemsTable {
             .formatted(CrashOutcome.MIN_STATES, CrashOutcome.MIN_RUNS));
     defineIfShown(
         legend, SettingLoss.TOO_FEW, "No loss so far, but too few crashes were tested to be sure.");
-    defineIfShown(legend, LossWords.ALL_OF_RUN, LossWords.ALL_OF_RUN_MEANING);
+    defineIfShown(legend, LossLabels.ALL_OF_RUN, LossLabels.ALL_OF_RUN_MEANING);
     defineIfShown(
         legend, SettingLoss.UNBOUNDED, "The system lost commits, and no limit is documented.");
     defineIfShown(

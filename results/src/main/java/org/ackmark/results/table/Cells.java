@@ -10,7 +10,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Columns;
@@ -117,8 +117,8 @@ final class Cells {
         .map(loss ->
             noteSimulated && simulated(loss)
                 ? footnotes.noted(
-                    LossWords.lost(loss), "on a simulated disk, not on this file system")
-                : LossWords.lost(loss))
+                    LossLabels.lost(loss), "on a simulated disk, not on this file system")
+                : LossLabels.lost(loss))
         .orElseGet(() ->
             footnotes.notAvailable(
                 "loss was not measured with this code and these settings: run ackmark crash"));

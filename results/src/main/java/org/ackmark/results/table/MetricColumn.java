@@ -9,7 +9,7 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.latency.Quantile;
-import org.ackmark.results.summary.Pace;
+import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Columns;
 
@@ -34,13 +34,13 @@ public record MetricColumn(
     Function<Summary, String> whyNot) {
 
   /** These columns are kept on a narrow terminal; the others are dropped from the right. */
-  private static final Set<String> NEEDED = Set.of(Pace.COMMITS, Pace.GETS, Quantile.P99.label());
+  private static final Set<String> NEEDED = Set.of(Throughput.COMMITS, Throughput.GETS, Quantile.P99.label());
 
   private static final List<MetricColumn> ALL =
       List.of(
           new MetricColumn(
               "",
-              Pace.COMMITS,
+              Throughput.COMMITS,
               false,
               "Acknowledged commits per second, of all writers together.",
               row -> row.cost().commitsPerSecond(),
@@ -48,10 +48,10 @@ public record MetricColumn(
               _ -> "this workload is not measured in commits"),
           new MetricColumn(
               "",
-              Pace.GETS,
+              Throughput.GETS,
               false,
               "Reads per second, of all readers together.",
-              row -> Pace.ofReads(row) ? Pace.of(row) : null,
+              row -> Throughput.ofReads(row) ? Throughput.of(row) : null,
               Quantities::rate,
               _ -> "this workload is not measured in reads"),
           ofTime(

@@ -140,7 +140,7 @@ final class QuorumSection {
             levels,
             (row, level) -> rows.get(row).get(level),
             style));
-    lines.addAll(Remarks.below(summaries, style, brief));
+    lines.addAll(TableNotes.below(summaries, style, brief));
     return lines;
   }
 
@@ -237,7 +237,7 @@ final class QuorumSection {
     if (summaries.stream().allMatch(s -> Zoning.of(s.point()).isEmpty())) { // zones take the room
       addSyncs(columns, this::only);
     }
-    if (summaries.stream().anyMatch(QuorumWords::hedged)) {
+    if (summaries.stream().anyMatch(QuorumLegend::hedged)) {
       columns.number(
           "requests/op",
           cell(this::only, s -> s.metrics().get(REQUESTS_PER_OPERATION), Quantities::ratio));
@@ -312,7 +312,7 @@ final class QuorumSection {
 
   /** Returns null if there is no prediction; earlier versions stored 0 for some of those. */
   private Double predictedNs(Summary summary) {
-    Double ns = summary.metrics().get(QuorumWords.PREDICTED_P50_NS);
+    Double ns = summary.metrics().get(QuorumLegend.PREDICTED_P50_NS);
     return ns == null || ns == 0 ? null : ns;
   }
 

@@ -13,12 +13,12 @@ import org.ackmark.results.Replication;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.summary.DiskSpread;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.summary.Pace;
+import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Footnotes;
@@ -94,7 +94,7 @@ public final class ResultTable {
     });
     footnotes.lines(style).forEach(line -> lines.add(style.faint(line)));
     if (!ofReplicas.rows().isEmpty()) {
-      style.wrapped(QuorumWords.LOST, 2).forEach(line -> lines.add(style.faint(line)));
+      style.wrapped(QuorumLegend.LOST, 2).forEach(line -> lines.add(style.faint(line)));
     }
     lines.add("");
     List<String> legend =
@@ -130,7 +130,7 @@ public final class ResultTable {
     private static final int MIN_TERM_WIDTH = 13;
 
     /** The metric columns that tables of quorums also have. */
-    private static final Set<String> OF_QUORUMS = Set.of(Pace.COMMITS, Pace.GETS, "p50", "p99");
+    private static final Set<String> OF_QUORUMS = Set.of(Throughput.COMMITS, Throughput.GETS, "p50", "p99");
 
     private Legend() {}
 
@@ -151,13 +151,13 @@ public final class ResultTable {
       List<CrashRow> known =
           single.stream().flatMap(s -> losses.of(s.point().variant()).stream()).toList();
       if (!known.isEmpty()) {
-        terms.put("loss", LossWords.MEANING);
+        terms.put("loss", LossLabels.MEANING);
       }
       if (known.stream().anyMatch(row -> row.crashClass() == CrashClass.SIMULATED)) {
-        terms.put("simulated", LossWords.SIMULATED_MEANING);
+        terms.put("simulated", LossLabels.SIMULATED_MEANING);
       }
       if (single.size() < summaries.size()) {
-        terms.putAll(QuorumWords.terms(summaries));
+        terms.putAll(QuorumLegend.terms(summaries));
       }
       columns(summaries, single, terms);
       terms.keySet().removeAll(withoutRoom);

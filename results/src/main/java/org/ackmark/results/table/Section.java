@@ -52,7 +52,7 @@ final class Section {
     style.wrapped(title, 2).forEach(line -> lines.add(style.strong(line)));
     lines.addAll(table());
     lines.addAll(struckOut());
-    lines.addAll(Remarks.below(summaries, style, brief));
+    lines.addAll(TableNotes.below(summaries, style, brief));
     return lines;
   }
 

@@ -41,7 +41,7 @@ public final class WorkingVariants {
                     TERM_WIDTH,
                     style.printable(String.join(", ", names)),
                     style.width())));
-    lines.addAll(Remarks.below(broken, style));
+    lines.addAll(TableNotes.below(broken, style));
     lines.add("");
     style
         .wrapped("Each variant ran too briefly to measure; for results, use ackmark run.", 0)

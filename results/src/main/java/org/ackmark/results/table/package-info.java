@@ -1,5 +1,5 @@
 /**
- * Renders results as tables for a terminal. Each table is self-explanatory and readable without
+ * Renders the measurements of one run as tables for a terminal. Each table is self-explanatory and readable without
  * colour.
  */
 package org.ackmark.results.table;

@@ -1,6 +1,6 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.RunView;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -58,7 +58,7 @@ class AnswerSectionTest {
 
   private static String page(Run run) {
     List<Observation> all = List.of(GROUP);
-    Measured group = new Measured(Summary.of(all).getFirst(), all, Map.of(), List.of());
+    PointResult group = new PointResult(Summary.of(all).getFirst(), all, Map.of(), List.of());
     RunView view =
         new RunView(
             Path.of("run"),

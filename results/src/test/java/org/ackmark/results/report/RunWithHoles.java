@@ -1,7 +1,7 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.view.Course;
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.LatencySeries;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.Distribution;
 import org.ackmark.results.report.view.RunView;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -47,7 +47,7 @@ public final class RunWithHoles {
   }
 
   private final Random random;
-  private final List<Measured> points = new ArrayList<>();
+  private final List<PointResult> points = new ArrayList<>();
 
   /** The number of blocks and the failure rate vary from run to run. */
   private final int blocks;
@@ -143,9 +143,9 @@ public final class RunWithHoles {
         point.benchmark().equals("load") || chance(trouble)
             ? Map.of()
             : Map.of(Timing.SERVICE, distribution());
-    List<Course> courses =
+    List<LatencySeries> courses =
         all.getFirst().status() == Status.SKIPPED ? List.of() : List.of(course(all.getFirst()));
-    points.add(new Measured(Summary.of(all).getFirst(), all, times, courses));
+    points.add(new PointResult(Summary.of(all).getFirst(), all, times, courses));
   }
 
   private Observation observation(
@@ -188,17 +188,17 @@ public final class RunWithHoles {
     return new Distribution(10_000, Math.round(ns), steps);
   }
 
-  private Course course(Observation observation) {
+  private LatencySeries course(Observation observation) {
     double stall = chance(0.1) ? 50 : 1;
-    List<Course.Interval> intervals = new ArrayList<>();
+    List<LatencySeries.Interval> intervals = new ArrayList<>();
     for (int second = 0; second < 6; second++) {
       long longest = chance(trouble) ? 0 : 1_000 + random.nextInt(2_000);
       long maxNs = second == 3 ? Math.round(longest * stall) : longest;
       long count = longest == 0 ? 0 : 100;
       intervals.add(
-          new Course.Interval(
+          new LatencySeries.Interval(
               second, 1, count, maxNs, null, count == 0 ? Map.of() : Map.of(3, 1L)));
     }
-    return new Course(observation, Timing.SERVICE, 0, intervals);
+    return new LatencySeries(observation, Timing.SERVICE, 0, intervals);
   }
 }

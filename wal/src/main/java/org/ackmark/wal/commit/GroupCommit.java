@@ -31,7 +31,7 @@ final class GroupCommit implements CommitPolicy {
   private final Progress progress;
   private final AtomicBoolean leading = new AtomicBoolean();
   private final GroupDelay delay;
-  private final Reunion reunion = new Reunion();
+  private final GroupJoinWindow reunion = new GroupJoinWindow();
   private final Committer committer;
 
   // guarded by leading

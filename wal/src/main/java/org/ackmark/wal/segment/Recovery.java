@@ -94,7 +94,7 @@ public final class Recovery {
     }
     LogScan.Found found = LogScan.read(disk, segments, options.knownDurableLsn());
     List<Segment> prefix = found.segments().subList(0, found.endSegment() + 1);
-    Takeover takeover = takeover(prefix, found.lowWaterLsn(), found.lastLsn());
+    TailCopy takeover = takeover(prefix, found.lowWaterLsn(), found.lastLsn());
     rewriteAbove(takeover.staying(), found.durableLsn(), takeover.keptLsn());
     files.adopt(names);
     return newEpoch(
@@ -105,9 +105,9 @@ public final class Recovery {
         new Cut(found.lastLsn(), found.strayBytes()));
   }
 
-  private Takeover takeover(List<Segment> prefix, long lowWaterLsn, long lastLsn)
+  private TailCopy takeover(List<Segment> prefix, long lowWaterLsn, long lastLsn)
       throws IOException {
-    return new Takeover(disk, prefix, lowWaterLsn, lastLsn, negligibleBytes());
+    return new TailCopy(disk, prefix, lowWaterLsn, lastLsn, negligibleBytes());
   }
 
   /** The maximum number of bytes that an opening may copy, or leave unused in a full segment. */
@@ -237,7 +237,7 @@ public final class Recovery {
 
   /** As soon as the new segment has its name, the log is what {@code takeover} describes. */
   private Recovered newEpoch(
-      List<Segment> all, List<String> names, Takeover takeover, long lowWaterLsn, Cut cut)
+      List<Segment> all, List<String> names, TailCopy takeover, long lowWaterLsn, Cut cut)
       throws IOException {
     List<Segment> staying = takeover.staying();
     SegmentHeader header =
@@ -342,7 +342,7 @@ public final class Recovery {
   private Recovered cutAfter(List<Segment> segments, long lsn, long lowWaterLsn)
       throws IOException {
     List<Segment> prefix = segments.subList(0, Segment.indexOf(lsn, segments) + 1);
-    Takeover takeover = takeover(prefix, lowWaterLsn, lsn);
+    TailCopy takeover = takeover(prefix, lowWaterLsn, lsn);
     Recovered recovered = newEpoch(segments, disk.list(), takeover, lowWaterLsn, Cut.nothing(lsn));
     prefix.forEach(s -> s.cutAfter(lsn)); // not before: a cut that fails must not hide records
     return recovered;

@@ -26,7 +26,7 @@ public final class SegmentWriter implements Closeable {
   private static final int LAST_PART = 8;
 
   final SegmentFiles files;
-  private final SegmentSupply supply;
+  private final SegmentPreallocator supply;
   private final FileMethod method;
   private final CopyOnWriteArrayList<Segment> segments;
   private final List<LogFile> unsynced = new ArrayList<>(); // files of full segments, oldest first
@@ -48,7 +48,7 @@ public final class SegmentWriter implements Closeable {
     this.method = method;
     this.segments = new CopyOnWriteArrayList<>(recovered.segments());
     this.lowWaterLsn = recovered.lowWaterLsn();
-    this.supply = new SegmentSupply(files);
+    this.supply = new SegmentPreallocator(files);
     try {
       activate(segments.getLast());
     } catch (IOException | RuntimeException | Error e) {

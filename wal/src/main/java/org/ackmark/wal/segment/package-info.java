@@ -4,13 +4,13 @@
  *
  * <pre>
  *   SegmentFiles    creates, names, recycles and deletes segment files
- *   SegmentSupply   prepares the next segment in the background
+ *   SegmentPreallocator   prepares the next segment in the background
  *   SpareMaker      creates the configured number of spare files in advance
  *   SegmentWriter   holds the position of the next entry, changes segments, syncs in order
  *   OneWriterFile   serialises direct writes on a copy-on-write file system
  *   EntryCursor     reads and searches the entries of one segment
  *   LogScan         finds the valid prefix, its end and the durable LSN in a directory
- *   Takeover        chooses the records that the next epoch begins with
+ *   TailCopy        chooses the records that the next epoch begins with
  *   Recovery        rejects corruption, or truncates a torn tail and starts an epoch
  * </pre>
  *

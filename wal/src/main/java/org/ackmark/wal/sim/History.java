@@ -109,7 +109,7 @@ final class History<T> {
    * from a truncation is certain to survive if its issue is at most {@code cutsUpTo}, and is lost
    * otherwise.
    */
-  int survivors(CrashDraw draw, long cutsUpTo) {
+  int survivors(CrashSampler draw, long cutsUpTo) {
     int certain = 0;
     for (int i = 0; i < versions.size(); i++) {
       Version<T> version = versions.get(i);

@@ -211,7 +211,7 @@ final class Inode {
     trim(sizeBytes);
   }
 
-  Inode after(CrashDraw draw) {
+  Inode after(CrashSampler draw) {
     BitSet blocks = (BitSet) allocated.clone();
     BitSet settled = (BitSet) settledBlocks.clone();
     if (draw.crashClass() == CrashClass.PROCESS) {

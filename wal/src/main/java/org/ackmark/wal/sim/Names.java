@@ -168,7 +168,7 @@ final class Names {
   }
 
   /** {@code twins} maps each link to its state after the crash. */
-  Names after(CrashDraw draw, UnaryOperator<Link> twins) {
+  Names after(CrashSampler draw, UnaryOperator<Link> twins) {
     Names found = new Names(twins.apply(top));
     copy(durable, found.durable, twins);
     if (draw.crashClass() == CrashClass.PROCESS) {

@@ -126,7 +126,7 @@ final class Sectors {
   }
 
   /** Returns the sectors after a crash that kept the file size of the issue {@code sizeIssue}. */
-  Sectors after(CrashDraw draw, long sizeIssue) {
+  Sectors after(CrashSampler draw, long sizeIssue) {
     Sectors found = new Sectors(sectorBytes, durable.copy());
     unsettled.forEach((sector, history) -> {
       int survivors = history.survivors(draw, sizeIssue);

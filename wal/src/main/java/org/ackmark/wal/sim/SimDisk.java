@@ -42,7 +42,7 @@ public final class SimDisk implements Disk {
   public SimDisk(String label, Strictness strictness, int sectorBytes) {
     this(
         new Volume(
-            label, strictness, checkedSector(sectorBytes), new Gate(new Faults(), Duration.ZERO)));
+            label, strictness, checkedSector(sectorBytes), new OperationInterceptor(new Faults(), Duration.ZERO)));
   }
 
   private SimDisk(Volume volume) {

@@ -23,24 +23,24 @@ import org.ackmark.wal.io.NoSpaceException;
 
 /**
  * Holds the state of a simulated disk (its directory tree and files), and executes the operations
- * that {@link Gate} has numbered.
+ * that {@link OperationInterceptor} has numbered.
  */
 final class Volume {
   final String label;
   private final Strictness strictness;
   private final int sectorBytes;
-  final Gate gate;
+  final OperationInterceptor gate;
   private final Names names; // guarded by this, as is all below
   private final Set<Inode> orphans = new HashSet<>(); // deleted but still open
   private long issue;
   private boolean locked;
 
-  Volume(String label, Strictness strictness, int sectorBytes, Gate gate) {
+  Volume(String label, Strictness strictness, int sectorBytes, OperationInterceptor gate) {
     this(
         label, strictness, sectorBytes, gate, new Names(new Link(new Inode(0, true, sectorBytes))));
   }
 
-  private Volume(String label, Strictness strictness, int sectorBytes, Gate gate, Names names) {
+  private Volume(String label, Strictness strictness, int sectorBytes, OperationInterceptor gate, Names names) {
     this.label = label;
     this.strictness = strictness;
     this.sectorBytes = sectorBytes;
@@ -74,7 +74,7 @@ final class Volume {
   }
 
   private Link add(Operation operation, Inode inode) throws IOException {
-    Gate.Verdict verdict = gate.verdict(operation);
+    OperationInterceptor.Verdict verdict = gate.verdict(operation);
     Link link = new Link(inode);
     if (verdict.happens()) {
       Place place = names.place(operation.name());
@@ -101,7 +101,7 @@ final class Volume {
   }
 
   synchronized void rename(Operation operation, String to) throws IOException {
-    Gate.Verdict verdict = gate.verdict(operation);
+    OperationInterceptor.Verdict verdict = gate.verdict(operation);
     if (verdict.happens()) {
       Link link = named(operation.name());
       Place place = names.place(to);
@@ -119,7 +119,7 @@ final class Volume {
   }
 
   synchronized void delete(Operation operation) throws IOException {
-    Gate.Verdict verdict = gate.verdict(operation);
+    OperationInterceptor.Verdict verdict = gate.verdict(operation);
     if (verdict.happens()) {
       Link link = named(operation.name());
       if (!names.isEmpty(link)) {
@@ -158,7 +158,7 @@ final class Volume {
 
   /** Syncs the directory {@code opened}, or if that is null, the one that the operation names. */
   void syncDirectory(Operation operation, Link opened) throws IOException {
-    Gate.Verdict verdict;
+    OperationInterceptor.Verdict verdict;
     Link directory;
     long upTo;
     synchronized (this) {
@@ -173,7 +173,7 @@ final class Volume {
     verdict.conclude(operation);
   }
 
-  private synchronized void finishDirectory(Link directory, long upTo, Gate.Verdict verdict)
+  private synchronized void finishDirectory(Link directory, long upTo, OperationInterceptor.Verdict verdict)
       throws IOException {
     gate.checkAlive();
     Set<Names.Change> covered =
@@ -209,7 +209,7 @@ final class Volume {
   }
 
   synchronized void resize(Operation operation, Inode inode) throws IOException {
-    Gate.Verdict verdict = gate.verdict(operation);
+    OperationInterceptor.Verdict verdict = gate.verdict(operation);
     if (verdict.happens()) {
       inode.resize(operation.lengthBytes(), ++issue);
     }
@@ -217,7 +217,7 @@ final class Volume {
   }
 
   synchronized void reserve(Operation operation, Inode inode) throws IOException {
-    Gate.Verdict verdict = gate.verdict(operation);
+    OperationInterceptor.Verdict verdict = gate.verdict(operation);
     boolean fits = verdict.happens() && inode.reserve(operation.lengthBytes(), freeBlocks());
     if (fits) {
       inode.resize(Math.max(inode.sizeBytes(), operation.lengthBytes()), ++issue);
@@ -231,7 +231,7 @@ final class Volume {
   /** Writes bytes; returns when they have reached the layer that the file's method requires. */
   void write(Operation operation, Inode inode, byte[] source) throws IOException {
     FileMethod method = operation.method();
-    Gate.Verdict verdict;
+    OperationInterceptor.Verdict verdict;
     Inode.SyncPoint point;
     int reached;
     int fitting;
@@ -253,7 +253,7 @@ final class Volume {
   }
 
   /** Only a store into a mapping can stop at any byte; a write call stops between two blocks. */
-  private static int reachedBytes(Operation operation, Gate.Verdict verdict, int length) {
+  private static int reachedBytes(Operation operation, OperationInterceptor.Verdict verdict, int length) {
     int reached = verdict.bytesOf(length);
     if (!verdict.dies() || reached == length || operation.method() == FileMethod.MAPPED) {
       return reached;
@@ -279,7 +279,7 @@ final class Volume {
 
   /** Syncs the operation's range of the file, or all of it if the operation has no range. */
   void sync(Operation operation, Inode inode) throws IOException {
-    Gate.Verdict verdict;
+    OperationInterceptor.Verdict verdict;
     Inode.SyncPoint point;
     synchronized (this) {
       verdict = gate.verdict(operation);
@@ -300,7 +300,7 @@ final class Volume {
         : inode.syncPointOfWrite(issue, operation.offset(), operation.lengthBytes());
   }
 
-  private void finish(Inode inode, Inode.SyncPoint point, Gate.Verdict verdict) throws IOException {
+  private void finish(Inode inode, Inode.SyncPoint point, OperationInterceptor.Verdict verdict) throws IOException {
     gate.delaySync();
     synchronized (this) {
       gate.checkAlive();
@@ -360,24 +360,24 @@ final class Volume {
   synchronized Volume crash(CrashClass crashClass, long seed) {
     long[] pending = strictness == Strictness.PREFIX ? pendingIssues() : new long[0];
     return after(
-        CrashDraw.seeded(crashClass, strictness, seed, pending),
+        CrashSampler.seeded(crashClass, strictness, seed, pending),
         label + " after " + crashClass + " crash seed=" + seed);
   }
 
   synchronized Volume crashLosingAll(CrashClass crashClass) {
     return after(
-        CrashDraw.losingAll(crashClass, strictness),
+        CrashSampler.losingAll(crashClass, strictness),
         label + " after " + crashClass + " crash losing all");
   }
 
-  private Volume after(CrashDraw draw, String newLabel) {
+  private Volume after(CrashSampler draw, String newLabel) {
     Map<Inode, Inode> inodes = new HashMap<>();
     Map<Link, Link> links = new HashMap<>();
     Function<Link, Link> newTwin =
         link -> new Link(inodes.computeIfAbsent(link.inode(), inode -> inode.after(draw)));
     names.reachable().forEach(link -> links.put(link, newTwin.apply(link)));
     Names found = names.after(draw, link -> links.computeIfAbsent(link, newTwin));
-    Gate newGate = new Gate(gate.faults.traits(), gate.syncDelay());
+    OperationInterceptor newGate = new OperationInterceptor(gate.faults.traits(), gate.syncDelay());
     Volume volume = new Volume(newLabel, strictness, sectorBytes, newGate, found);
     volume.issue = issue;
     return volume;

@@ -146,7 +146,7 @@ class LowWaterTest {
     for (long number = 1; number <= 500; number++) {
       old.add(files.make(new SegmentHeader(new UUID(1, 2), number, 0, 1, 0, 1, 8), 0));
     }
-    SegmentSupply supply = new SegmentSupply(files);
+    SegmentPreallocator supply = new SegmentPreallocator(files);
     supply.retire(old);
     supply.close();
 

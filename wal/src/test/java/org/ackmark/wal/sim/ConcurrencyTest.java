@@ -37,7 +37,7 @@ class ConcurrencyTest {
 
   @ParameterizedTest
   @EnumSource(FileMethod.class)
-  void shouldKeepWhatConcurrentSyncsReturnedFor(FileMethod method) throws Exception {
+  void shouldKeepConcurrentlySyncedWrites(FileMethod method) throws Exception {
     SimDisk disk = new SimDisk("d");
     disk.syncDelay(Duration.ofNanos(20_000));
     LogFile file = Native.durableFile(disk, "f", new byte[WRITERS * Native.BLOCK], method);

@@ -29,7 +29,7 @@ class BytesTest {
   }
 
   @Test
-  void shouldNotChangeWithTheArrayItWasMadeFromOrTheOneItGaveOut() {
+  void shouldCopyArraysDefensively() {
     byte[] source = {1, 2, 3};
     Bytes bytes = Bytes.of(source);
     source[0] = 9;

@@ -8,8 +8,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.peers.LibraryCall;
-import org.ackmark.peers.ReceiptedLog;
-import org.ackmark.peers.Receipts;
+import org.ackmark.peers.AckTrackingLog;
+import org.ackmark.peers.AckTracker;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.RecordVisitor;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -19,10 +19,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Log adapter that publishes records to an Aeron Archive. The archive's recorder thread acknowledges records after each duty cycle, so no extra thread has to poll the recorded position.
  */
-final class AeronLog implements ReceiptedLog {
+final class AeronLog implements AckTrackingLog {
   private final EmbeddedArchive archive;
-  private final Receipts receipts;
-  private final long[] ends = new long[Receipts.MAX_PENDING]; // positions in the recording
+  private final AckTracker receipts;
+  private final long[] ends = new long[AckTracker.MAX_PENDING]; // positions in the recording
   private final UnsafeBuffer buffer = new UnsafeBuffer(); // these three guarded by this
   private final IdleStrategy backPressure = new BackoffIdleStrategy();
   private boolean closed;
@@ -37,7 +37,7 @@ final class AeronLog implements ReceiptedLog {
   AeronLog(File directory, IdleStrategy recorderIdle) throws IOException {
     archive = new EmbeddedArchive(directory, new Acknowledging(recorderIdle));
     archive.replay((number, _) -> recordedToken = number);
-    receipts = new Receipts(recordedToken);
+    receipts = new AckTracker(recordedToken);
   }
 
   @Override
@@ -49,7 +49,7 @@ final class AeronLog implements ReceiptedLog {
       }
       buffer.wrap(record, record.position(), record.remaining());
       token = receipts.next();
-      ends[Receipts.index(token)] = publish();
+      ends[AckTracker.index(token)] = publish();
       publishedToken = token;
     }
     LockSupport.unpark(recorder);
@@ -114,7 +114,7 @@ final class AeronLog implements ReceiptedLog {
         receipts.fail(new IOException("the archive has stopped recording"));
         recordedToken = published;
       }
-      while (recordedToken < published && ends[Receipts.index(recordedToken + 1)] <= position) {
+      while (recordedToken < published && ends[AckTracker.index(recordedToken + 1)] <= position) {
         receipts.acknowledge(++recordedToken);
       }
     }
@@ -131,7 +131,7 @@ final class AeronLog implements ReceiptedLog {
   }
 
   @Override
-  public Receipts receipts() {
+  public AckTracker receipts() {
     return receipts;
   }
 

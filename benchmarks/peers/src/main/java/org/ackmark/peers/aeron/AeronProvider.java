@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.peers.JarVersion;
-import org.ackmark.peers.OtherSetting;
+import org.ackmark.peers.AlternativeConfiguration;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
@@ -59,7 +59,7 @@ public final class AeronProvider implements LogProvider {
   @Override
   public List<LogProvider> tunings() {
     return List.of(
-        OtherSetting.durable(
+        AlternativeConfiguration.durable(
             this,
             "yielding",
             SETTINGS + "yield",

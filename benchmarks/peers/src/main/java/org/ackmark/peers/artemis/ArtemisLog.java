@@ -8,8 +8,8 @@ import java.util.Queue;
 import org.ackmark.peers.LibraryCall;
 import org.ackmark.peers.OrderedSender;
 import org.ackmark.peers.Preallocation;
-import org.ackmark.peers.ReceiptedLog;
-import org.ackmark.peers.Receipts;
+import org.ackmark.peers.AckTrackingLog;
+import org.ackmark.peers.AckTracker;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.spi.ForeignLog;
 import org.apache.activemq.artemis.core.io.SequentialFileFactory;
@@ -19,7 +19,7 @@ import org.apache.activemq.artemis.core.journal.impl.JournalImpl;
 import org.apache.activemq.artemis.core.journal.impl.JournalReaderCallback;
 
 /** Log adapter for an ActiveMQ Artemis journal. {@code append} returns the journal's record ID as the token that callers wait on. */
-final class ArtemisLog implements ReceiptedLog {
+final class ArtemisLog implements AckTrackingLog {
   private static final int DEFAULT_FILE_BYTES = 10 << 20; // the crash lab's disks are small
   private static final int PREPARED_FILE_BYTES = 64 << 20; // each change of file is a pause
   private static final int NO_COMPACTING = 0;
@@ -29,7 +29,7 @@ final class ArtemisLog implements ReceiptedLog {
   private final SequentialFileFactory files;
   private final JournalImpl journal;
   private final Queue<PendingRecord> oldestFirst = new ArrayDeque<>(); // guarded by this
-  private Receipts receipts;
+  private AckTracker receipts;
   private OrderedSender<PendingRecord> sender;
 
   private ArtemisLog(File directory, JournalSettings settings) {
@@ -59,7 +59,7 @@ final class ArtemisLog implements ReceiptedLog {
     journal.loadInternalOnly();
     long[] last = {0};
     read((id, _) -> last[0] = Math.max(last[0], id));
-    receipts = new Receipts(last[0]);
+    receipts = new AckTracker(last[0]);
     sender =
         new OrderedSender<>(
             receipts,
@@ -86,7 +86,7 @@ final class ArtemisLog implements ReceiptedLog {
   }
 
   @Override
-  public Receipts receipts() {
+  public AckTracker receipts() {
     return receipts;
   }
 

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.peers.JarVersion;
-import org.ackmark.peers.OtherSetting;
+import org.ackmark.peers.AlternativeConfiguration;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
@@ -61,7 +61,7 @@ public final class ArtemisProvider implements LogProvider {
   }
 
   private LogProvider tuning(String suffix, JournalSettings settings) {
-    return OtherSetting.durable(
+    return AlternativeConfiguration.durable(
         this, suffix, settings.text(), directory -> ArtemisLog.open(directory.toFile(), settings));
   }
 
@@ -70,7 +70,7 @@ public final class ArtemisProvider implements LogProvider {
     JournalSettings unsynced =
         new JournalSettings(NativeLibrary.LOADED, TIMEOUT_NS, /* synced= */ false);
     return List.of(
-        OtherSetting.weaker(
+        AlternativeConfiguration.weaker(
             this,
             "unsynced",
             unsynced.text(),

@@ -2,7 +2,7 @@ package org.ackmark.peers.artemis;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import org.ackmark.peers.Receipts;
+import org.ackmark.peers.AckTracker;
 import org.apache.activemq.artemis.api.core.ActiveMQBuffer;
 import org.apache.activemq.artemis.core.journal.EncodingSupport;
 import org.apache.activemq.artemis.core.journal.IOCompletion;
@@ -11,12 +11,12 @@ import org.apache.activemq.artemis.core.journal.IOCompletion;
  * An in-flight Artemis journal record; the object is reused after acknowledgement. Holds a copy of the data, because the journal encodes records on its own thread after {@code append} has returned.
  */
 final class PendingRecord implements EncodingSupport, IOCompletion {
-  private final Receipts receipts;
+  private final AckTracker receipts;
   private byte[] bytes = new byte[0];
   private int length;
   private long token;
 
-  PendingRecord(Receipts receipts) {
+  PendingRecord(AckTracker receipts) {
     this.receipts = receipts;
   }
 

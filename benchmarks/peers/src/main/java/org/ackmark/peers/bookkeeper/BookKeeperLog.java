@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.peers.LibraryCall;
 import org.ackmark.peers.OrderedSender;
-import org.ackmark.peers.ReceiptedLog;
-import org.ackmark.peers.Receipts;
+import org.ackmark.peers.AckTrackingLog;
+import org.ackmark.peers.AckTracker;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.spi.ForeignLog;
 import org.apache.bookkeeper.bookie.BufferedChannel;
@@ -25,14 +25,14 @@ import org.apache.bookkeeper.stats.NullStatsLogger;
 import org.apache.bookkeeper.util.DiskChecker;
 
 /** Log adapter that writes records to a BookKeeper journal as the entries of a single ledger. {@code append} returns the entry ID as the token that callers wait on. */
-final class BookKeeperLog implements ReceiptedLog {
+final class BookKeeperLog implements AckTrackingLog {
   private static final long LEDGER = 1;
   private static final int HEADER_BYTES = 2 * Long.BYTES; // the journal reads both identifiers
 
   private final AtomicLong syncs = new AtomicLong();
   private final File directory;
   private final Journal journal;
-  private Receipts receipts; // both set before the journal starts
+  private AckTracker receipts; // both set before the journal starts
   private OrderedSender<ByteBuf> sender;
 
   /** The journal stops where it fails, and reports no errors here. */
@@ -78,7 +78,7 @@ final class BookKeeperLog implements ReceiptedLog {
     log.syncLastFile();
     long[] last = {0};
     log.replay((number, _) -> last[0] = number);
-    log.receipts = new Receipts(last[0]);
+    log.receipts = new AckTracker(last[0]);
     log.sender = new OrderedSender<>(log.receipts, log::add);
     log.journal.start();
     return log;
@@ -118,7 +118,7 @@ final class BookKeeperLog implements ReceiptedLog {
   }
 
   @Override
-  public Receipts receipts() {
+  public AckTracker receipts() {
     return receipts;
   }
 

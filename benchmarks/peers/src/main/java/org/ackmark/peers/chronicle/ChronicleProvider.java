@@ -7,7 +7,7 @@ import net.openhft.chronicle.bytes.SyncMode;
 import net.openhft.chronicle.queue.ChronicleQueue;
 import org.ackmark.peers.GroupedLog;
 import org.ackmark.peers.JarVersion;
-import org.ackmark.peers.OtherSetting;
+import org.ackmark.peers.AlternativeConfiguration;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
@@ -58,7 +58,7 @@ public final class ChronicleProvider implements LogProvider {
   @Override
   public List<LogProvider> otherSettings() {
     return List.of(
-        OtherSetting.weaker(
+        AlternativeConfiguration.weaker(
             this,
             "unsynced",
             "",

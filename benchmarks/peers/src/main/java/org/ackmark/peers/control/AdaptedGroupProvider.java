@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.peers.GroupedLog;
-import org.ackmark.peers.OtherSetting;
+import org.ackmark.peers.AlternativeConfiguration;
 import org.ackmark.peers.Preallocation;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Variant;
@@ -54,7 +54,7 @@ public final class AdaptedGroupProvider implements LogProvider {
   @Override
   public List<LogProvider> otherSettings() {
     return List.of(
-        OtherSetting.durable(
+        AlternativeConfiguration.durable(
             this,
             "regrouped",
             settings().orElseThrow() + ", commits grouped by the adapter",

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.peers.GroupedLog;
 import org.ackmark.peers.JarVersion;
-import org.ackmark.peers.OtherSetting;
+import org.ackmark.peers.AlternativeConfiguration;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
@@ -68,12 +68,12 @@ public final class LmdbProvider implements LogProvider {
   @Override
   public List<LogProvider> otherSettings() {
     return List.of(
-        OtherSetting.durable(
+        AlternativeConfiguration.durable(
             this,
             "writemap",
             "MDB_WRITEMAP, " + SETTINGS,
             directory -> openWith(directory, EnvFlags.MDB_WRITEMAP)),
-        OtherSetting.weaker(
+        AlternativeConfiguration.weaker(
             this,
             "nometasync",
             "MDB_NOMETASYNC, " + SETTINGS,

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.peers.GroupedLog;
 import org.ackmark.peers.JarVersion;
-import org.ackmark.peers.OtherSetting;
+import org.ackmark.peers.AlternativeConfiguration;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
@@ -64,7 +64,7 @@ public final class RocksProvider implements LogProvider {
   @Override
   public List<LogProvider> otherSettings() {
     return List.of(
-        OtherSetting.weaker(
+        AlternativeConfiguration.weaker(
             this, "unsynced", MEMTABLE, directory -> open(directory, /* synced= */ false)));
   }
 }

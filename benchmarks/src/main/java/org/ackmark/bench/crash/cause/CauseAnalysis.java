@@ -36,8 +36,8 @@ public final class CauseAnalysis {
   private final StateVerdict verdict;
   private final CallModel model;
   private final Operations operations;
-  private final Damage damage;
-  private final Contrast contrast;
+  private final LostChanges damage;
+  private final CauseRanking contrast;
   private final Optional<Ack> lost;
 
   private CauseAnalysis(
@@ -51,8 +51,8 @@ public final class CauseAnalysis {
     this.verdict = verdict;
     this.model = model;
     this.operations = operations;
-    damage = new Damage(model, crash, snapshots.of(crash).orElseThrow(), snapshots);
-    contrast = new Contrast(model, operations, snapshots);
+    damage = new LostChanges(model, crash, snapshots.of(crash).orElseThrow(), snapshots);
+    contrast = new CauseRanking(model, operations, snapshots);
     lost = operations.oldestLost(verdict);
   }
 

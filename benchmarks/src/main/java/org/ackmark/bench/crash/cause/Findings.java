@@ -18,7 +18,7 @@ import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
  * Classifies the likely mistake, such as a missing sync, for each file that lost changes in a
- * crash. Includes harmless losses, which {@link Contrast} ranks lower afterwards. Not thread-safe.
+ * crash. Includes harmless losses, which {@link CauseRanking} ranks lower afterwards. Not thread-safe.
  */
 final class Findings {
   /** A program that never syncs leaves a file for each operation, and they are all alike. */
@@ -26,7 +26,7 @@ final class Findings {
 
   private final CallModel model;
   private final Operations operations;
-  private final Damage damage;
+  private final LostChanges damage;
   private final Optional<Ack> lost;
   private final LongPredicate matters;
   private final MissingSync missingSync;
@@ -41,7 +41,7 @@ final class Findings {
   Findings(
       CallModel model,
       Operations operations,
-      Damage damage,
+      LostChanges damage,
       Optional<Ack> lost,
       LongPredicate matters) {
     this.model = model;

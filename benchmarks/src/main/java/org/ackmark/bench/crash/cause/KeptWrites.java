@@ -13,7 +13,7 @@ final class KeptWrites {
 
   KeptWrites(List<Crash.Write> writes) {
     for (Crash.Write write : writes) {
-      Damage.sectors(write.offset(), write.offset() + write.lengthBytes())
+      LostChanges.sectors(write.offset(), write.offset() + write.lengthBytes())
           .forEach(sector -> bySector.put(sector, write.atNs()));
     }
     lastNs = writes.isEmpty() ? 0 : writes.getLast().atNs();

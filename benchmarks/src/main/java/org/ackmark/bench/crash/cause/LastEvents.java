@@ -41,7 +41,7 @@ final class LastEvents {
       CallModel model,
       Operations operations,
       Crash crash,
-      Damage damage,
+      LostChanges damage,
       Optional<Ack> lost,
       LongPredicate matters) {
     this.crash = crash;

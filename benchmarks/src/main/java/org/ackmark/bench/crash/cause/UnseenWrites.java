@@ -25,7 +25,7 @@ import org.ackmark.bench.machine.trace.FileCall.Kind;
  * @param lost the oldest lost acknowledgement
  * @param matters selects the files that a recovery may read
  */
-record UnseenWrites(CallModel model, Damage damage, Ack lost, LongPredicate matters) {
+record UnseenWrites(CallModel model, LostChanges damage, Ack lost, LongPredicate matters) {
   /** Only so much of a mapping is examined, since a sparse file may map terabytes. */
   private static final int MAX_SECTORS = 1 << 21;
 
@@ -126,7 +126,7 @@ record UnseenWrites(CallModel model, Damage damage, Ack lost, LongPredicate matt
     long start = Math.max(0, map.offset());
     long end = size == 0 ? start + 1 : Math.min(size, start + map.length());
     long[] unsynced =
-        Damage.sectors(start, end)
+        LostChanges.sectors(start, end)
             .filter(s ->
                 syncs.stream()
                     .noneMatch(sync -> Syncs.covers(sync, s * SECTOR_BYTES, s * SECTOR_BYTES + 1)))

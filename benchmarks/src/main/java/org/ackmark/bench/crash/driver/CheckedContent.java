@@ -24,7 +24,7 @@ record CheckedContent(
    *
    * @param exitCodeCounts whether a code other than 0 is a failure, even after a complete list
    */
-  static CheckedContent of(EndedCall check, boolean exitCodeCounts) {
+  static CheckedContent of(DriverCallResult check, boolean exitCodeCounts) {
     if (check.late()) {
       return new CheckedContent(
           Map.of(), Optional.of("check " + check.ending()), true, check.tookNs());
@@ -43,7 +43,7 @@ record CheckedContent(
    * Parses the output of {@code check}. It must end with the number of keys. Otherwise an aborted
    * recovery would look like one that found few keys.
    */
-  private static CheckedContent parse(EndedCall check) {
+  private static CheckedContent parse(DriverCallResult check) {
     long recoveryNs = check.tookNs();
     Map<String, String> values = new HashMap<>();
     for (String line : check.lines()) {

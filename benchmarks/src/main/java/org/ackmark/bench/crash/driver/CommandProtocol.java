@@ -53,7 +53,7 @@ record CommandProtocol(Driver driver) implements Protocol {
   @Override
   public Driver.Prepared prepare(Path directory) throws IOException, InterruptedException {
     if (!commands().prepare().isEmpty()) {
-      EndedCall prepare =
+      DriverCallResult prepare =
           new DriverCalls(driver, directory)
               .prepare("--prepare", call(PREPARE, directory, commands().prepare(), false));
       if (!prepare.succeeded()) {
@@ -82,13 +82,13 @@ record CommandProtocol(Driver driver) implements Protocol {
   }
 
   private void requirePassing(String rule, Path directory, boolean done) throws IOException {
-    EndedCall check = check(directory, done);
+    DriverCallResult check = check(directory, done);
     if (!check.succeeded()) {
       throw refusal(rule + ": it", commands().check(), check);
     }
   }
 
-  private static UsageException refusal(String subject, String command, EndedCall call) {
+  private static UsageException refusal(String subject, String command, DriverCallResult call) {
     String advice =
         ScriptFlaws.of(command.replaceAll("\"|\\$ACKMARK_CWD\"?/", ""))
             .map(flaw -> "; " + flaw)
@@ -110,7 +110,7 @@ record CommandProtocol(Driver driver) implements Protocol {
   }
 
   @Override
-  public UsageException failedRun(EndedCall run) {
+  public UsageException failedRun(DriverCallResult run) {
     return refusal("--run", driver.command(), run);
   }
 
@@ -119,7 +119,7 @@ record CommandProtocol(Driver driver) implements Protocol {
     // The lines are our own, and a command need not end.
   }
 
-  private EndedCall check(Path directory, boolean done) throws IOException {
+  private DriverCallResult check(Path directory, boolean done) throws IOException {
     return new DriverCalls(driver, directory)
         .check(call(CHECK, directory, commands().check(), done));
   }
@@ -129,7 +129,7 @@ record CommandProtocol(Driver driver) implements Protocol {
       throws IOException {
     long acknowledged = history.acknowledged(atNs);
     boolean done = acknowledged > 0;
-    EndedCall check = check(directory, done);
+    DriverCallResult check = check(directory, done);
     if (check.succeeded()) {
       return new StateVerdict(
           new RecoveryFinding(acknowledged, ContentFault.NONE, "the check passes", check.tookNs()),

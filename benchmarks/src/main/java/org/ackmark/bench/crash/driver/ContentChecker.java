@@ -36,7 +36,7 @@ final class ContentChecker {
   }
 
   /** Checks a crash at {@code atNs}, by when {@code acknowledged} operations were acknowledged. */
-  StateVerdict judge(long atNs, long acknowledged, DriverPromise promise) {
+  StateVerdict judge(long atNs, long acknowledged, DriverGuarantee promise) {
     Optional<RecoveryFinding> wrong =
         invented()
             .or(() -> promise.guarantee() == Guarantee.NOTHING ? Optional.empty() : destroyed())

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.ackmark.bench.machine.MeasuredDirectory;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
@@ -27,7 +27,7 @@ record CostTrial(Driver driver, Path folder, long timeNs) {
     try {
       return measure();
     } finally {
-      Folders.delete(folder);
+      DirectoryTrees.delete(folder);
     }
   }
 

@@ -9,7 +9,7 @@ import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.crash.CrashClass;
@@ -36,7 +36,7 @@ import org.ackmark.results.crash.CrashedLog;
 public record Driver(
     String command,
     String user,
-    DriverPromise promise,
+    DriverGuarantee promise,
     long recoveryNs,
     Isolation isolation,
     Integer operations,
@@ -80,7 +80,7 @@ public record Driver(
   }
 
   /** Creates a driver whose processes are isolated as well as is possible here. */
-  public static Driver of(String command, String user, DriverPromise promise, long recoveryNs) {
+  public static Driver of(String command, String user, DriverGuarantee promise, long recoveryNs) {
     return new Driver(
         command, user, promise, recoveryNs, Isolation.available(), OPERATIONS, null, false);
   }
@@ -142,7 +142,7 @@ public record Driver(
         .formatted(
             crashClass.label(),
             protocol().options(),
-            promise.equals(DriverPromise.POWER) ? "" : " --promise " + promise.text(),
+            promise.equals(DriverGuarantee.POWER) ? "" : " --promise " + promise.text(),
             user.isEmpty() ? "" : " --user " + user,
             recoveryNs == RECOVERY_NS ? "" : " --recover-within " + Quantity.ofNs(recoveryNs),
             operations == OPERATIONS ? "" : " --operations " + operations);
@@ -191,7 +191,7 @@ public record Driver(
       action.in(folder);
       return prepared.driver();
     } finally {
-      Folders.delete(folder);
+      DirectoryTrees.delete(folder);
     }
   }
 

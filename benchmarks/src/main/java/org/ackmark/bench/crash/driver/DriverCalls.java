@@ -51,8 +51,8 @@ record DriverCalls(Driver driver, Path directory) {
    * @param name the call as the user knows it
    * @throws UsageException if it does not end
    */
-  EndedCall prepare(String name, List<String> call) throws IOException, InterruptedException {
-    EndedCall ended = finish(call, PREPARE_NS);
+  DriverCallResult prepare(String name, List<String> call) throws IOException, InterruptedException {
+    DriverCallResult ended = finish(call, PREPARE_NS);
     if (ended.late()) {
       throw new UsageException(name + " did not exit within 10 minutes");
     }
@@ -60,9 +60,9 @@ record DriverCalls(Driver driver, Path directory) {
   }
 
   /** Makes the call that recovers the files, and blocks until it has ended or its time is over. */
-  EndedCall check(List<String> call) throws IOException {
+  DriverCallResult check(List<String> call) throws IOException {
     try {
-      EndedCall ended = finish(call, driver.recoveryNs());
+      DriverCallResult ended = finish(call, driver.recoveryNs());
       if (isJvmEnding()) { // which kills the driver, too
         throw new InterruptedIOException(
             "Ackmark was shut down during the driver's recovery check");
@@ -74,7 +74,7 @@ record DriverCalls(Driver driver, Path directory) {
     }
   }
 
-  private EndedCall finish(List<String> call, long limitNs)
+  private DriverCallResult finish(List<String> call, long limitNs)
       throws IOException, InterruptedException {
     List<String> lines = new ArrayList<>();
     long startNs = System.nanoTime();
@@ -84,7 +84,7 @@ record DriverCalls(Driver driver, Path directory) {
       String saidInTime = process.said(directory); // the kill makes unshare and shells complain
       process.kill();
       String said = ended ? process.said(directory) : saidInTime;
-      return new EndedCall(!ended, process.exitCode(), lines, said, tookNs);
+      return new DriverCallResult(!ended, process.exitCode(), lines, said, tookNs);
     }
   }
 

@@ -11,7 +11,7 @@ import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.StateVerdict;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.FailingState;
@@ -38,7 +38,7 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
       try {
         kill(driver, tally, failures, notes);
       } finally { // an interrupted run keeps its findings
-        Folders.delete(folder);
+        DirectoryTrees.delete(folder);
         if (tally.tried() > 0) {
           notes.add(CrashRow.of(driver.log(), CrashClass.KILL, fileSystem, tally.outcome(true)));
         }
@@ -55,7 +55,7 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
   private void kill(Driver driver, CrashTally tally, List<FailingState> failures, CrashNotes notes)
       throws IOException, InterruptedException {
     SplittableRandom random = new SplittableRandom(seed);
-    Folders.delete(folder);
+    DirectoryTrees.delete(folder);
     Kills kills = driver.commands() == null ? new OfKeys(driver) : new OfCommand(driver);
     long startNs = System.nanoTime();
     do {
@@ -70,7 +70,7 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
   }
 
   private Driver.Prepared begin(Driver driver) throws IOException, InterruptedException {
-    Folders.delete(folder);
+    DirectoryTrees.delete(folder);
     return driver.prepare(Files.createDirectory(folder));
   }
 

@@ -27,13 +27,13 @@ record KeyProtocol(Driver driver) implements Protocol {
   @Override
   public Driver.Prepared prepare(Path directory) throws IOException, InterruptedException {
     DriverCalls calls = new DriverCalls(driver, directory);
-    EndedCall prepare = calls.prepare("the driver's prepare step", call("prepare", directory));
+    DriverCallResult prepare = calls.prepare("the driver's prepare step", call("prepare", directory));
     if (!prepare.succeeded()) {
       throw new UsageException(
           ScriptFlaws.of(driver.command())
               .orElseGet(() -> "the driver's prepare step " + prepare.ending()));
     }
-    EndedCall check = calls.check(call("check", directory));
+    DriverCallResult check = calls.check(call("check", directory));
     CheckedContent content = CheckedContent.of(check, false);
     if (content.failure().isPresent()) {
       throw new UsageException(
@@ -63,7 +63,7 @@ record KeyProtocol(Driver driver) implements Protocol {
   }
 
   @Override
-  public UsageException failedRun(EndedCall run) {
+  public UsageException failedRun(DriverCallResult run) {
     return new UsageException("the driver's run step " + run.ending());
   }
 
@@ -99,7 +99,7 @@ record KeyProtocol(Driver driver) implements Protocol {
 
   /** Recovers the files in a directory, and returns their content or the failure. */
   CheckedContent check(Path directory) throws IOException {
-    EndedCall check = new DriverCalls(driver, directory).check(call("check", directory));
+    DriverCallResult check = new DriverCalls(driver, directory).check(call("check", directory));
     return CheckedContent.of(check, driver.exitCodeCounts());
   }
 }

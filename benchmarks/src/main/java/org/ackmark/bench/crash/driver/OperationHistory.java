@@ -183,7 +183,7 @@ public final class OperationHistory {
   }
 
   /** Compares the content after a crash with the acknowledgements before it. */
-  synchronized StateVerdict judge(CheckedContent found, long atNs, DriverPromise promise) {
+  synchronized StateVerdict judge(CheckedContent found, long atNs, DriverGuarantee promise) {
     return found.failure().isPresent()
         ? new StateVerdict(found.refusal(), acknowledged(atNs))
         : new ContentChecker(versions, found, begun).judge(atNs, acknowledged(atNs), promise);

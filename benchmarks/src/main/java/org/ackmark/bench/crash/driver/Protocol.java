@@ -25,7 +25,7 @@ sealed interface Protocol permits KeyProtocol, CommandProtocol {
   RunLength lengthBeforePowerCut();
 
   /** Returns the error for a run that ended by itself with an exit code other than 0. */
-  UsageException failedRun(EndedCall run);
+  UsageException failedRun(DriverCallResult run);
 
   /**
    * Throws a {@link UsageException} unless the output of a run shows when it acknowledged what.

@@ -22,7 +22,7 @@ import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 
@@ -132,7 +132,7 @@ public record KillLab(
       }
       work(groups, kills, enough);
     } finally {
-      Folders.delete(folder);
+      DirectoryTrees.delete(folder);
     }
   }
 

@@ -15,7 +15,7 @@ import org.ackmark.bench.crash.lab.SavedState;
 import org.ackmark.bench.crash.lab.SavedState.Contents;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.crash.CrashClass;
 
 /**
@@ -111,7 +111,7 @@ final class KilledLog implements VictimListener {
   }
 
   private void begin() throws IOException {
-    Folders.delete(folder);
+    DirectoryTrees.delete(folder);
     Files.createDirectory(folder);
     incarnations = 0;
     script =

@@ -199,7 +199,7 @@ public final class CrashWorkload {
       threads.add(start("caller-" + i, () -> work(random)));
     }
     if (habits.demanding()) {
-      Follower follower = new Follower(log, ledger, seeds.split());
+      ConcurrentReader follower = new ConcurrentReader(log, ledger, seeds.split());
       threads.add(
           start("follower", () -> follower.follow(() -> failure == null && left.get() > 0)));
     }

@@ -50,7 +50,7 @@ final class DiskFaultTrial {
   private final PowerHarness harness;
   private final FaultedRuns runs;
   private final CrashClass fault;
-  private final FaultMoments moments;
+  private final FaultTiming moments;
   private final SplittableRandom random;
   private final Map<String, Integer> uncounted = new TreeMap<>(); // runs by reason
   private int uncountedInARow;
@@ -60,7 +60,7 @@ final class DiskFaultTrial {
       PowerHarness harness,
       FaultedRuns runs,
       CrashClass fault,
-      FaultMoments moments,
+      FaultTiming moments,
       SplittableRandom random) {
     this.harness = harness;
     this.runs = runs;
@@ -102,8 +102,8 @@ final class DiskFaultTrial {
   /** Returns the states of another run; none if it is no evidence. */
   private List<Judged> next() throws IOException, InterruptedException {
     DiskFault chosen = moments.any(fault, random);
-    FaultCourse course =
-        new FaultCourse(
+    FaultInjection course =
+        new FaultInjection(
             chosen, OPERATIONS_AFTERWARDS[random.nextInt(OPERATIONS_AFTERWARDS.length)]);
     CrashableRun run;
     try {

@@ -12,7 +12,7 @@ import org.ackmark.bench.crash.driver.OperationHistory;
 import org.ackmark.bench.crash.driver.WatchedDriver;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.trace.CallTracer;
-import org.ackmark.bench.machine.trace.FolderListing;
+import org.ackmark.bench.machine.trace.DirectoryListing;
 import org.ackmark.bench.machine.trace.RecordedCalls;
 import org.ackmark.results.crash.CrashedLog;
 
@@ -27,7 +27,7 @@ record DriverRuns(
     Recorder recorder,
     CallTracer tracer,
     TestedFileSystem prepared,
-    FolderListing preparedFiles,
+    DirectoryListing preparedFiles,
     Map<String, String> held,
     AtomicInteger recorded)
     implements FaultedRuns {
@@ -38,7 +38,7 @@ record DriverRuns(
   static DriverRuns of(Driver driver, PowerHarness harness)
       throws IOException, InterruptedException {
     AtomicReference<Driver.Prepared> made = new AtomicReference<>();
-    AtomicReference<FolderListing> files = new AtomicReference<>();
+    AtomicReference<DirectoryListing> files = new AtomicReference<>();
     TestedFileSystem prepared =
         harness
             .testedFs()
@@ -47,7 +47,7 @@ record DriverRuns(
                 volume -> {
                   Path directory = volume.resolve(TestedFileSystem.DIRECTORY);
                   explained(directory, () -> made.set(driver.prepare(directory)));
-                  files.set(FolderListing.of(directory));
+                  files.set(DirectoryListing.of(directory));
                 });
     driver.rehearse(action ->
         prepared.changed(
@@ -93,20 +93,20 @@ record DriverRuns(
   @Override
   public boolean hasUntriedKind() {
     return IntStream.range(0, recorded.get())
-        .allMatch(run -> Neighbour.Habit.inRun(run) == Neighbour.Habit.ABSENT);
+        .allMatch(run -> BackgroundSyncer.Habit.inRun(run) == BackgroundSyncer.Habit.ABSENT);
   }
 
   @Override
   public CrashableRun next() throws IOException, InterruptedException {
     OperationHistory history = new OperationHistory(held);
     AtomicReference<RecordedCalls> calls = new AtomicReference<>();
-    Neighbour.Habit habit = Neighbour.Habit.inRun(recorded.getAndIncrement());
+    BackgroundSyncer.Habit habit = BackgroundSyncer.Habit.inRun(recorded.getAndIncrement());
     try (WakeUpDelay late = new WakeUpDelay()) {
       BlockTrace trace =
           recorder.record(
               prepared,
               (directory, recording) -> {
-                try (Neighbour neighbour = new Neighbour(habit, directory)) {
+                try (BackgroundSyncer neighbour = new BackgroundSyncer(habit, directory)) {
                   Runnable cutPower =
                       () -> {
                         neighbour.finish();
@@ -122,13 +122,13 @@ record DriverRuns(
   }
 
   @Override
-  public FaultMoments moments(long stallNs) throws IOException, InterruptedException {
+  public FaultTiming moments(long stallNs) throws IOException, InterruptedException {
     DriverRun run = (DriverRun) next();
-    return FaultMoments.of(run.trace(), run.history().acknowledged(System.nanoTime()), stallNs);
+    return FaultTiming.of(run.trace(), run.history().acknowledged(System.nanoTime()), stallNs);
   }
 
   @Override
-  public CrashableRun through(FaultCourse course) throws IOException, InterruptedException {
+  public CrashableRun through(FaultInjection course) throws IOException, InterruptedException {
     OperationHistory history = new OperationHistory(held);
     AtomicReference<RecordedCalls> calls = new AtomicReference<>();
     try (WakeUpDelay late = new WakeUpDelay()) {
@@ -145,7 +145,7 @@ record DriverRuns(
     }
   }
 
-  private void accompany(FaultCourse course, Path directory, OperationHistory history)
+  private void accompany(FaultInjection course, Path directory, OperationHistory history)
       throws IOException, InterruptedException {
     try (WatchedDriver running = new WatchedDriver(driver, directory, history)) {
       course.accompany(running);

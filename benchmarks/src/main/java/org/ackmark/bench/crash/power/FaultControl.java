@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.ackmark.bench.crash.driver.Driver;
-import org.ackmark.bench.crash.driver.DriverPromise;
+import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashClass;
@@ -43,7 +43,7 @@ final class FaultControl {
   /** Returns the program, in which the shell command {@code put} stores a record with "put". */
   static Driver driver(String put) {
     String command = "sh -c '%s' control".formatted(DRIVER.replace("PUT", put));
-    return Driver.of(command, "", DriverPromise.POWER, Driver.RECOVERY_NS)
+    return Driver.of(command, "", DriverGuarantee.POWER, Driver.RECOVERY_NS)
         .withOperations(OPERATIONS);
   }
 

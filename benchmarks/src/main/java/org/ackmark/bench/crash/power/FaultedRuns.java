@@ -5,7 +5,7 @@ import java.io.IOException;
 /** Records runs of a log or program, with or without an injected disk fault. Not thread-safe. */
 interface FaultedRuns extends PowerTrial.Runs {
   /** Records a run without a fault, and returns the moments at which one could strike. */
-  FaultMoments moments(long stallNs) throws IOException, InterruptedException;
+  FaultTiming moments(long stallNs) throws IOException, InterruptedException;
 
   /**
    * Records a run with a fault, up to the unmount of its file system. An error of the subject, or
@@ -13,5 +13,5 @@ interface FaultedRuns extends PowerTrial.Runs {
    *
    * @throws org.ackmark.bench.input.UsageException if a driver broke the protocol
    */
-  CrashableRun through(FaultCourse course) throws IOException, InterruptedException;
+  CrashableRun through(FaultInjection course) throws IOException, InterruptedException;
 }

@@ -60,12 +60,12 @@ final class LogRuns implements FaultedRuns {
   }
 
   @Override
-  public FaultMoments moments(long stallNs) throws IOException, InterruptedException {
-    return FaultMoments.of(fresh().trace(), RECORDS, stallNs);
+  public FaultTiming moments(long stallNs) throws IOException, InterruptedException {
+    return FaultTiming.of(fresh().trace(), RECORDS, stallNs);
   }
 
   @Override
-  public CrashableRun through(FaultCourse course) throws IOException, InterruptedException {
+  public CrashableRun through(FaultInjection course) throws IOException, InterruptedException {
     runs++;
     return harness.recorder().record(subject, harness.testedFs(), script(), load(), course);
   }

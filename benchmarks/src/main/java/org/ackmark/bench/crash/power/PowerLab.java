@@ -16,7 +16,7 @@ import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.device.FileSystemLike;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 
 /**
  * Tests how logs recover from kernel crashes and power loss on a real file system, using a virtual
@@ -47,7 +47,7 @@ public record PowerLab(long seed, StateBudget budget, FileSystemLike spec, Path 
           }
           if (budget.states() >= THOROUGH_STATES) {
             SmallestFailures failures = new SmallestFailures(failed.resolve("defects"));
-            new Defects(harness, failures, random.split()).run(subjects, notes);
+            new DeviceErrorTrials(harness, failures, random.split()).run(subjects, notes);
           }
         });
   }
@@ -155,7 +155,7 @@ public record PowerLab(long seed, StateBudget budget, FileSystemLike spec, Path 
     try (PowerHarness harness = PowerHarness.open(spec, folder)) {
       tests.run(harness, random);
     } finally {
-      Folders.delete(folder);
+      DirectoryTrees.delete(folder);
     }
   }
 }

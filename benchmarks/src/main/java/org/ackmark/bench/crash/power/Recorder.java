@@ -85,7 +85,7 @@ final class Recorder implements AutoCloseable {
       TestedFileSystem testedFs,
       RecordScript script,
       Load load,
-      FaultCourse course)
+      FaultInjection course)
       throws IOException, InterruptedException {
     AcknowledgementTimes acks = new AcknowledgementTimes(script, 0, subject.isOurs());
     BlockTrace trace =

@@ -19,6 +19,6 @@
  * would detect a loss.
  *
  * <p>{@code DiskFaultLab} uses the same devices for faults that a program meets while it runs. Each
- * run has one {@code DiskFault}, at one of the {@code FaultMoments}, and only one or two states.
+ * run has one {@code DiskFault}, at one of the {@code FaultTiming}, and only one or two states.
  */
 package org.ackmark.bench.crash.power;

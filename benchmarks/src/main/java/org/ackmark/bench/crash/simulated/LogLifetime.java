@@ -35,7 +35,7 @@ final class LogLifetime {
   private static final int RARE_CRASHED_IN = 2; // one in this many other operations
 
   private final TestedLog subject;
-  private final FailurePlaces places;
+  private final FailureSites places;
   private final StateChecker checker;
   private final SplittableRandom random; // guarded by itself
   private final SplittableRandom copying;
@@ -54,7 +54,7 @@ final class LogLifetime {
   LogLifetime(
       TestedLog small,
       Function<SplittableRandom, RecordSizes> scales,
-      FailurePlaces places,
+      FailureSites places,
       StateChecker checker,
       long seed,
       boolean lying) {
@@ -85,7 +85,7 @@ final class LogLifetime {
   }
 
   private void run(boolean logAlone) throws IOException, InterruptedException {
-    FailurePlaces.Failure injected = random(2) == 0 ? places.next(split().nextDouble()) : null;
+    FailureSites.Failure injected = random(2) == 0 ? places.next(split().nextDouble()) : null;
     expected.opening(disk);
     SimDisk own = disk; // while this log is open
     own.hook(operation -> before(operation, null, own));
@@ -171,7 +171,7 @@ final class LogLifetime {
    * Simulates crashes before operations, more often before rare ones, and always after a device
    * fault.
    */
-  private void before(Operation operation, FailurePlaces.Failure injected, SimDisk own) {
+  private void before(Operation operation, FailureSites.Failure injected, SimDisk own) {
     if (!operation.kind().changes()) {
       return;
     }

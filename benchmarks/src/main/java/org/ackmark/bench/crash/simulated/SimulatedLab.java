@@ -156,7 +156,7 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
       Runnable afterEach)
       throws InterruptedException {
     StateChecker checker = new StateChecker(subject, tally, failures);
-    FailurePlaces places = new FailurePlaces();
+    FailureSites places = new FailureSites();
     Function<SplittableRandom, RecordSizes> scales = each -> RecordSizes.any(subject, each);
     SplittableRandom random = new SplittableRandom(seed);
     ComputingTime time = new ComputingTime();

@@ -9,7 +9,7 @@
  * remain, and truncated records must not reappear.
  *
  * <p>In half of the tests the device fails, at each place where the log changes the disk in turn,
- * while other threads write ({@code FailurePlaces}). In others records are truncated, or there are
+ * while other threads write ({@code FailureSites}). In others records are truncated, or there are
  * a few huge or hundreds of tiny records ({@code RecordSizes}). A closed log may refuse to open if
  * a bit has changed, but must not take the damage for a torn tail. A replica that has received a
  * snapshot must keep it ({@code SnapshotReplica}).

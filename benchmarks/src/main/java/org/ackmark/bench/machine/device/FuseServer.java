@@ -36,10 +36,10 @@ final class FuseServer implements AutoCloseable {
 
   private final Path folder;
   private final int fd;
-  private final FuseAnswers answers;
+  private final FuseRequestHandler answers;
   private final List<Thread> threads = new ArrayList<>();
 
-  private FuseServer(Path folder, int fd, FuseAnswers answers) {
+  private FuseServer(Path folder, int fd, FuseRequestHandler answers) {
     this.folder = folder;
     this.fd = fd;
     this.answers = answers;
@@ -64,7 +64,7 @@ final class FuseServer implements AutoCloseable {
       LeftoverMounts.removeFolder(folder);
       throw e;
     }
-    FuseServer server = new FuseServer(folder, fd, new FuseAnswers(images));
+    FuseServer server = new FuseServer(folder, fd, new FuseRequestHandler(images));
     server.start();
     return server;
   }

@@ -16,7 +16,7 @@ import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Mount;
-import org.ackmark.bench.machine.Surroundings;
+import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.results.Finding;
 import org.ackmark.results.environment.Environment;
 
@@ -68,7 +68,7 @@ public final class Doctor {
             ? DirectoryTrials.NONE
             : DirectoryTrials.run(directory, files, options.watchNs());
     List<String> otherRuns = OtherRuns.find(path, files);
-    Environment machine = Surroundings.read(files, List.of(), Instant.now());
+    Environment machine = EnvironmentReader.read(files, List.of(), Instant.now());
     return diagnose(new ExaminedMachine(machine, directory, unusable, otherRuns, trials, options));
   }
 

@@ -1,5 +1,6 @@
 package org.ackmark.bench.machine.doctor;
 
+import org.ackmark.results.Quantities;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.ackmark.results.Finding;
@@ -36,7 +37,7 @@ final class DoctorText {
     int warnings = diagnosis.of(Severity.WARNING).size();
     int fine = diagnosis.of(Severity.OK).size();
     String counts =
-        String.format(Locale.ROOT, "%d refused, %d warnings, %d fine", refusals, warnings, fine);
+        "%s refused, %s, %s fine".formatted(refusals, Quantities.count(warnings, "warning"), fine);
     if (!diagnosis.refused()) {
       return "verdict: fit to measure on (" + counts + ")";
     }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 
 /**
  * The marker file that identifies an Ackmark work directory and lists the subdirectories that are
@@ -59,14 +59,14 @@ final class Marker {
     }
     Files.writeString(directory.resolve(NAME), FOLDER + name + "\n", StandardOpenOption.APPEND);
     folders.add(name);
-    Folders.delete(directory.resolve(name));
+    DirectoryTrees.delete(directory.resolve(name));
     return Files.createDirectory(directory.resolve(name));
   }
 
   /** Deletes the listed directories, and empties the list. */
   synchronized void deleteFolders() throws IOException {
     for (String name : folders) {
-      Folders.delete(directory.resolve(name));
+      DirectoryTrees.delete(directory.resolve(name));
     }
     folders.clear();
     Files.writeString(directory.resolve(NAME), HEAD);

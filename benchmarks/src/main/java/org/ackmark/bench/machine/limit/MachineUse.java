@@ -62,7 +62,7 @@ public record MachineUse(
 
   /** Returns the throughput bottleneck of a saturated log. */
   public Limit limitOfRate(LogUse log) {
-    return new Limits(this, log).ofRate();
+    return new BottleneckAnalysis(this, log).ofRate();
   }
 
   /**
@@ -70,12 +70,12 @@ public record MachineUse(
    * not saturated.
    */
   public Limit limitOfLateSender(LogUse log) {
-    return new Limits(this, log).ofLateSender();
+    return new BottleneckAnalysis(this, log).ofLateSender();
   }
 
   /** Returns the cause of tail latency for a load that sustained its target rate. */
   public Limit limitOfSlowCommits(LogUse log, SlowCommits slow) {
-    return new Limits(this, log).ofSlowCommits(slow);
+    return new BottleneckAnalysis(this, log).ofSlowCommits(slow);
   }
 
   /** Returns the bytes per second that all processes wrote to the device; 0 if not known. */

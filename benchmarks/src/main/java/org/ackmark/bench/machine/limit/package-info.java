@@ -4,7 +4,7 @@
  *
  * <pre>
  *   MachineWatch ── PauseMeter, the kernel's counters ──&gt; MachineUse ─┐
- *   the log's calls to the device ──────────────────────&gt; LogUse ─────┼─&gt; Limits ── DeviceLimit
+ *   the log's calls to the device ──────────────────────&gt; LogUse ─────┼─&gt; Limits ── DeviceBottleneck
  *   Attribution of the slowest commits ─────────────────&gt; SlowCommits ┘
  * </pre>
  *

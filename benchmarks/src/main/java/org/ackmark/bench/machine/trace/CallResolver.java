@@ -112,7 +112,7 @@ final class CallResolver {
   private void opened(TraceEvent.Opened opened) {
     Task task = tasks.get(opened.thread());
     if (task != null && task.call != null) {
-      task.call.opened = FolderListing.add(names, names.root(), opened.path());
+      task.call.opened = DirectoryListing.add(names, names.root(), opened.path());
     }
   }
 

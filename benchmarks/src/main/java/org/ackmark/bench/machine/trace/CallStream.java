@@ -37,7 +37,7 @@ final class CallStream implements AutoCloseable {
     if (instance == null) {
       open();
     }
-    Name directory = FolderListing.add(names, names.root(), Path.of("").toRealPath());
+    Name directory = DirectoryListing.add(names, names.root(), Path.of("").toRealPath());
     lostBefore = instance.buffers().lostEvents();
     failure = null;
     int starter = instance.start();

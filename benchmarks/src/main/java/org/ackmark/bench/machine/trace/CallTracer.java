@@ -26,7 +26,7 @@ public final class CallTracer implements AutoCloseable {
    *
    * @param listing the content of the directory before the work
    */
-  public RecordedCalls record(Path folder, FolderListing listing, Work work)
+  public RecordedCalls record(Path folder, DirectoryListing listing, Work work)
       throws IOException, InterruptedException {
     NameTree names = new NameTree(NameTree.MAX_NAMES);
     CallCollector collector =

@@ -35,7 +35,7 @@ public final class ProgramTrace implements AutoCloseable {
   private final StorageCalls calls;
   private final OpenedPaths paths;
   private final CallResolver resolver;
-  private final Adoption adoption;
+  private final ProcessAttacher adoption;
   private long adopted;
 
   private ProgramTrace(RunningProcess first, OwnedInstance owned, ProgramListener listener) {
@@ -47,7 +47,7 @@ public final class ProgramTrace implements AutoCloseable {
     calls = new StorageCalls(files, listener);
     paths = new OpenedPaths(first::opened, System::nanoTime);
     resolver = new CallResolver(names, instance.architecture(), calls);
-    adoption = new Adoption(resolver, names, calls);
+    adoption = new ProcessAttacher(resolver, names, calls);
   }
 
   /** Throws a {@link NoTraceException} if this process can't trace any other. Changes nothing. */

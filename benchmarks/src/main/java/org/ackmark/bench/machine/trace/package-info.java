@@ -16,7 +16,7 @@
  * <p>There are two entry points. {@link CallTracer} traces newly started processes and records
  * their calls within one directory tree. It needs Linux 6.19 or later, where trace events include
  * paths. {@link ProgramTrace} attaches to a running process and stores no calls. It reads missing
- * state from {@code /proc}: {@link Adoption} finds the files that are already open, and {@link
+ * state from {@code /proc}: {@link ProcessAttacher} finds the files that are already open, and {@link
  * OpenedPaths} finds the paths that events lack.
  *
  * <p>Written data never enters the trace. The kernel's own events for {@code write} and {@code

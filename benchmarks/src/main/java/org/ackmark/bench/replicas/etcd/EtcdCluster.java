@@ -1,7 +1,7 @@
 package org.ackmark.bench.replicas.etcd;
 
 import org.ackmark.bench.replicas.node.Closing;
-import org.ackmark.bench.replicas.node.HeldPort;
+import org.ackmark.bench.replicas.node.ReservedPort;
 import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.bench.replicas.node.Names;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import org.ackmark.wal.WalCounters;
 public final class EtcdCluster implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-  private final List<HeldPort> ports = new ArrayList<>();
+  private final List<ReservedPort> ports = new ArrayList<>();
   private final List<EtcdMember> members = new ArrayList<>();
   private EtcdMember leader; // null until it is elected
   private EtcdStore store; // likewise
@@ -64,7 +64,7 @@ public final class EtcdCluster implements AutoCloseable {
   }
 
   private int freePort() throws IOException {
-    ports.add(new HeldPort());
+    ports.add(new ReservedPort());
     return ports.getLast().number();
   }
 

@@ -54,7 +54,7 @@ public sealed interface ControlMessage extends Message {
       implements ControlMessage {}
 
   /** Opens a replica from the files in the session's directory. Answered by {@link Done}. */
-  record Open(ReplicaPart part) implements ControlMessage {}
+  record Open(ReplicaConfig part) implements ControlMessage {}
 
   record Count() implements ControlMessage {}
 

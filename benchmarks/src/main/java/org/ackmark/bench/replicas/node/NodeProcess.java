@@ -62,7 +62,7 @@ public final class NodeProcess implements AutoCloseable {
    * @param port must stay reserved as long as the node may be restarted
    * @param secret secret of the cluster, passed in its environment
    */
-  public static NodeProcess here(HeldPort port, NodeId node, Path directory, String secret)
+  public static NodeProcess here(ReservedPort port, NodeId node, Path directory, String secret)
       throws IOException {
     var address = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port.number());
     return java(node, List.of(), address, directory, secret);

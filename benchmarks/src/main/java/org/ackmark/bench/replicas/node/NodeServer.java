@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
-import org.ackmark.bench.machine.Surroundings;
+import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.quorum.log.LogCodec;
 import org.ackmark.quorum.net.Codec;
 import org.ackmark.quorum.net.LocalTimer;
@@ -170,7 +170,7 @@ public final class NodeServer implements AutoCloseable {
 
   private ControlMessage describe() {
     Instant now = Instant.now();
-    Environment environment = Surroundings.read(KernelFiles.live(), List.of(directory), now);
+    Environment environment = EnvironmentReader.read(KernelFiles.live(), List.of(directory), now);
     Redactor redactor =
         Redactor.standard().hiding(directory.toAbsolutePath(), "target").hiding(environment);
     return new ControlMessage.Description(

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.CompilerTime;
-import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.quorum.net.Codec;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.NodeId;
@@ -49,7 +49,7 @@ final class NodeSession implements Service, AutoCloseable {
   private volatile RunningReplica part; // null if none is open
   private volatile long holdNs; // delay of each answer
   private SlowableDisk disk; // of the part; used only by the session's thread
-  private ReplicaPart opened; // description of the part; used only by the session's thread
+  private ReplicaConfig opened; // description of the part; used only by the session's thread
   private String
       failure; // why the files could not be opened again; used only by the session's thread
   private boolean released; // the files are the coordinator's; used only by the session's thread
@@ -122,7 +122,7 @@ final class NodeSession implements Service, AutoCloseable {
     }
   }
 
-  private ControlMessage open(ReplicaPart asked) throws IOException {
+  private ControlMessage open(ReplicaConfig asked) throws IOException {
     if (isOpen(asked)) { // a repetition: the first answer was lost
       return new ControlMessage.Done();
     }
@@ -137,7 +137,7 @@ final class NodeSession implements Service, AutoCloseable {
     return new ControlMessage.Done();
   }
 
-  private boolean isOpen(ReplicaPart asked) {
+  private boolean isOpen(ReplicaConfig asked) {
     RunningReplica open = part;
     if (open == null || !asked.equals(opened)) {
       return false;
@@ -155,7 +155,7 @@ final class NodeSession implements Service, AutoCloseable {
     Path file = folder.resolve(PART);
     if (Files.exists(file)) {
       try {
-        open(JSON.readValue(Files.readAllBytes(file), ReplicaPart.class));
+        open(JSON.readValue(Files.readAllBytes(file), ReplicaConfig.class));
       } catch (IOException e) {
         // the next request for counters reports the failure
         failure = "could not reopen the replica's files after a restart: " + e.getMessage();
@@ -200,7 +200,7 @@ final class NodeSession implements Service, AutoCloseable {
     if (disk == null) {
       throw new IOException("can't inject a delay because no replica is open");
     }
-    if (opened.role() == ReplicaPart.Role.REGISTERS) {
+    if (opened.role() == ReplicaConfig.Role.REGISTERS) {
       holdNs = delayNs;
     } else {
       disk.delayNs = delayNs;
@@ -224,8 +224,8 @@ final class NodeSession implements Service, AutoCloseable {
 
   private ControlMessage end() throws IOException {
     closePart();
-    Folders.delete(folder);
-    Folders.delete(beside());
+    DirectoryTrees.delete(folder);
+    DirectoryTrees.delete(beside());
     failure = null;
     return new ControlMessage.Done();
   }

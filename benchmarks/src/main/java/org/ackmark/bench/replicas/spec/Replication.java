@@ -31,7 +31,7 @@ public record Replication(
     Placement placement,
     Link link,
     Fault fault,
-    RatisWays ratis,
+    RatisModes ratis,
     Hedge hedge) {
   /** The label of an unreplicated log. */
   public static final String NONE = "none";
@@ -270,17 +270,17 @@ public record Replication(
     Placement placement =
         matcher.group(9) == null ? usual : constant(Placement.values(), matcher.group(9));
     Hedge hedge = Optional.ofNullable(matcher.group(8)).flatMap(Hedge::parse).orElse(null);
-    RatisWays ways = ways(protocol, level, matcher.group(6), matcher.group(7));
+    RatisModes ways = ways(protocol, level, matcher.group(6), matcher.group(7));
     return Optional.of(
         new Replication(protocol, quorum, placement, Link.PLAIN, Fault.NONE, ways, hedge));
   }
 
-  private static RatisWays ways(Protocol protocol, Level level, String sync, String reads) {
+  private static RatisModes ways(Protocol protocol, Level level, String sync, String reads) {
     if (protocol != Protocol.RATIS && sync == null && reads == null) {
       return null;
     }
-    return new RatisWays(
-        sync == null ? RatisWays.safest(level) : constant(RatisSync.values(), sync),
+    return new RatisModes(
+        sync == null ? RatisModes.safest(level) : constant(RatisSync.values(), sync),
         reads == null ? RatisReads.LINEARIZABLE : constant(RatisReads.values(), reads));
   }
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.NearestName;
-import org.ackmark.bench.input.Place;
+import org.ackmark.bench.input.SourceLocation;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.UsageException;
@@ -67,7 +67,7 @@ final class ZonesReader {
     if (!(node instanceof Scalar name)) {
       return zones(node.mapping("'zones'"));
     }
-    Place place = node.place();
+    SourceLocation place = node.place();
     return place.line() == 0 // an option, not a file
         ? named(name.text(), Path.of(""), null)
         : named(name.text(), Path.of(place.source()).resolveSibling(""), place);
@@ -79,7 +79,7 @@ final class ZonesReader {
    * @param directory directory to which a path is relative
    * @param place where a profile names it; null for an option
    */
-  static Zones named(String name, Path directory, Place place) {
+  static Zones named(String name, Path directory, SourceLocation place) {
     if (EXAMPLES.contains(name)) {
       return zones(YamlReader.read(name + ".yaml", NOUN, example(name)));
     }
@@ -141,7 +141,7 @@ final class ZonesReader {
   }
 
   /** Returns the name, or throws if it differs from an earlier zone name only in case. */
-  static String distinct(String name, List<String> before, Place place) {
+  static String distinct(String name, List<String> before, SourceLocation place) {
     for (String other : before) {
       if (other.equalsIgnoreCase(name) && !other.equals(name)) {
         throw new UsageException(

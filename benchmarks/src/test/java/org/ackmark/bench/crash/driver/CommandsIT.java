@@ -28,7 +28,7 @@ class CommandsIT {
   @TempDir private Path folder;
 
   private static Driver commands(String prepare, String run, String check, long cutAfterNs) {
-    return Driver.of(run, "", DriverPromise.POWER, MINUTE_NS)
+    return Driver.of(run, "", DriverGuarantee.POWER, MINUTE_NS)
         .with(new Commands(prepare, check, cutAfterNs));
   }
 
@@ -53,7 +53,7 @@ class CommandsIT {
   @Test
   void shouldQuoteAHungCheckAndNotTheNoiseOfItsKill() throws Exception {
     Driver hanging =
-        Driver.of("true", "", DriverPromise.POWER, 1_000_000_000)
+        Driver.of("true", "", DriverGuarantee.POWER, 1_000_000_000)
             .with(new Commands("", "echo waiting; sleep 86400", MINUTE_NS));
     String found = hanging.judge(folder, new OperationHistory(Map.of()), 0).text();
     // On a busy machine it may not have said anything yet.

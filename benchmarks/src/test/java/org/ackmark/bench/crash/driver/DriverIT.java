@@ -32,7 +32,7 @@ class DriverIT {
   /** Returns a driver of these shell commands; $1 is the call, and $2 the directory. */
   private Driver driver(String commands) throws Exception {
     Path file = Files.writeString(folder.resolve("driver"), commands);
-    return Driver.of("sh " + file, "", DriverPromise.POWER, MINUTE_NS);
+    return Driver.of("sh " + file, "", DriverGuarantee.POWER, MINUTE_NS);
   }
 
   private OperationHistory run(Driver driver, int operations) throws Exception {
@@ -84,7 +84,7 @@ class DriverIT {
   private String flaw(String script) throws Exception {
     Path file = Files.writeString(folder.resolve("script"), script);
     assertTrue(file.toFile().setExecutable(true));
-    Driver driver = Driver.of(file.toString(), "", DriverPromise.POWER, MINUTE_NS);
+    Driver driver = Driver.of(file.toString(), "", DriverGuarantee.POWER, MINUTE_NS);
     return assertThrows(UsageException.class, () -> driver.prepare(folder)).getMessage();
   }
 
@@ -144,11 +144,11 @@ class DriverIT {
 
   @Test
   void shouldKeepPromiseAndQuotingInTheRepeatCommand() {
-    Driver driver = Driver.of("./it's mine", "db", DriverPromise.parse("process,1s"), MINUTE_NS);
+    Driver driver = Driver.of("./it's mine", "db", DriverGuarantee.parse("process,1s"), MINUTE_NS);
     assertEquals(
         "ackmark crash --class kill --exec './it'\\''s mine' --promise process,1s --user db",
         driver.again(CrashClass.KILL));
-    Driver patient = Driver.of("./it", "", DriverPromise.POWER, 2 * MINUTE_NS);
+    Driver patient = Driver.of("./it", "", DriverGuarantee.POWER, 2 * MINUTE_NS);
     assertEquals(
         "ackmark crash --class kill --exec './it' --recover-within 2min",
         patient.again(CrashClass.KILL));

@@ -20,7 +20,7 @@ class DriverValuesIT {
       Driver.of(
           Words.quoted(Path.of("drivers", "renamed-files").toAbsolutePath().toString()),
           "",
-          DriverPromise.POWER,
+          DriverGuarantee.POWER,
           Driver.RECOVERY_NS);
 
   @TempDir Path folder;

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Compares a driver's output with its content after a crash. */
 class OperationHistoryTest {
   private static final long START_NS = System.nanoTime();
-  private static final DriverPromise POWER = DriverPromise.POWER;
-  private static final DriverPromise ORDER = DriverPromise.parse("process,order");
+  private static final DriverGuarantee POWER = DriverGuarantee.POWER;
+  private static final DriverGuarantee ORDER = DriverGuarantee.parse("process,order");
 
   /**
    * Returns the history of lines that were read a nanosecond apart, starting at {@link #START_NS}.
@@ -34,7 +34,7 @@ class OperationHistoryTest {
 
   private static CheckedContent content(String... lines) {
     List<String> all = Stream.concat(Stream.of(lines), Stream.of("end " + lines.length)).toList();
-    return CheckedContent.of(new EndedCall(false, 0, all, "", 1), true);
+    return CheckedContent.of(new DriverCallResult(false, 0, all, "", 1), true);
   }
 
   private static StateVerdict judge(OperationHistory history, String... found) {
@@ -111,7 +111,7 @@ class OperationHistoryTest {
   void shouldRequireWhatWasPrepared() {
     OperationHistory history = run(Map.of("old", "x"), "begin 1 put k a");
     assertEquals(0, judge(history, "have old x").loss().records());
-    DriverPromise nothing = DriverPromise.parse("nothing");
+    DriverGuarantee nothing = DriverGuarantee.parse("nothing");
     StateVerdict excused = history.judge(content(), START_NS + 9, nothing);
     assertTrue(excused.found().valid());
     assertEquals(1, excused.loss().records());
@@ -121,7 +121,7 @@ class OperationHistoryTest {
   void shouldNotExcuseDestroyedDataAsTheLossOfAnOperation() {
     OperationHistory history =
         run(Map.of("a", "0", "host", "db", "old", "x"), "begin 1 put a 1 del old", "ack 1");
-    DriverPromise process = DriverPromise.parse("process");
+    DriverGuarantee process = DriverGuarantee.parse("process");
     StateVerdict emptied = history.judge(content(), START_NS + 9, process);
     assertEquals(ContentFault.HOLE, emptied.found().fault());
     assertEquals(
@@ -198,7 +198,7 @@ class OperationHistoryTest {
   void shouldReportAnAbortedRecoveryAsAFailureAndNotALoss(String line, String why) {
     OperationHistory history = run(Map.of(), "begin 1 put k a", "ack 1");
     CheckedContent broken =
-        CheckedContent.of(new EndedCall(false, 0, List.of(line), "disk full", 1), true);
+        CheckedContent.of(new DriverCallResult(false, 0, List.of(line), "disk full", 1), true);
     StateVerdict judged = history.judge(broken, START_NS + 9, POWER);
     assertEquals(ContentFault.REFUSED, judged.found().fault());
     assertEquals("recovery failed: " + why, judged.found().detail());

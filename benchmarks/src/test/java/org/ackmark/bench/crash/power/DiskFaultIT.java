@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.ackmark.bench.crash.driver.Driver;
-import org.ackmark.bench.crash.driver.DriverPromise;
+import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.CrashTally;
@@ -120,7 +120,7 @@ class DiskFaultIT {
 
   @Test
   void shouldNotCountAFaultThatNeverStruck() throws Exception {
-    FaultCourse course = new FaultCourse(new FailedRequest(Recording.Request.WRITE, 1_000_000), 1);
+    FaultInjection course = new FaultInjection(new FailedRequest(Recording.Request.WRITE, 1_000_000), 1);
 
     DriverRuns.of(CAREFUL, harness).through(course);
 
@@ -131,7 +131,7 @@ class DiskFaultIT {
   void shouldNotWaitForOneHungRecoveryAfterAnother() throws Exception {
     DriverRuns runs = DriverRuns.of(CAREFUL, harness);
     Driver late =
-        Driver.of(CAREFUL.command(), "", DriverPromise.POWER, 1)
+        Driver.of(CAREFUL.command(), "", DriverGuarantee.POWER, 1)
             .withOperations(CAREFUL.operations());
     DriverRuns hanging =
         new DriverRuns(
@@ -167,12 +167,12 @@ class DiskFaultIT {
           }
 
           @Override
-          public FaultMoments moments(long stallNs) {
-            return new FaultMoments(1, 1, 1, 1, stallNs);
+          public FaultTiming moments(long stallNs) {
+            return new FaultTiming(1, 1, 1, 1, stallNs);
           }
 
           @Override
-          public CrashableRun through(FaultCourse course) {
+          public CrashableRun through(FaultInjection course) {
             throw new UsageException("it printed 'I/O error'");
           }
         };

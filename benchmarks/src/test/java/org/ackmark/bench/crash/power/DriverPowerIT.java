@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import org.ackmark.bench.crash.driver.Commands;
 import org.ackmark.bench.crash.driver.Driver;
-import org.ackmark.bench.crash.driver.DriverPromise;
+import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateBudget;
@@ -159,7 +159,7 @@ class DriverPowerIT {
   }
 
   private static CrashNotes crash(String command) throws Exception {
-    return crash(Driver.of(command, "", DriverPromise.POWER, 60_000_000_000L));
+    return crash(Driver.of(command, "", DriverGuarantee.POWER, 60_000_000_000L));
   }
 
   private static CrashNotes crash(Driver driver) throws Exception {
@@ -228,7 +228,7 @@ class DriverPowerIT {
     Path source = Path.of(DriverPowerIT.class.getResource("direct.py").toURI());
     Driver driver =
         Driver.of(
-                python(source, syncs ? "syncs" : "hopes"), "", DriverPromise.POWER, 60_000_000_000L)
+                python(source, syncs ? "syncs" : "hopes"), "", DriverGuarantee.POWER, 60_000_000_000L)
             .withOperations(100);
     DriverRun run = (DriverRun) DriverRuns.of(driver, harness).next();
     assumeTrue(run.calls().missing().isEmpty(), "SKIPPED: " + run.calls().missing());
@@ -294,7 +294,7 @@ class DriverPowerIT {
   }
 
   private static Driver command(String run) {
-    return Driver.of(run, "", DriverPromise.POWER, 60_000_000_000L)
+    return Driver.of(run, "", DriverGuarantee.POWER, 60_000_000_000L)
         .with(new Commands("", "test ! -e f -o -s f", 60_000_000_000L));
   }
 

@@ -40,7 +40,7 @@ public final class SeededLifetimes {
 
   private final TestedLog subject;
   private final Path folder;
-  private final FailurePlaces places;
+  private final FailureSites places;
   private final int shorter;
   private final boolean light;
 
@@ -55,16 +55,16 @@ public final class SeededLifetimes {
 
   /** Tests a variant. Failing states are stored in {@code folder}, which need not exist. */
   public SeededLifetimes(Variant variant, Path folder) {
-    this(small(variant), folder, new FailurePlaces(), 1, false);
+    this(small(variant), folder, new FailureSites(), 1, false);
   }
 
   /** Tests a variant whose device fails only in one kind of operation below one method. */
   public SeededLifetimes(Variant variant, Path folder, Operation.Kind kind, String caller) {
-    this(small(variant), folder, FailurePlaces.only(kind, caller), SHORTER, false);
+    this(small(variant), folder, FailureSites.only(kind, caller), SHORTER, false);
   }
 
   private SeededLifetimes(
-      TestedLog subject, Path folder, FailurePlaces places, int shorter, boolean light) {
+      TestedLog subject, Path folder, FailureSites places, int shorter, boolean light) {
     this.shorter = shorter;
     this.light = light;
     this.places = places;
@@ -127,7 +127,7 @@ public final class SeededLifetimes {
             ? "damaged bit"
             : state.found().contains("for ever") // callers are waiting, or the log is closing
                 ? "callers who wait"
-                : state.found().contains("gave up by itself")
+                : state.found().contains("no disk fault was injected")
                     ? BY_ITSELF
                     : Stream.of(CrashClass.values())
                         .filter(died -> state.position().contains("after " + died))

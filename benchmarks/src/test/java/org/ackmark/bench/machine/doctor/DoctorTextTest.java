@@ -34,7 +34,7 @@ class DoctorTextTest {
                      x x x x x x x x x x x x x x x x x x x x x x x x x x x x x x x x x x
                      x x x x x x x.
         note     D27 a virtual machine (hypervisor); ask the provider.
-        verdict: not fit to measure on (1 refused, 1 warnings, 2 fine)
+        verdict: not fit to measure on (1 refused, 1 warning, 2 fine)
         """,
         render(false, FINE, NOTE, WARNING, REFUSAL));
   }
@@ -49,7 +49,7 @@ class DoctorTextTest {
   void shouldSayThatStrictnessRefused() {
     String verdict = render(true, WARNING).lines().reduce((a, b) -> b).orElseThrow();
     assertEquals(
-        "verdict: not fit to measure on (0 refused, 1 warnings, 0 fine; strict mode allows no"
+        "verdict: not fit to measure on (0 refused, 1 warning, 0 fine; strict mode allows no"
             + " warnings)",
         verdict);
   }

@@ -10,7 +10,7 @@ import org.ackmark.bench.machine.DirectoryException;
 import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
-import org.ackmark.bench.machine.Surroundings;
+import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.bench.machine.limit.Samples;
 
 /** Inputs for the doctor's rules: recorded machines, and trials with given results. */
@@ -46,7 +46,7 @@ final class Subjects {
   static ExaminedMachine of(
       KernelFiles files, String path, DirectoryTrials trials, DoctorOptions options) {
     return new ExaminedMachine(
-        Surroundings.read(files, List.of(), Instant.EPOCH),
+        EnvironmentReader.read(files, List.of(), Instant.EPOCH),
         MeasuredDirectory.of(Path.of(path), files),
         Optional.empty(),
         List.of(),

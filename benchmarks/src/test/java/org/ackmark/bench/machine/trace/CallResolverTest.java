@@ -31,7 +31,7 @@ class CallResolverTest {
 
   /** Plays the lines in the folder, and compares the calls in it. */
   private void assertCalls(String lines, String expected) throws IOException {
-    Name top = FolderListing.of(folder).addTo(names, folder);
+    Name top = DirectoryListing.of(folder).addTo(names, folder);
     CallCollector collector = new CallCollector(top.path(), List.of(), 100);
     CallResolver resolver = new CallResolver(names, Architecture.X86_64, collector);
     resolver.followChildren(1, top);

@@ -65,7 +65,7 @@ class CallTracerIT {
     List<Path> before = ownInstances();
     try (CallTracer tracer = new CallTracer()) {
       long startNs = System.nanoTime();
-      RecordedCalls first = tracer.record(log, FolderListing.of(log), () -> sh(log, script));
+      RecordedCalls first = tracer.record(log, DirectoryListing.of(log), () -> sh(log, script));
       long endNs = System.nanoTime();
       assertEquals(
           List.of(
@@ -85,7 +85,7 @@ class CallTracerIT {
       RecordedCalls second =
           tracer.record(
               log,
-              FolderListing.of(log),
+              DirectoryListing.of(log),
               () -> sh(log, "echo >> a; : > %s; : > %sx".formatted(longest, longest)));
       assertEquals(
           List.of("WRITE a", "CREATE " + longest, "TRUNCATE " + longest + "..."), texts(second));

@@ -75,7 +75,7 @@ class ReplicationTest {
         Placement.ONE_PROCESS,
         Link.PLAIN,
         Fault.NONE,
-        RatisWays.of(sync),
+        RatisModes.of(sync),
         null);
   }
 

@@ -1,6 +1,6 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.RunView;
 import java.util.Optional;
 
@@ -60,7 +60,7 @@ public final class Charts {
   public static List<String> names(List<RunView> runs) {
     return runs.stream()
         .flatMap(run -> run.points().stream())
-        .map(Measured::name)
+        .map(PointResult::name)
         .distinct()
         .sorted()
         .toList();

@@ -3,7 +3,7 @@ package org.ackmark.results.report.chart;
 import org.ackmark.results.report.svg.Lanes;
 import org.ackmark.results.report.svg.LinearScale;
 import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.view.Words;
 import org.ackmark.results.report.svg.Labels;
@@ -45,7 +45,7 @@ final class CostChart extends Chart<CostChart.Row> {
           new Bars("bytes per byte of record", Row::bytes),
           new Bars("device flushes per sync", row -> row.cost().deviceFlushesPerSync()));
 
-  record Row(Measured point, String load) {
+  record Row(PointResult point, String load) {
     Cost cost() {
       return point.summary().cost();
     }
@@ -82,7 +82,7 @@ final class CostChart extends Chart<CostChart.Row> {
     List<Row> rows = new ArrayList<>();
     groups.forEach((load, points) ->
         points.stream()
-            .sorted(Comparator.comparing(Measured::summary, Summary.ORDER))
+            .sorted(Comparator.comparing(PointResult::summary, Summary.ORDER))
             .map(point -> new Row(point, load.among(groups.keySet())))
             .filter(Row::writes)
             .forEach(rows::add));

@@ -1,12 +1,12 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.view.Course;
+import org.ackmark.results.report.view.LatencySeries;
 import org.ackmark.results.report.svg.LogScale;
 import org.ackmark.results.report.svg.LinearScale;
 import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Outline;
+import org.ackmark.results.report.svg.SvgPath;
 import org.ackmark.results.report.svg.Labels;
 import org.ackmark.results.report.svg.Plot;
 import org.ackmark.results.report.view.RunView;
@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 import org.ackmark.results.Fault;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
-import org.ackmark.results.report.view.Course.Interval;
-import org.ackmark.results.report.chart.FaultCourse.Phase;
-import org.ackmark.results.summary.Pace;
+import org.ackmark.results.report.view.LatencySeries.Interval;
+import org.ackmark.results.report.chart.FaultTimeSeries.Phase;
+import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Phrases;
 
@@ -45,7 +45,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
       Comparator.comparingDouble(Panel::silenceSeconds).reversed().thenComparingDouble(Panel::left);
 
   record Panel(
-      Fault fault, Replication quorum, String apart, String unit, List<FaultCourse> courses) {
+      Fault fault, Replication quorum, String apart, String unit, List<FaultTimeSeries> courses) {
     String title() {
       return Phrases.joined(" · ", name() + ", " + fault.words(), apart);
     }
@@ -63,7 +63,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
     }
 
     double perSecond(Phase phase) {
-      return FaultCourse.perSecond(in(phase).toList());
+      return FaultTimeSeries.perSecond(in(phase).toList());
     }
 
     /** Returns whether it has throughput before the fault and intervals during it. */
@@ -77,7 +77,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
     }
 
     double silenceSeconds() {
-      return courses.stream().mapToDouble(FaultCourse::silenceSeconds).max().orElse(0);
+      return courses.stream().mapToDouble(FaultTimeSeries::silenceSeconds).max().orElse(0);
     }
 
     String percentLeft() {
@@ -97,14 +97,14 @@ final class FaultChart extends Chart<FaultChart.Panel> {
 
   @Override
   public List<Panel> panels(RunView run) {
-    List<Measured> faulty =
+    List<PointResult> faulty =
         run.points().stream()
             .filter(point -> point.replicated() && point.fault().isPresent())
             .sorted(
-                Comparator.comparingInt((Measured point) -> point.fault().orElseThrow().order())
+                Comparator.comparingInt((PointResult point) -> point.fault().orElseThrow().order())
                     .thenComparing(Quorums.ORDER))
             .toList();
-    Function<Measured, String> apart = Quorums.apart(faulty);
+    Function<PointResult, String> apart = Quorums.apart(faulty);
     return faulty.stream().map(point -> panel(point, apart.apply(point))).toList();
   }
 
@@ -120,11 +120,11 @@ final class FaultChart extends Chart<FaultChart.Panel> {
     return all.stream().filter(panel -> !panel.courses.isEmpty()).toList();
   }
 
-  private static Panel panel(Measured point, String apart) {
-    List<FaultCourse> courses =
-        point.blocks().stream().flatMap(course -> FaultCourse.of(course).stream()).toList();
+  private static Panel panel(PointResult point, String apart) {
+    List<FaultTimeSeries> courses =
+        point.blocks().stream().flatMap(course -> FaultTimeSeries.of(course).stream()).toList();
     return new Panel(
-        point.fault().orElseThrow(), Quorums.of(point), apart, Pace.unit(point.summary()), courses);
+        point.fault().orElseThrow(), Quorums.of(point), apart, Throughput.unit(point.summary()), courses);
   }
 
   /** Names the worst panel, and the best one under the same fault. */
@@ -163,7 +163,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
                 + (panel.left() < KEPT ? "fell to " : "stayed at ")
                 + panel.percentLeft();
     return silence > 0
-        ? "acknowledged nothing for %s, and its %s".formatted(Course.seconds(silence), throughput)
+        ? "acknowledged nothing for %s, and its %s".formatted(LatencySeries.seconds(silence), throughput)
         : "kept working in every interval; its " + throughput;
   }
 
@@ -184,11 +184,11 @@ final class FaultChart extends Chart<FaultChart.Panel> {
   @Override
   public Columns<?> numbers(Panel panel) {
     List<Line> lines = new ArrayList<>();
-    for (FaultCourse course : panel.courses) {
+    for (FaultTimeSeries course : panel.courses) {
       for (Phase phase : Phase.values()) {
         List<Interval> slices = course.in(phase);
         if (!slices.isEmpty()) {
-          double rate = FaultCourse.perSecond(slices);
+          double rate = FaultTimeSeries.perSecond(slices);
           lines.add(new Line(course.block(), phase.words, rate, highest(slices)));
         }
       }
@@ -271,8 +271,8 @@ final class FaultChart extends Chart<FaultChart.Panel> {
 
   /** Returns the labelled start of the fault, and its end if it ended during the observation. */
   private static SortedMap<Double, String> ends(Panel panel) {
-    double end = panel.courses.stream().mapToDouble(FaultCourse::end).max().orElse(0);
-    double over = panel.courses.stream().mapToDouble(FaultCourse::overSeconds).max().orElse(0);
+    double end = panel.courses.stream().mapToDouble(FaultTimeSeries::end).max().orElse(0);
+    double over = panel.courses.stream().mapToDouble(FaultTimeSeries::overSeconds).max().orElse(0);
     SortedMap<Double, String> ends = new TreeMap<>();
     ends.put(0.0, panel.fault.kind().equals("slow") ? "slow" : "down");
     if (over < end) {
@@ -302,9 +302,9 @@ final class FaultChart extends Chart<FaultChart.Panel> {
     }
   }
 
-  private static void throughput(Panel panel, FaultCourse course, Plot plot, Canvas canvas) {
-    Outline steps = new Outline();
-    Outline silent = new Outline();
+  private static void throughput(Panel panel, FaultTimeSeries course, Plot plot, Canvas canvas) {
+    SvgPath steps = new SvgPath();
+    SvgPath silent = new SvgPath();
     for (Interval slice : course.slices()) {
       double from = plot.x(slice.startSeconds());
       double to = plot.x(slice.endSeconds());
@@ -319,10 +319,10 @@ final class FaultChart extends Chart<FaultChart.Panel> {
             .formatted(
                 panel.title(),
                 course.block() + 1,
-                Quantities.rate(FaultCourse.perSecond(course.in(Phase.BEFORE))),
-                Quantities.rate(FaultCourse.perSecond(course.in(Phase.DURING))),
+                Quantities.rate(FaultTimeSeries.perSecond(course.in(Phase.BEFORE))),
+                Quantities.rate(FaultTimeSeries.perSecond(course.in(Phase.DURING))),
                 panel.unit,
-                Course.seconds(course.silenceSeconds()));
+                LatencySeries.seconds(course.silenceSeconds()));
     String dashed = course.unreliable() ? " dashed" : "";
     canvas.path("line thin c0" + dashed, steps).tooltip(tooltip);
     if (!silent.empty()) {
@@ -331,14 +331,14 @@ final class FaultChart extends Chart<FaultChart.Panel> {
   }
 
   /** Draws a line for each interval's p99, thin where only the maximum is known. */
-  private static void tails(FaultCourse course, Plot plot, Canvas canvas) {
-    Map<String, Outline> paths = new TreeMap<>();
+  private static void tails(FaultTimeSeries course, Plot plot, Canvas canvas) {
+    Map<String, SvgPath> paths = new TreeMap<>();
     for (Interval slice : course.slices()) {
       if (slice.count() > 0) {
         double y = plot.y(slice.boundNs());
         paths
             .computeIfAbsent(
-                slice.p99Ns() == null ? "line bound c1" : "line c1", _ -> new Outline())
+                slice.p99Ns() == null ? "line bound c1" : "line c1", _ -> new SvgPath())
             .jump(plot.x(slice.startSeconds()), y)
             .to(plot.x(slice.endSeconds()), y);
       }

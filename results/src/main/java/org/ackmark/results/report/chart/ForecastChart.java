@@ -5,7 +5,7 @@ import org.ackmark.results.report.svg.SeriesStyle;
 import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.report.svg.LogScale;
 import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.svg.Labels;
 import org.ackmark.results.report.view.RunView;
@@ -53,7 +53,7 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
     }
   }
 
-  record Row(Measured point, Replication quorum) {
+  record Row(PointResult point, Replication quorum) {
     /** Returns a metric; null if it is unknown. */
     private Double metric(String name) {
       Double value = point.summary().metrics().get(name);
@@ -125,7 +125,7 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
 
   @Override
   public List<Group> panels(RunView run) {
-    List<Measured> known =
+    List<PointResult> known =
         run.withoutFaults().stream()
             .filter(point -> point.replicated() && new Row(point, Quorums.of(point)).p50().known())
             .toList();

@@ -3,10 +3,10 @@ package org.ackmark.results.report.chart;
 import org.ackmark.results.report.svg.Lanes;
 import org.ackmark.results.report.svg.LinearScale;
 import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.svg.Outline;
+import org.ackmark.results.report.svg.SvgPath;
 import org.ackmark.results.report.svg.Labels;
 import org.ackmark.results.report.view.RunView;
 import java.util.ArrayList;
@@ -136,7 +136,7 @@ final class ForestChart extends Chart<ForestChart.Panel> {
   }
 
   private static String name(Effect effect) {
-    return Measured.named(effect.point()) + ", " + Words.load(effect.point());
+    return PointResult.named(effect.point()) + ", " + Words.load(effect.point());
   }
 
   @Override
@@ -260,7 +260,7 @@ final class ForestChart extends Chart<ForestChart.Panel> {
     String state = row.control || row.verdict().isEmpty() ? "aside" : row.verdict();
     double low = row.worse() == null ? frame.left() : frame.x(scale, row.worse());
     double high = row.better() == null ? frame.right() : frame.x(scale, row.better());
-    Outline path = Outline.from(low, y).to(high, y);
+    SvgPath path = SvgPath.from(low, y).to(high, y);
     end(path, low, y, row.worse() == null ? TICK : 0);
     end(path, high, y, row.better() == null ? -TICK : 0);
     canvas.path("interval " + state, path);
@@ -280,7 +280,7 @@ final class ForestChart extends Chart<ForestChart.Panel> {
   }
 
   /** Draws a cross bar, or an arrow if the interval is unbounded. */
-  private static void end(Outline path, double x, double y, double back) {
+  private static void end(SvgPath path, double x, double y, double back) {
     path.jump(x + back, y - TICK).to(x, y).to(x + back, y + TICK);
   }
 

@@ -1,13 +1,13 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.view.Course;
+import org.ackmark.results.report.view.LatencySeries;
 import org.ackmark.results.report.svg.SeriesStyle;
 import org.ackmark.results.report.svg.LogScale;
 import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.svg.Outline;
+import org.ackmark.results.report.svg.SvgPath;
 import org.ackmark.results.report.svg.Plot;
 import org.ackmark.results.report.view.RunView;
 import java.util.Comparator;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.latency.Timing;
-import org.ackmark.results.report.view.Course.Interval;
+import org.ackmark.results.report.view.LatencySeries.Interval;
 import org.ackmark.results.report.svg.Plot.Spot;
 import org.ackmark.results.text.Columns;
 
@@ -33,7 +33,7 @@ final class HeatChart extends Chart<HeatChart.Panel> {
   private static final int TONES = 5;
   private static final double HEIGHT = 262;
 
-  record Panel(String title, Course course) {
+  record Panel(String title, LatencySeries course) {
     Interval worst() {
       return course.intervals().stream()
           .max(Comparator.comparingLong(Interval::maxNs))
@@ -78,14 +78,14 @@ final class HeatChart extends Chart<HeatChart.Panel> {
     return all.subList(0, Math.min(MAX_PANELS, all.size()));
   }
 
-  private static Optional<Panel> worstBlock(Measured measured) {
+  private static Optional<Panel> worstBlock(PointResult measured) {
     return measured.blocks().stream()
         .map(course -> panel(measured, course))
         .filter(panel -> !panel.empty())
         .max(Comparator.comparingDouble(Panel::stall));
   }
 
-  private static Panel panel(Measured measured, Course course) {
+  private static Panel panel(PointResult measured, LatencySeries course) {
     return new Panel(
         "%s, block %s, %s"
             .formatted(
@@ -106,7 +106,7 @@ final class HeatChart extends Chart<HeatChart.Panel> {
     return "A stall of %s occurred %s after the start, %s times the typical peak latency (%s)"
         .formatted(
             longest,
-            Course.seconds(worst.worst().startSeconds()),
+            LatencySeries.seconds(worst.worst().startSeconds()),
             Quantities.times(worst.stall()),
             worst.title);
   }
@@ -120,23 +120,23 @@ final class HeatChart extends Chart<HeatChart.Panel> {
   public Columns<Interval> numbers(Panel panel) {
     return Columns.of(panel.course.intervals())
         .text("observation", _ -> panel.title)
-        .number("from", interval -> Course.seconds(interval.startSeconds()))
-        .number("to", interval -> Course.seconds(interval.endSeconds()))
+        .number("from", interval -> LatencySeries.seconds(interval.startSeconds()))
+        .number("to", interval -> LatencySeries.seconds(interval.endSeconds()))
         .number("commits", interval -> Quantities.number(interval.count()))
         .number("longest", i -> i.count() == 0 ? Quantities.NONE : Quantities.time(i.maxNs()));
   }
 
   @Override
   public void draw(List<Panel> panels, List<Panel> ofAllRuns, Canvas canvas) {
-    List<Course> courses = ofAllRuns.stream().map(Panel::course).toList();
-    LinearScale time = new LinearScale(0, Course.end(courses));
+    List<LatencySeries> courses = ofAllRuns.stream().map(Panel::course).toList();
+    LinearScale time = new LinearScale(0, LatencySeries.end(courses));
     LogScale latency =
         LogScale.around(
             courses.stream()
                 .flatMap(course -> course.intervals().stream())
                 .flatMap(i ->
                     Stream.concat(
-                        i.classes().keySet().stream().map(Course::lowerNs),
+                        i.classes().keySet().stream().map(LatencySeries::lowerNs),
                         Stream.of((double) i.maxNs()))));
     for (Panel panel : panels) {
       Plot plot =
@@ -156,7 +156,7 @@ final class HeatChart extends Chart<HeatChart.Panel> {
   private static Spot spot(Interval interval) {
     String tooltip =
         "At %s: maximum latency %s"
-            .formatted(Course.seconds(interval.startSeconds()), Quantities.time(interval.maxNs()));
+            .formatted(LatencySeries.seconds(interval.startSeconds()), Quantities.time(interval.maxNs()));
     return new Spot(interval.middle(), interval.maxNs(), false, tooltip);
   }
 
@@ -168,16 +168,16 @@ final class HeatChart extends Chart<HeatChart.Panel> {
             .mapToLong(Long::longValue)
             .max()
             .orElse(1);
-    SortedMap<Integer, Outline> tones = new TreeMap<>();
+    SortedMap<Integer, SvgPath> tones = new TreeMap<>();
     for (Interval interval : intervals) {
       double left = plot.x(interval.startSeconds());
       double width = plot.x(interval.endSeconds()) - left;
       new TreeMap<>(interval.classes())
           .forEach((timeClass, count) -> {
-            double top = plot.y(Course.lowerNs(timeClass + 1));
-            double height = plot.y(Course.lowerNs(timeClass)) - top;
+            double top = plot.y(LatencySeries.lowerNs(timeClass + 1));
+            double height = plot.y(LatencySeries.lowerNs(timeClass)) - top;
             tones
-                .computeIfAbsent(tone(count, maxCount), _ -> new Outline())
+                .computeIfAbsent(tone(count, maxCount), _ -> new SvgPath())
                 .box(left, top, width, height);
           });
     }

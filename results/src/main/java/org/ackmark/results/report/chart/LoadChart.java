@@ -2,7 +2,7 @@ package org.ackmark.results.report.chart;
 
 import org.ackmark.results.report.svg.LogScale;
 import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.view.Words;
 import org.ackmark.results.report.svg.Scale;
@@ -31,7 +31,7 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
 
   /** A percentile, the name of its metric, and the dash style of its line. */
   private record Line(String name, String metric, String dash) {
-    Double ns(Measured step) {
+    Double ns(PointResult step) {
       return step.summary().metrics().get(metric);
     }
   }
@@ -44,7 +44,7 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
           new Line("p50", "responseP50Ns", " dashed"));
 
   /** The points of one variant, by rising rate. */
-  record Sweep(String title, List<Measured> steps) {
+  record Sweep(String title, List<PointResult> steps) {
     String name() {
       return steps.getFirst().name();
     }
@@ -56,7 +56,7 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
     /**
      * Returns the last step before the first that was not sustained; any later success was luck.
      */
-    Optional<Measured> highestHeld() {
+    Optional<PointResult> highestHeld() {
       return steps.stream().takeWhile(LoadChart::held).reduce((_, later) -> later);
     }
 
@@ -91,21 +91,21 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
             + " Hollow markers show rates that were not sustained.");
   }
 
-  private static Status status(Measured step) {
+  private static Status status(PointResult step) {
     return step.count(Status.MISSED) > 0 ? Status.MISSED : step.summary().worst();
   }
 
-  private static boolean held(Measured step) {
+  private static boolean held(PointResult step) {
     return status(step) == Status.OK || status(step) == Status.DISTURBED;
   }
 
   @Override
   public List<Sweep> panels(RunView run) {
-    List<Measured> offered =
+    List<PointResult> offered =
         run.withoutFaults().stream()
             .filter(point -> point.offered() && point.offeredPerSecond() > 0)
             .filter(point -> point.summary().measured())
-            .sorted(Comparator.comparingDouble(Measured::offeredPerSecond))
+            .sorted(Comparator.comparingDouble(PointResult::offeredPerSecond))
             .toList();
     var groups = Groups.by(offered, LoadChart::key);
     return groups.values().stream()
@@ -118,16 +118,16 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
   }
 
   /** Returns a key that is equal for points that differ only in their rate. */
-  private static List<Object> key(Measured measured) {
+  private static List<Object> key(PointResult measured) {
     Point p = measured.point();
     return List.of(
         measured.name(),
         Words.load(p),
         p.recordBytes(),
-        p.params().without(List.of(Measured.OFFERED_RATE)));
+        p.params().without(List.of(PointResult.OFFERED_RATE)));
   }
 
-  private static String title(Measured measured, boolean amongOthers) {
+  private static String title(PointResult measured, boolean amongOthers) {
     String arrival = measured.point().params().value("arrival").orElse("").toString();
     String records = "records of " + Quantities.size(measured.point().recordBytes());
     return amongOthers
@@ -142,14 +142,14 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
             .filter(sweep -> sweep.guarantee() == sweeps.getFirst().guarantee())
             .max(
                 Comparator.comparingDouble(
-                    s -> s.highestHeld().map(Measured::offeredPerSecond).orElse(0.0)))
+                    s -> s.highestHeld().map(PointResult::offeredPerSecond).orElse(0.0)))
             .orElseThrow();
     return best.name() + " " + best.fate();
   }
 
   @Override
-  public Columns<Measured> numbers(Sweep sweep) {
-    Columns<Measured> columns =
+  public Columns<PointResult> numbers(Sweep sweep) {
+    Columns<PointResult> columns =
         Columns.of(sweep.steps)
             .text("variant", _ -> sweep.title)
             .text("guarantee", _ -> sweep.guarantee().label())
@@ -165,12 +165,12 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
 
   @Override
   public void draw(List<Sweep> sweeps, List<Sweep> ofAllRuns, Canvas canvas) {
-    List<Measured> steps = ofAllRuns.stream().flatMap(sweep -> sweep.steps.stream()).toList();
+    List<PointResult> steps = ofAllRuns.stream().flatMap(sweep -> sweep.steps.stream()).toList();
     DoubleSummaryStatistics offered =
-        steps.stream().mapToDouble(Measured::offeredPerSecond).summaryStatistics();
+        steps.stream().mapToDouble(PointResult::offeredPerSecond).summaryStatistics();
     Scale rates =
         offered.getMax() > WIDE * offered.getMin()
-            ? LogScale.around(steps.stream().map(Measured::offeredPerSecond))
+            ? LogScale.around(steps.stream().map(PointResult::offeredPerSecond))
             : LinearScale.upTo(offered.getMax());
     LogScale times =
         LogScale.around(steps.stream().flatMap(step -> LINES.stream().map(line -> line.ns(step))));
@@ -196,7 +196,7 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
         });
   }
 
-  private static Spot spot(Line line, Measured step) {
+  private static Spot spot(Line line, PointResult step) {
     String tooltip =
         "%s at %s/s: %s %s%s"
             .formatted(

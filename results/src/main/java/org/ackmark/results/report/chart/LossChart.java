@@ -1,6 +1,6 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.view.Words;
 import org.ackmark.results.report.view.RunView;
@@ -17,7 +17,7 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.text.Columns;
 
 /**
@@ -47,20 +47,20 @@ final class LossChart extends Chart<LossChart.Data> {
   }
 
   /** A log with its costs by load and its most relevant crash result. */
-  record Row(String name, List<Measured> costs, CrashRow loss) {
+  record Row(String name, List<PointResult> costs, CrashRow loss) {
     Kind kind() {
       return Kind.of(loss);
     }
 
     String lost() {
-      return kind() == Kind.BROKEN ? loss.reason() : LossWords.lost(loss);
+      return kind() == Kind.BROKEN ? loss.reason() : LossLabels.lost(loss);
     }
 
     double p99Ns(String load) {
       return under(load).orElseThrow().p99Ns();
     }
 
-    Optional<Measured> under(String load) {
+    Optional<PointResult> under(String load) {
       return costs.stream().filter(cost -> Words.load(cost.point()).equals(load)).findFirst();
     }
   }
@@ -120,7 +120,7 @@ final class LossChart extends Chart<LossChart.Data> {
   public List<Data> panels(RunView run) {
     var groups = SharedLoad.groups(run.ofAllSingleLogs());
     groups.keySet().removeIf(load -> !load.work().equals(groups.firstEntry().getKey().work()));
-    List<Measured> points = groups.values().stream().flatMap(List::stream).toList();
+    List<PointResult> points = groups.values().stream().flatMap(List::stream).toList();
     Map<Boolean, List<String>> names =
         points.stream()
             .map(point -> point.point().variant())
@@ -147,7 +147,7 @@ final class LossChart extends Chart<LossChart.Data> {
                 source(run, rows)));
   }
 
-  private static List<Measured> costs(String name, List<Measured> points) {
+  private static List<PointResult> costs(String name, List<PointResult> points) {
     return points.stream()
         .filter(point -> point.point().variant().equals(name))
         .filter(point -> point.perSecond() != null && point.p99Ns() != null)
@@ -230,7 +230,7 @@ final class LossChart extends Chart<LossChart.Data> {
     return names.isEmpty() ? "" : " " + why + String.join(", ", names) + ".";
   }
 
-  private record Line(Row row, Measured cost) {}
+  private record Line(Row row, PointResult cost) {}
 
   @Override
   public Columns<?> numbers(Data data) {
@@ -244,7 +244,7 @@ final class LossChart extends Chart<LossChart.Data> {
         .number("p99", line -> Quantities.time(line.cost.p99Ns()))
         .number("commits/s", line -> Quantities.rate(line.cost.perSecond()))
         .number("lost at most", line -> line.row.lost())
-        .number("may lose", line -> LossWords.allowed(line.row.loss.log()))
+        .number("may lose", line -> LossLabels.allowed(line.row.loss.log()))
         .number("runs", line -> Quantities.rate(line.row.loss.outcome().independentRuns()))
         .number("states", line -> Quantities.rate(line.row.loss.outcome().statesDistinct()));
   }

@@ -4,16 +4,16 @@ import org.ackmark.results.report.svg.Lanes;
 import org.ackmark.results.report.svg.SeriesStyle;
 import org.ackmark.results.report.svg.LogScale;
 import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Outline;
+import org.ackmark.results.report.svg.SvgPath;
 import org.ackmark.results.report.svg.Labels;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.report.svg.Lanes.Lane;
 
 /**
@@ -38,7 +38,7 @@ final class LossDrawing {
     this.data = data;
     this.canvas = canvas;
     List<LossChart.Row> rows = all.stream().flatMap(d -> d.rows().stream()).toList();
-    times = LogScale.around(rows.stream().flatMap(r -> r.costs().stream()).map(Measured::p99Ns));
+    times = LogScale.around(rows.stream().flatMap(r -> r.costs().stream()).map(PointResult::p99Ns));
     windows =
         LogScale.around(
             rows.stream()
@@ -112,7 +112,7 @@ final class LossDrawing {
     }
   }
 
-  private void cost(LossChart.Row row, String load, Measured cost, Frame frame, double y) {
+  private void cost(LossChart.Row row, String load, PointResult cost, Frame frame, double y) {
     boolean broken = row.kind() == LossChart.Kind.BROKEN;
     boolean best = !broken && data.best(row.kind(), load).filter(row::equals).isPresent();
     double x = frame.x(times, cost.p99Ns());
@@ -137,20 +137,20 @@ final class LossDrawing {
     SeriesStyle style = canvas.style(row.name());
     boolean nothing = loss.outcome().lostNothing();
     String text =
-        (nothing ? "nothing" : LossWords.lost(loss))
+        (nothing ? "nothing" : LossLabels.lost(loss))
             + (loss.crashClass() == CrashClass.SIMULATED ? ", simulated" : "");
     // A simulation has no clock: draw the stated limit or the arrow, but no measured point.
     boolean measured = nothing || window(loss) > 0;
     double x = nothing || !measured ? frame.left() : timed(frame).x(windows, window(loss));
-    if (row.kind() == LossChart.Kind.UNBOUNDED && !LossWords.hasAmount(loss)) {
+    if (row.kind() == LossChart.Kind.UNBOUNDED && !LossLabels.hasAmount(loss)) {
       x = frame.right() - ARROW; // the same for all, since the time only reflects the test
     }
     double end = x;
     canvas.line("stem " + style.colour(), frame.left(), y, x, y);
     if (row.kind() == LossChart.Kind.UNBOUNDED) {
       double tip = frame.right() - 2;
-      Outline arrow =
-          Outline.from(x, y).to(tip, y).jump(tip - 5, y - 4).to(tip, y).to(tip - 5, y + 4);
+      SvgPath arrow =
+          SvgPath.from(x, y).to(tip, y).jump(tip - 5, y - 4).to(tip, y).to(tip - 5, y + 4);
       canvas.path("arrow " + style.colour(), arrow);
       end = nothing ? x : frame.right(); // puts the label before the mark
     } else if (loss.log().statedWindowNs() != null) {
@@ -161,7 +161,7 @@ final class LossDrawing {
 style
         .mark(canvas, x, y, RADIUS, false)
         .tooltip(
-            "%s: lost %s, may lose %s".formatted(row.name(), text, LossWords.allowed(loss.log())));
+            "%s: lost %s, may lose %s".formatted(row.name(), text, LossLabels.allowed(loss.log())));
 }
     beside("quiet inband", frame, x, end, y, text);
   }

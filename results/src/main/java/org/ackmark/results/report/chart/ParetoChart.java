@@ -3,10 +3,10 @@ package org.ackmark.results.report.chart;
 import org.ackmark.results.report.svg.Lanes;
 import org.ackmark.results.report.svg.LogScale;
 import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.svg.Outline;
+import org.ackmark.results.report.svg.SvgPath;
 import org.ackmark.results.report.view.RunView;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,11 +33,11 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
    * @param points strongest guarantee first, then the shortest time
    * @param missing the points without a 99th percentile
    */
-  record Panel(String title, String load, List<Measured> points, List<Measured> missing) {
+  record Panel(String title, String load, List<PointResult> points, List<PointResult> missing) {
     /** Returns the best reliable point of each guarantee, unless a stronger guarantee beats it. */
-    List<Measured> frontier() {
-      List<Measured> frontier = new ArrayList<>();
-      for (Band<Measured> band : bands()) {
+    List<PointResult> frontier() {
+      List<PointResult> frontier = new ArrayList<>();
+      for (Band<PointResult> band : bands()) {
         band.rows().stream()
             .filter(point -> !point.unreliable())
             .findFirst()
@@ -48,17 +48,17 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
     }
 
     /** Returns one band for each guarantee, strongest first. */
-    List<Band<Measured>> bands() {
+    List<Band<PointResult>> bands() {
       return Stream.of(points, missing)
           .flatMap(List::stream)
-          .map(Measured::guarantee)
+          .map(PointResult::guarantee)
           .distinct()
           .sorted(Comparator.reverseOrder())
           .map(guarantee -> new Band<>(name(guarantee), of(guarantee, points)))
           .toList();
     }
 
-    private static List<Measured> of(Guarantee guarantee, List<Measured> points) {
+    private static List<PointResult> of(Guarantee guarantee, List<PointResult> points) {
       return points.stream().filter(point -> point.guarantee() == guarantee).toList();
     }
 
@@ -66,7 +66,7 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
      * Returns the band's title, which names any points that can't be drawn so they are not missed.
      */
     private String name(Guarantee guarantee) {
-      List<String> names = of(guarantee, missing).stream().map(Measured::name).toList();
+      List<String> names = of(guarantee, missing).stream().map(PointResult::name).toList();
       String few = names.isEmpty() ? "" : "; too few commits for a p99: ";
       return "survives " + guarantee.label() + few + String.join(", ", names);
     }
@@ -86,16 +86,16 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
     var groups = SharedLoad.groups(run.ofSingleLogs());
     List<Panel> panels = new ArrayList<>();
     groups.forEach((load, all) -> {
-      List<Measured> points = all.stream().filter(point -> point.perSecond() != null).toList();
-      List<Measured> timed =
+      List<PointResult> points = all.stream().filter(point -> point.perSecond() != null).toList();
+      List<PointResult> timed =
           points.stream()
               .filter(point -> point.p99Ns() != null)
               .sorted(
-                  Comparator.comparing(Measured::guarantee, Comparator.reverseOrder())
-                      .thenComparing(Measured::p99Ns)
-                      .thenComparing(Measured::name))
+                  Comparator.comparing(PointResult::guarantee, Comparator.reverseOrder())
+                      .thenComparing(PointResult::p99Ns)
+                      .thenComparing(PointResult::name))
               .toList();
-      List<Measured> missing = points.stream().filter(point -> point.p99Ns() == null).toList();
+      List<PointResult> missing = points.stream().filter(point -> point.p99Ns() == null).toList();
       if (!timed.isEmpty()) {
         panels.add(new Panel(load.among(groups.keySet()), load.load(), timed, missing));
       }
@@ -109,11 +109,11 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
         panels.stream()
             .reduce((a, b) -> b.frontier().size() >= a.frontier().size() ? b : a)
             .orElseThrow();
-    List<Measured> frontier = panel.frontier();
+    List<PointResult> frontier = panel.frontier();
     if (frontier.isEmpty()) {
       return "None of these latency measurements is reliable";
     }
-    Measured first = frontier.getFirst();
+    PointResult first = frontier.getFirst();
     String message =
         "With %s, surviving %s costs %s at the 99th percentile (%s)"
             .formatted(
@@ -124,7 +124,7 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
     if (frontier.size() == 1) {
       return message;
     }
-    Measured second = frontier.get(1);
+    PointResult second = frontier.get(1);
     return message
         + ", and surviving %s costs %s (%s)"
             .formatted(
@@ -132,10 +132,10 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
   }
 
   @Override
-  public Columns<Measured> numbers(Panel panel) {
-    List<Measured> frontier = panel.frontier();
+  public Columns<PointResult> numbers(Panel panel) {
+    List<PointResult> frontier = panel.frontier();
     return Columns.of(panel.points)
-        .text("variant", Measured::name)
+        .text("variant", PointResult::name)
         .text("load", _ -> panel.title)
         .text("guarantee", point -> point.guarantee().label())
         .number("p99", point -> Quantities.time(point.p99Ns()))
@@ -145,9 +145,9 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
 
   @Override
   public void draw(List<Panel> panels, List<Panel> ofAllRuns, Canvas canvas) {
-    List<Measured> all = ofAllRuns.stream().flatMap(panel -> panel.points.stream()).toList();
-    LogScale times = LogScale.around(all.stream().map(Measured::p99Ns));
-    double greatest = all.stream().mapToDouble(Measured::perSecond).max().orElse(1);
+    List<PointResult> all = ofAllRuns.stream().flatMap(panel -> panel.points.stream()).toList();
+    LogScale times = LogScale.around(all.stream().map(PointResult::p99Ns));
+    double greatest = all.stream().mapToDouble(PointResult::perSecond).max().orElse(1);
     canvas.panels(
         Math.min(2, panels.size()),
         panels,
@@ -155,13 +155,13 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
         (panel, place) -> {
           Frame bands = place.between(Lanes.HEAD, Lanes.AXIS);
           Frame frame = bands.within(INSET, INSET);
-          Lanes<Measured> lanes = new Lanes<>(panel.bands(), false);
+          Lanes<PointResult> lanes = new Lanes<>(panel.bands(), false);
           lanes.grounds(canvas, bands);
           canvas.title(place, panel.title);
           canvas.axisBelow(frame, times, Quantities::exactTime, "p99 commit latency");
-          List<Lane<Measured>> rows = lanes.rows(bands);
-          List<Measured> frontier = panel.frontier();
-          Outline path = new Outline();
+          List<Lane<PointResult>> rows = lanes.rows(bands);
+          List<PointResult> frontier = panel.frontier();
+          SvgPath path = new SvgPath();
           rows.stream()
               .filter(lane -> frontier.contains(lane.row()))
               .forEach(lane -> path.through(frame.x(times, lane.row().p99Ns()), lane.y()));
@@ -177,8 +177,8 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
   }
 
   private static void draw(
-      Lane<Measured> lane, double x, double radius, Frame frame, Canvas canvas) {
-    Measured point = lane.row();
+      Lane<PointResult> lane, double x, double radius, Frame frame, Canvas canvas) {
+    PointResult point = lane.row();
     String rate = Quantities.rate(point.perSecond());
     String cssClass = "mark bubble " + canvas.style(point.name()).colour();
     canvas

@@ -1,7 +1,7 @@
 package org.ackmark.results.report.chart;
 
 import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.view.Words;
 import org.ackmark.results.report.svg.Plot;
@@ -32,7 +32,7 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
   private static final double MIN_NAMES_WIDTH = 104;
   private static final double MAX_NAMES_WIDTH = 190;
 
-  record Curve(Measured point, Timing timing, Distribution distribution) {
+  record Curve(PointResult point, Timing timing, Distribution distribution) {
     String name() {
       return point.name();
     }
@@ -90,23 +90,23 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
     List<Panel> panels = new ArrayList<>();
     var groups = SharedLoad.groups(run.ofSingleLogs());
     groups.forEach((load, points) -> panels.addAll(panels(load.among(groups.keySet()), points)));
-    List<Measured> held =
+    List<PointResult> held =
         run.withoutFaults().stream()
             .filter(point -> point.offered() && point.summary().worst() == Status.OK)
             .toList();
-    List<Measured> highestHeld =
-        Groups.by(held, Measured::name).values().stream()
+    List<PointResult> highestHeld =
+        Groups.by(held, PointResult::name).values().stream()
             .map(rates ->
-                Collections.max(rates, Comparator.comparingDouble(Measured::offeredPerSecond)))
+                Collections.max(rates, Comparator.comparingDouble(PointResult::offeredPerSecond)))
             .toList();
     panels.addAll(panels("highest sustained rate", highestHeld));
     return panels;
   }
 
-  private static List<Panel> panels(String title, List<Measured> points) {
+  private static List<Panel> panels(String title, List<PointResult> points) {
     List<Curve> curves =
         points.stream()
-            .sorted(Comparator.comparing(Measured::guarantee, Comparator.reverseOrder()))
+            .sorted(Comparator.comparing(PointResult::guarantee, Comparator.reverseOrder()))
             .flatMap(point ->
                 Stream.of(Timing.values())
                     .flatMap(timing ->

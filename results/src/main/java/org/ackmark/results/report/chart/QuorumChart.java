@@ -1,7 +1,7 @@
 package org.ackmark.results.report.chart;
 
 import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.svg.Tiles;
 import org.ackmark.results.report.view.RunView;
@@ -11,19 +11,19 @@ import java.util.Optional;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.report.svg.Tiles.Tile;
-import org.ackmark.results.summary.Pace;
+import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.text.Columns;
 
 /** Draws heat maps of throughput by replica count (N), write quorum (W) and durability level. */
 final class QuorumChart extends Chart<QuorumChart.Group> {
   /** One quorum and its operations per second. */
-  record Cell(Replication quorum, double perSecond, Measured point) {
+  record Cell(Replication quorum, double perSecond, PointResult point) {
     boolean valid() {
       return !point.unreliable() && perSecond > 0;
     }
 
     boolean reads() {
-      return Pace.ofReads(point.summary());
+      return Throughput.ofReads(point.summary());
     }
 
     /** Returns a sentence such as "2 of 3 replicas acknowledge 23,400 writes a second". */
@@ -100,9 +100,9 @@ final class QuorumChart extends Chart<QuorumChart.Group> {
 
   @Override
   public List<Group> panels(RunView run) {
-    List<Measured> points =
+    List<PointResult> points =
         run.withoutFaults().stream()
-            .filter(p -> !p.offered() && p.replicated() && Pace.of(p.summary()) != null)
+            .filter(p -> !p.offered() && p.replicated() && Throughput.of(p.summary()) != null)
             .toList();
     return Quorums.groups(points).entrySet().stream()
         .filter(e -> e.getValue().size() > 1) // a single quorum has nothing to be compared with
@@ -110,7 +110,7 @@ final class QuorumChart extends Chart<QuorumChart.Group> {
             new Group(
                 e.getKey(),
                 e.getValue().stream()
-                    .map(p -> new Cell(Quorums.of(p), Pace.of(p.summary()), p))
+                    .map(p -> new Cell(Quorums.of(p), Throughput.of(p.summary()), p))
                     .toList()))
         .toList();
   }

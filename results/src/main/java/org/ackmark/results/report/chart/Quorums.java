@@ -1,6 +1,6 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,7 +16,7 @@ import org.ackmark.results.text.Phrases;
 /** Sorts, groups and labels quorum benchmark results for the report's charts. */
 final class Quorums {
   /** The order of the table: by replicas, then by write quorum. */
-  static final Comparator<Measured> ORDER =
+  static final Comparator<PointResult> ORDER =
       Comparator.comparing(
           Quorums::of,
           Comparator.comparingInt(Replication::replicas)
@@ -26,19 +26,19 @@ final class Quorums {
 
   private Quorums() {}
 
-  static Replication of(Measured point) {
+  static Replication of(PointResult point) {
     return Replication.of(point.point()).orElseThrow();
   }
 
   /** Groups the points by work and load, each group under a distinct title. */
-  static Map<String, List<Measured>> groups(List<Measured> replicated) {
-    List<Function<Measured, String>> parts = new ArrayList<>(work(replicated));
+  static Map<String, List<PointResult>> groups(List<PointResult> replicated) {
+    List<Function<PointResult, String>> parts = new ArrayList<>(work(replicated));
     parts.add(Quorums::place);
     parts.addAll(distinguishing(replicated, List.of(Quorums::protocol)));
     parts.add(point -> point.point().variant());
     parts.addAll(distinguishing(replicated, List.of(point -> point.summary().arm())));
     parts.add(point -> Words.load(point.point()));
-    Map<String, List<Measured>> groups = Groups.by(replicated, point -> joined(parts, point));
+    Map<String, List<PointResult>> groups = Groups.by(replicated, point -> joined(parts, point));
     groups.values().forEach(group -> group.sort(ORDER));
     return groups;
   }
@@ -46,8 +46,8 @@ final class Quorums {
   /**
    * Returns a function that names how the points differ apart from quorum and fault, if they do.
    */
-  static Function<Measured, String> apart(List<Measured> replicated) {
-    List<Function<Measured, String>> parts =
+  static Function<PointResult, String> apart(List<PointResult> replicated) {
+    List<Function<PointResult, String>> parts =
         new ArrayList<>(
             distinguishing(
                 replicated,
@@ -62,17 +62,17 @@ final class Quorums {
   }
 
   /** Returns the parts in which the points differ. */
-  private static List<Function<Measured, String>> distinguishing(
-      List<Measured> points, List<Function<Measured, String>> parts) {
+  private static List<Function<PointResult, String>> distinguishing(
+      List<PointResult> points, List<Function<PointResult, String>> parts) {
     return parts.stream().filter(part -> Groups.by(points, part).size() > 1).toList();
   }
 
-  private static String joined(List<Function<Measured, String>> parts, Measured point) {
+  private static String joined(List<Function<PointResult, String>> parts, PointResult point) {
     return Phrases.joined(
         " · ", parts.stream().map(part -> part.apply(point)).toArray(String[]::new));
   }
 
-  private static List<Function<Measured, String>> work(List<Measured> points) {
+  private static List<Function<PointResult, String>> work(List<PointResult> points) {
     return distinguishing(
         points,
         List.of(
@@ -81,17 +81,17 @@ final class Quorums {
             point -> work(point).settings()));
   }
 
-  private static Work work(Measured point) {
+  private static Work work(PointResult point) {
     Work work = Work.of(point.summary());
     List<String> shownElsewhere = List.of(Replication.PLACEMENT, Fault.PARAMETER);
     return new Work(work.benchmark(), work.recordBytes(), work.params().without(shownElsewhere));
   }
 
-  private static String protocol(Measured point) {
+  private static String protocol(PointResult point) {
     return Replication.protocolOf(point.point());
   }
 
-  private static String place(Measured point) {
+  private static String place(PointResult point) {
     return of(point).placement().replace('-', ' ');
   }
 

@@ -1,6 +1,6 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.Words;
 import java.util.Collection;
 import java.util.Comparator;
@@ -22,14 +22,14 @@ record SharedLoad(Work work, ThreadKind threadKind, int writers) {
           .thenComparing(SharedLoad::threadKind)
           .thenComparingInt(SharedLoad::writers);
 
-  private static SharedLoad of(Measured measured) {
+  private static SharedLoad of(PointResult measured) {
     Point point = measured.point();
     return new SharedLoad(Work.of(measured.summary()), point.threadKind(), point.writers());
   }
 
   /** Groups the points by work and load, in a fixed order. */
-  static SequencedMap<SharedLoad, List<Measured>> groups(List<Measured> points) {
-    List<Measured> sorted =
+  static SequencedMap<SharedLoad, List<PointResult>> groups(List<PointResult> points) {
+    List<PointResult> sorted =
         points.stream().sorted(Comparator.comparing(SharedLoad::of, ORDER)).toList();
     return Groups.by(sorted, SharedLoad::of);
   }

@@ -1,7 +1,7 @@
 package org.ackmark.results.report.chart;
 
 import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.view.Words;
 import org.ackmark.results.report.svg.Tiles;
@@ -27,7 +27,7 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
   private static final double SAME = 1.05;
 
   /** Points that differ only in delay and writers. */
-  record Surface(String title, ThreadKind threadKind, List<Measured> points) {
+  record Surface(String title, ThreadKind threadKind, List<PointResult> points) {
     List<Long> delays() {
       return points.stream().map(SurfaceChart::delayNs).distinct().sorted().toList();
     }
@@ -58,7 +58,7 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
 
   /** A metric that is drawn as tiles. */
   record TileMetric(
-      String title, Function<Measured, Double> value, Function<Double, String> words) {
+      String title, Function<PointResult, Double> value, Function<Double, String> words) {
     Tile tile(double amount) {
       return new Tile(amount, words.apply(amount), title + " " + words.apply(amount));
     }
@@ -66,7 +66,7 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
 
   private static final List<TileMetric> METRICS =
       List.of(
-          new TileMetric("p99 commit latency", Measured::p99Ns, Quantities::time),
+          new TileMetric("p99 commit latency", PointResult::p99Ns, Quantities::time),
           new TileMetric("commits per sync", SurfaceChart::commitsPerSync, Quantities::times));
 
   SurfaceChart() {
@@ -77,7 +77,7 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
             + " concurrent writes. A more intense colour means a higher value.");
   }
 
-  private static long delayNs(Measured point) {
+  private static long delayNs(PointResult point) {
     return (Long) point.all().getFirst().knobs().value(DELAY).orElseThrow();
   }
 
@@ -85,14 +85,14 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
     return ns == 0 ? "0" : Quantities.exactTime(ns);
   }
 
-  private static Double commitsPerSync(Measured point) {
+  private static Double commitsPerSync(PointResult point) {
     Double syncs = point.summary().cost().syncsPerCommit();
     return syncs == null || syncs == 0 ? null : Double.valueOf(1 / syncs);
   }
 
   @Override
   public List<Surface> panels(RunView run) {
-    List<Measured> delayed =
+    List<PointResult> delayed =
         run.withoutFaults().stream()
             .filter(point -> !point.offered() && point.summary().measured())
             .filter(p -> p.all().getFirst().knobs().value(DELAY).orElse("") instanceof Long)
@@ -107,7 +107,7 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
         .toList();
   }
 
-  private static Kind kind(RunView run, Measured measured) {
+  private static Kind kind(RunView run, PointResult measured) {
     Point p = measured.point();
     String variant = run.variantOf(p.variant());
     Point alike =
@@ -120,14 +120,14 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
   public String message(List<Surface> surfaces) {
     Surface surface = surfaces.getFirst();
     int writers = surface.writers().getLast();
-    List<Measured> known =
+    List<PointResult> known =
         surface.points.stream().filter(point -> point.point().writers() == writers).toList();
     String load = Words.load(writers, surface.threadKind);
     if (known.size() < 2 || known.stream().anyMatch(p -> p.p99Ns() == null || p.unreliable())) {
       return "With %s, some group commit delays have no reliable p99 measurement".formatted(load);
     }
-    Measured best = known.stream().min(Comparator.comparing(Measured::p99Ns)).orElseThrow();
-    Measured shortest = known.getFirst();
+    PointResult best = known.stream().min(Comparator.comparing(PointResult::p99Ns)).orElseThrow();
+    PointResult shortest = known.getFirst();
     String shortestDelay = delay(delayNs(shortest));
     return best.equals(shortest) || best.p99Ns() * SAME > shortest.p99Ns()
         ? "A longer delay does not help: with %s, no delay gives %s a lower p99 than a delay of %s (%s)"
@@ -142,7 +142,7 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
   }
 
   @Override
-  public Columns<Measured> numbers(Surface surface) {
+  public Columns<PointResult> numbers(Surface surface) {
     return Columns.of(surface.points)
         .text("variant", _ -> surface.title)
         .number("longest wait", point -> delay(delayNs(point)))
@@ -158,7 +158,7 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
 
   @Override
   public void draw(List<Surface> surfaces, List<Surface> ofAllRuns, Canvas canvas) {
-    List<Measured> all = ofAllRuns.stream().flatMap(s -> s.points.stream()).toList();
+    List<PointResult> all = ofAllRuns.stream().flatMap(s -> s.points.stream()).toList();
     for (Surface surface : surfaces) {
       canvas.panels(
           2,

@@ -1,10 +1,10 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.view.Course;
+import org.ackmark.results.report.view.LatencySeries;
 import org.ackmark.results.report.svg.LinearScale;
 import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.svg.Outline;
+import org.ackmark.results.report.svg.SvgPath;
 import org.ackmark.results.report.svg.Plot;
 import org.ackmark.results.report.view.RunView;
 import java.util.Comparator;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.DoubleStream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
-import org.ackmark.results.report.view.Course.Interval;
+import org.ackmark.results.report.view.LatencySeries.Interval;
 import org.ackmark.results.text.Columns;
 
 /** Draws throughput over time: the acknowledgements per second in each interval. */
@@ -30,7 +30,7 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
 
   /** The two levels of a run in which throughput changed from one to the other. */
   private record Plateaus(double firstPerSecond, double secondPerSecond, double changeSeconds) {
-    static Optional<Plateaus> of(Course block) {
+    static Optional<Plateaus> of(LatencySeries block) {
       Map<String, Double> metrics = block.observation().metrics();
       Double first = metrics.get("plateau1PerSecond");
       Double second = metrics.get("plateau2PerSecond");
@@ -42,7 +42,7 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
   }
 
   /** One point, block by block. */
-  record Panel(String name, String title, List<Course> blocks) {
+  record Panel(String name, String title, List<LatencySeries> blocks) {
     DoubleStream rates() {
       return blocks.stream().flatMap(b -> b.intervals().stream()).mapToDouble(Interval::perSecond);
     }
@@ -78,10 +78,10 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
   }
 
   /** Drops intervals that were cut short at the end, since their rate is mostly noise. */
-  private static Course whole(Course block) {
+  private static LatencySeries whole(LatencySeries block) {
     double longest =
         block.intervals().stream().mapToDouble(Interval::lengthSeconds).max().orElse(0);
-    return new Course(
+    return new LatencySeries(
         block.observation(),
         block.timing(),
         block.beginSeconds(),
@@ -101,7 +101,7 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
   @Override
   public String message(List<Panel> panels) {
     for (Panel panel : panels) {
-      for (Course block : panel.blocks) {
+      for (LatencySeries block : panel.blocks) {
         if (Plateaus.of(block).isPresent()) {
           Plateaus plateaus = Plateaus.of(block).get();
           return "%s has two throughput plateaus: %s commits/s, then %s after %s"
@@ -109,7 +109,7 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
                   panel.title,
                   Quantities.rate(plateaus.firstPerSecond),
                   Quantities.rate(plateaus.secondPerSecond),
-                  Course.seconds(plateaus.changeSeconds));
+                  LatencySeries.seconds(plateaus.changeSeconds));
         }
       }
     }
@@ -127,22 +127,22 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
 
   @Override
   public Columns<?> numbers(Panel panel) {
-    List<Map.Entry<Course, Interval>> all =
+    List<Map.Entry<LatencySeries, Interval>> all =
         panel.blocks.stream()
             .flatMap(block -> block.intervals().stream().map(i -> Map.entry(block, i)))
             .toList();
     return Columns.of(all)
         .text("point", _ -> panel.title)
         .number("block", e -> Integer.toString(e.getKey().observation().block() + 1))
-        .number("from", e -> Course.seconds(e.getValue().startSeconds()))
-        .number("to", e -> Course.seconds(e.getValue().endSeconds()))
+        .number("from", e -> LatencySeries.seconds(e.getValue().startSeconds()))
+        .number("to", e -> LatencySeries.seconds(e.getValue().endSeconds()))
         .number("commits/s", e -> Quantities.rate(e.getValue().perSecond()));
   }
 
   @Override
   public void draw(List<Panel> panels, List<Panel> ofAllRuns, Canvas canvas) {
-    List<Course> all = ofAllRuns.stream().flatMap(panel -> panel.blocks.stream()).toList();
-    LinearScale time = new LinearScale(0, Course.end(all));
+    List<LatencySeries> all = ofAllRuns.stream().flatMap(panel -> panel.blocks.stream()).toList();
+    LinearScale time = new LinearScale(0, LatencySeries.end(all));
     canvas.panels(
         Math.min(2, panels.size()),
         panels,
@@ -168,8 +168,8 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
             .orElse(1));
   }
 
-  private static void draw(Course block, Panel panel, Plot plot, Canvas canvas) {
-    Outline path = new Outline();
+  private static void draw(LatencySeries block, Panel panel, Plot plot, Canvas canvas) {
+    SvgPath path = new SvgPath();
     block
         .intervals()
         .forEach(each -> path.through(plot.x(each.middle()), plot.y(each.perSecond())));
@@ -183,7 +183,7 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
           double second = plot.y(levels.secondPerSecond);
           double change = plot.x(levels.changeSeconds);
           canvas.line("level", plot.x(0), first, change, first);
-          canvas.line("level", change, second, plot.x(Course.end(List.of(block))), second);
+          canvas.line("level", change, second, plot.x(LatencySeries.end(List.of(block))), second);
           canvas.line("zero", change, plot.frame().top(), change, plot.frame().bottom());
         });
   }

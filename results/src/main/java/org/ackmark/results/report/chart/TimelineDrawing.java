@@ -4,7 +4,7 @@ import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.report.svg.LinearScale;
 import org.ackmark.results.report.svg.Frame;
 import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Outline;
+import org.ackmark.results.report.svg.SvgPath;
 import org.ackmark.results.report.svg.Scale;
 import org.ackmark.results.report.svg.Labels;
 import java.util.ArrayList;
@@ -131,7 +131,7 @@ public final class TimelineDrawing {
         double r = MARK + 1.5;
         double x = (from + to) / 2;
         yield canvas.path(
-            css, Outline.from(x - r, y).to(x, y - r).to(x + r, y).to(x, y + r).closed());
+            css, SvgPath.from(x - r, y).to(x, y - r).to(x + r, y).to(x, y + r).closed());
       }
       default ->
           canvas.box(css, from - 2, y - MARK, to - from + 4, 2 * MARK).with("rx", syncs ? MARK : 0);

@@ -4,7 +4,7 @@ import org.ackmark.results.report.svg.Lanes;
 import org.ackmark.results.report.svg.LogScale;
 import org.ackmark.results.report.svg.Frame;
 import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Outline;
+import org.ackmark.results.report.svg.SvgPath;
 import org.ackmark.results.report.view.RunView;
 import java.util.Comparator;
 import java.util.List;
@@ -132,7 +132,7 @@ final class TuneChart extends Chart<TuneResult> {
     }
     double x = frame.x(times, result.p99LimitNs());
     double top = frame.top() - 18;
-    canvas.path("promise", Outline.from(x, top).to(x, bottom).to(frame.left() - INSET, bottom));
+    canvas.path("promise", SvgPath.from(x, top).to(x, bottom).to(frame.left() - INSET, bottom));
     Lanes.beside(canvas, "best", frame, x, x, frame.top() - 12, "required: " + result.bounds(), "");
   }
 

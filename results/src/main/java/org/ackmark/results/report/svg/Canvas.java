@@ -41,7 +41,7 @@ public final class Canvas {
    */
   public Element drawing(String id, String title, String description) {
     return Element.of("svg")
-        .with("viewBox", "0 0 " + Outline.text(width) + " " + Outline.text(height))
+        .with("viewBox", "0 0 " + SvgPath.text(width) + " " + SvgPath.text(height))
         .with("width", width)
         .with("height", height)
         .with("role", "img")
@@ -90,7 +90,7 @@ public final class Canvas {
   }
 
   public Element line(String cssClass, double x1, double y1, double x2, double y2) {
-    return path(cssClass, Outline.from(x1, y1).to(x2, y2));
+    return path(cssClass, SvgPath.from(x1, y1).to(x2, y2));
   }
 
   /** Draws a rectangle, at least a tenth of a pixel in each direction. */
@@ -106,7 +106,7 @@ public final class Canvas {
     return add(Element.of("circle", cssClass)).with("cx", x).with("cy", y).with("r", radius);
   }
 
-  public Element path(String cssClass, Outline path) {
+  public Element path(String cssClass, SvgPath path) {
     return add(Element.of("path", cssClass)).with("d", path.data());
   }
 

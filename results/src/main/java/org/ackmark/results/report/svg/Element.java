@@ -47,7 +47,7 @@ public final class Element {
 
   /** Sets an attribute to a length or position in pixels. */
   public Element with(String attribute, double pixels) {
-    return with(attribute, Outline.text(pixels));
+    return with(attribute, SvgPath.text(pixels));
   }
 
   /** Adds a tooltip, which the pointer and the arrow keys can reach. */

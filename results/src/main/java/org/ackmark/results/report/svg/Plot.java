@@ -102,7 +102,7 @@ public final class Plot {
     if (spots.isEmpty()) {
       return;
     }
-    Outline path = new Outline();
+    SvgPath path = new SvgPath();
     spots.forEach(spot -> path.through(x(spot.x), y(spot.y)));
     canvas.path("line " + style.colour() + dash, path);
     List<Spot> marked = spots.stream().filter(spot -> spot.tooltip != null).toList();
@@ -126,7 +126,7 @@ public final class Plot {
     double right = named.stream().mapToDouble(End::x).max().orElse(0) + 6;
     for (int i = 0; i < named.size(); i++) {
       End end = named.get(i);
-      Outline leader = Outline.from(end.x + 3, end.y).to(right, end.y).to(right + 9, places.get(i));
+      SvgPath leader = SvgPath.from(end.x + 3, end.y).to(right, end.y).to(right + 9, places.get(i));
       canvas.path("leader " + end.style.colour(), leader);
       String name = Labels.fitted(end.name, frame.right() + names - right - 14);
       canvas.text("label", right + 12, places.get(i) + 4, name);

@@ -33,7 +33,7 @@ public record SeriesStyle(int index) {
       return canvas.circle(cssClass, x, y, radius);
     }
     double[] corners = POLYGONS[shape - 1];
-    Outline outline = new Outline();
+    SvgPath outline = new SvgPath();
     for (int i = 0; i < corners.length; i += 2) {
       outline.through(x + radius * corners[i], y + radius * corners[i + 1]);
     }

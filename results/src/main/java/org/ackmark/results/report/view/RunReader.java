@@ -70,7 +70,7 @@ public final class RunReader {
     Optional<Environment> environment = optional(() -> Optional.of(directory.environment()));
     var findings = optional(() -> Optional.of(directory.findings())).orElse(List.of());
     var probe = optional(() -> Optional.of(directory.probe())).orElse(List.of());
-    List<Measured> points = points(observations.all());
+    List<PointResult> points = points(observations.all());
     if (observations.torn()) {
       gaps.add("The last line of observations.jsonl is truncated and was skipped.");
     }
@@ -129,9 +129,9 @@ public final class RunReader {
     }
   }
 
-  private List<Measured> points(List<Observation> observations) {
+  private List<PointResult> points(List<Observation> observations) {
     HistogramReader histograms = new HistogramReader(directory);
-    List<Measured> points =
+    List<PointResult> points =
         Groups.by(observations, o -> new Key(o.point(), o.arm())).values().stream()
             .map(all -> histograms.measured(Summary.of(all).getFirst(), all))
             .toList();
@@ -168,10 +168,10 @@ public final class RunReader {
       this.directory = directory;
     }
 
-    Measured measured(Summary summary, List<Observation> all) {
+    PointResult measured(Summary summary, List<Observation> all) {
       List<Observation> used = Summary.used(all);
       Map<Timing, LatencyHistogram> sums = new EnumMap<>(Timing.class);
-      List<Course> courses = new ArrayList<>();
+      List<LatencySeries> courses = new ArrayList<>();
       for (Observation observation : all) {
         List<LatencyInterval> intervals = intervals(observation);
         courses.addAll(CourseReader.courses(observation, intervals));
@@ -181,7 +181,7 @@ public final class RunReader {
                   .add(interval.histogram()));
         }
       }
-      return new Measured(summary, all, distributions(sums), courses);
+      return new PointResult(summary, all, distributions(sums), courses);
     }
 
     /** Returns one sentence for each file that could not be read. */
@@ -225,18 +225,18 @@ public final class RunReader {
       private CourseReader() {}
 
       /** Returns one time series for each timing that has enough intervals. */
-      static List<Course> courses(Observation observation, List<LatencyInterval> intervals) {
-        List<Course> courses = new ArrayList<>();
+      static List<LatencySeries> courses(Observation observation, List<LatencyInterval> intervals) {
+        List<LatencySeries> courses = new ArrayList<>();
         for (Timing timing : Timing.values()) {
           List<LatencyInterval> own =
               intervals.stream()
                   .filter(interval -> interval.timing() == timing)
                   .sorted(Comparator.comparing(LatencyInterval::startedAt))
                   .toList();
-          if (own.size() >= Course.MIN_INTERVALS) {
+          if (own.size() >= LatencySeries.MIN_INTERVALS) {
             Instant start = own.getFirst().startedAt();
-            List<Course.Interval> course = own.stream().map(i -> interval(i, start)).toList();
-            courses.add(new Course(observation, timing, begin(observation, start), course));
+            List<LatencySeries.Interval> course = own.stream().map(i -> interval(i, start)).toList();
+            courses.add(new LatencySeries(observation, timing, begin(observation, start), course));
           }
         }
         return courses;
@@ -251,8 +251,8 @@ public final class RunReader {
         return begin < 0 || begin * 1e9 > observation.durationNs() ? 0 : begin;
       }
 
-      private static Course.Interval interval(LatencyInterval interval, Instant start) {
-        return new Course.Interval(
+      private static LatencySeries.Interval interval(LatencyInterval interval, Instant start) {
+        return new LatencySeries.Interval(
             seconds(start, interval.startedAt()),
             seconds(interval.startedAt(), interval.endedAt()),
             interval.histogram().count(),
@@ -275,7 +275,7 @@ public final class RunReader {
         long below = 0;
         for (int timeClass = 0; below < histogram.count(); timeClass++) {
           long upTo =
-              histogram.count() - histogram.countAbove((long) Course.lowerNs(timeClass + 1));
+              histogram.count() - histogram.countAbove((long) LatencySeries.lowerNs(timeClass + 1));
           if (upTo > below) {
             classes.put(timeClass, upTo - below);
           }

@@ -37,7 +37,7 @@ public record RunView(
     List<Finding> findings,
     List<ProbePoint> probe,
     List<Observation> observations,
-    List<Measured> points,
+    List<PointResult> points,
     List<String> files,
     List<Comparison> comparisons,
     Losses losses,
@@ -46,7 +46,7 @@ public record RunView(
     List<String> gaps) {
 
   /** Returns the most relevant crash result of a log; empty if unknown or if it is replicated. */
-  public Optional<CrashRow> lossOf(Measured measured) {
+  public Optional<CrashRow> lossOf(PointResult measured) {
     return measured.replicated() ? Optional.empty() : losses.of(measured.point().variant());
   }
 
@@ -55,7 +55,7 @@ public record RunView(
   }
 
   /** Returns whether the log violates its guarantee, which makes its results meaningless. */
-  public boolean struckOut(Measured measured) {
+  public boolean struckOut(PointResult measured) {
     return lossOf(measured).filter(CrashRow::broken).isPresent();
   }
 
@@ -64,17 +64,17 @@ public record RunView(
   }
 
   /** Returns the points without an injected fault. */
-  public List<Measured> withoutFaults() {
+  public List<PointResult> withoutFaults() {
     return points.stream().filter(point -> point.fault().isEmpty()).toList();
   }
 
   /** Returns the closed-loop points of unreplicated logs, except those that are struck out. */
-  public List<Measured> ofSingleLogs() {
+  public List<PointResult> ofSingleLogs() {
     return ofAllSingleLogs().stream().filter(point -> !struckOut(point)).toList();
   }
 
   /** Returns the closed-loop points of unreplicated logs, including those that are struck out. */
-  public List<Measured> ofAllSingleLogs() {
+  public List<PointResult> ofAllSingleLogs() {
     return points.stream().filter(point -> !point.offered() && !point.replicated()).toList();
   }
 
@@ -89,7 +89,7 @@ public record RunView(
 
   /** Returns whether all points have an offered rate; each rate is then a block of its own. */
   public boolean offered() {
-    return points.stream().allMatch(Measured::offered);
+    return points.stream().allMatch(PointResult::offered);
   }
 
   /** Returns the variant behind a label of the profile, or the label itself if there is none. */
@@ -103,7 +103,7 @@ public record RunView(
   }
 
   /** Returns the unreplicated points that have time series. */
-  public List<Measured> watched() {
+  public List<PointResult> watched() {
     return points.stream()
         .filter(point -> !point.replicated() && !point.courses().isEmpty())
         .toList();

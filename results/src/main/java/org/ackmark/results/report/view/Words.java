@@ -38,7 +38,7 @@ public final class Words {
   }
 
   /** Returns the name of a point with its offered rate or its load. */
-  public static String title(Measured measured) {
+  public static String title(PointResult measured) {
     return measured.offered() && measured.offeredPerSecond() > 0
         ? "%s at %s/s".formatted(measured.name(), Quantities.rate(measured.offeredPerSecond()))
         : "%s, %s".formatted(measured.name(), load(measured.point()));

@@ -1,8 +1,8 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.view.Course;
+import org.ackmark.results.report.view.LatencySeries;
 import org.ackmark.results.report.RunWithHoles;
-import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.Words;
 import org.ackmark.results.report.RankedPoints;
 import org.ackmark.results.report.view.Distribution;
@@ -110,8 +110,8 @@ class HeadlineTest {
       Pattern.compile("With (.+?), (\\S+) commits .* (?:as|than) (\\S+), at the same guarantee");
 
   private void faster(Matcher claim, RunView run, String where) {
-    Measured fast = point(run, claim.group(2), claim.group(1));
-    Measured slow = point(run, claim.group(3), claim.group(1));
+    PointResult fast = point(run, claim.group(2), claim.group(1));
+    PointResult slow = point(run, claim.group(3), claim.group(1));
     assertEquals(fast.point().guarantee(), slow.point().guarantee(), where);
     double least = rates(fast).min().orElseThrow();
     assertTrue(least > rates(slow).max().orElseThrow(), where);
@@ -130,7 +130,7 @@ class HeadlineTest {
   private void price(Matcher claim, RunView run, String where) {
     Matcher load = LOAD.matcher(where);
     assertTrue(load.find(), where);
-    Measured named = point(run, claim.group(2), load.group(1));
+    PointResult named = point(run, claim.group(2), load.group(1));
     Long p99Ns = named.summary().latency().p99Ns();
     assertEquals(claim.group(1), Quantities.time(p99Ns), where);
     Guarantee guarantee = named.point().guarantee();
@@ -141,7 +141,7 @@ class HeadlineTest {
         .forEach(rival -> assertFalse(quicker(rival, p99Ns), where + " beaten by " + rival.name()));
   }
 
-  private static boolean quicker(Measured rival, long p99Ns) {
+  private static boolean quicker(PointResult rival, long p99Ns) {
     Long own = rival.summary().latency().p99Ns();
     return own != null && own <= p99Ns;
   }
@@ -151,7 +151,7 @@ class HeadlineTest {
 
   private void tail(Matcher claim, RunView run, String where) {
     double oneIn = Double.parseDouble(claim.group(3).replace(",", ""));
-    Measured named = point(run, claim.group(1), claim.group(2));
+    PointResult named = point(run, claim.group(1), claim.group(2));
     double longest = beyond(named, oneIn);
     assertEquals(claim.group(4), Quantities.time(longest), where);
     run.ofSingleLogs().stream()
@@ -160,7 +160,7 @@ class HeadlineTest {
         .forEach(rival -> assertTrue(beyond(rival, oneIn) <= longest, where + rival.name()));
   }
 
-  private static double beyond(Measured measured, double oneIn) {
+  private static double beyond(PointResult measured, double oneIn) {
     Distribution times = measured.distribution(Timing.SERVICE).orElseThrow();
     return times.steps().stream()
         .filter(step -> step.oneIn() == oneIn)
@@ -208,7 +208,7 @@ class HeadlineTest {
 
   private void waiting(Matcher claim, RunView run, String where) {
     String load = claim.group(1) == null ? claim.group(2) : claim.group(1);
-    List<Measured> delayed =
+    List<PointResult> delayed =
         run.ofSingleLogs().stream()
             .filter(point -> point.name().startsWith("wait-"))
             .filter(point -> Words.load(point.point()).equals(load))
@@ -226,11 +226,11 @@ class HeadlineTest {
 
   private void stall(Matcher claim, RunView run, String where) {
     double most = Double.parseDouble(claim.group(1).replace(",", ""));
-    for (Measured point : run.points()) {
-      for (Course course : point.courses()) {
+    for (PointResult point : run.points()) {
+      for (LatencySeries course : point.courses()) {
         long[] longest =
             course.intervals().stream()
-                .mapToLong(Course.Interval::maxNs)
+                .mapToLong(LatencySeries.Interval::maxNs)
                 .filter(ns -> ns > 0)
                 .sorted()
                 .toArray();
@@ -242,32 +242,32 @@ class HeadlineTest {
     }
   }
 
-  private static Measured point(RunView run, String name, String load) {
+  private static PointResult point(RunView run, String name, String load) {
     return run.ofSingleLogs().stream()
         .filter(point -> point.name().equals(name) && Words.load(point.point()).equals(load))
         .findFirst()
         .orElseThrow(() -> new AssertionError(name + " with " + load + " was not measured"));
   }
 
-  private static Stream<Measured> valid(RunView run, Guarantee guarantee, String load) {
+  private static Stream<PointResult> valid(RunView run, Guarantee guarantee, String load) {
     return run.ofSingleLogs().stream()
         .filter(point -> point.point().guarantee() == guarantee)
         .filter(point -> Words.load(point.point()).equals(load))
         .filter(HeadlineTest::isValid);
   }
 
-  private static boolean isValid(Measured point) {
+  private static boolean isValid(PointResult point) {
     return point.all().stream().anyMatch(o -> o.status() == Status.OK)
         && point.all().stream().noneMatch(o -> o.status() == Status.FAILED);
   }
 
-  private static DoubleStream rates(Measured point) {
+  private static DoubleStream rates(PointResult point) {
     return point.all().stream()
         .filter(o -> o.status() == Status.OK)
         .mapToDouble(o -> o.cost().commitsPerSecond());
   }
 
-  private static double median(Measured point) {
+  private static double median(PointResult point) {
     double[] sorted = rates(point).sorted().toArray();
     return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
   }

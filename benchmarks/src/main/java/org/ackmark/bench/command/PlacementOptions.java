@@ -1,0 +1,172 @@
+package org.ackmark.bench.command;
+
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import org.ackmark.bench.input.Quantity;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.replicas.spec.Link;
+import org.ackmark.bench.replicas.spec.Placement;
+import org.ackmark.bench.replicas.ReplicaHosts;
+import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.quorum.Quorum;
+import picocli.CommandLine.Option;
+
+/** Command-line options that select where replicas run and how they are connected. */
+public final class PlacementOptions {
+  private static final String PROCESSES = "--processes";
+  private static final String NAMESPACES = "--namespaces";
+  private static final String HOSTS = "--hosts";
+
+  private final int here;
+
+  @Option(
+      names = PROCESSES,
+      description =
+          "Run N replicas on this machine, each in its own process, connected over loopback.")
+  private Integer processes;
+
+  @Option(
+      names = NAMESPACES,
+      description =
+          "Run N replicas on this machine, each in its own network namespace. Needs root and"
+              + " iproute2.")
+  private Integer namespaces;
+
+  @Option(
+      names = HOSTS,
+      description =
+          "Run the replicas on the hosts in this YAML file. Start ackmark quorum node on each of"
+              + " them first.")
+  Path hostsFile;
+
+  @Option(
+      names = "--bandwidth",
+      paramLabel = "RATE",
+      description =
+          "Limit the links between network namespaces to this rate in each direction, such as"
+              + " 8MiB/s.")
+  String bandwidth;
+
+  @Option(
+      names = "--delay",
+      paramLabel = "TIME",
+      description = "Delay each message between replicas by this time, such as 1ms.")
+  String delay;
+
+  private Hosts hosts; // null until they are read
+
+  /**
+   * Creates the options.
+   *
+   * @param here how many replicas run in this process: 1, or 0 for a client
+   */
+  public PlacementOptions(int here) {
+    this.here = here;
+  }
+
+  public Optional<Hosts> hosts() {
+    if (hosts == null && hostsFile != null) {
+      hosts = Hosts.read(hostsFile);
+    }
+    return Optional.ofNullable(hosts);
+  }
+
+  /** Returns where the replicas run; in this process if no option says otherwise. */
+  Placement placement() {
+    if (Stream.of(processes, namespaces, hostsFile).filter(Objects::nonNull).count() > 1) {
+      throw new UsageException(
+          "--processes, --namespaces and --hosts are mutually exclusive; specify only one");
+    }
+    if (processes != null) {
+      return Placement.PROCESSES;
+    }
+    if (namespaces != null) {
+      return Placement.NAMESPACES;
+    }
+    return hostsFile == null ? Placement.ONE_PROCESS : Placement.HOSTS;
+  }
+
+  /** Returns the number of replicas; empty if no option sets it. */
+  public OptionalInt replicas() {
+    return switch (placement()) {
+      case ONE_PROCESS -> OptionalInt.empty();
+      case PROCESSES -> OptionalInt.of(OptionValues.within(PROCESSES, processes, 1, most()));
+      case NAMESPACES -> OptionalInt.of(OptionValues.within(NAMESPACES, namespaces, 1, most()));
+      case HOSTS -> OptionalInt.of(here + hosts().orElseThrow().hosts().size());
+    };
+  }
+
+  int most() {
+    return Quorum.MOST_REPLICAS - 1 + here;
+  }
+
+  /**
+   * Checks that {@code n} replicas are available. The number of processes or namespaces must match
+   * exactly. Surplus hosts at the end of the list are ignored.
+   *
+   * @param words the option that asks for {@code n} replicas, for the error message
+   */
+  void require(int n, String words) {
+    OptionValues.within(words + ": N", n, 1, most());
+    int named = replicas().orElse(n);
+    if (hostsFile == null && n != named) {
+      String option = processes == null ? NAMESPACES : PROCESSES;
+      throw new UsageException(
+          "%s has %s replicas, but %s is %s: must be the same number"
+              .formatted(words, n, option, named));
+    }
+    if (n > named) {
+      throw new UsageException(
+          "%s has %s replicas, but --hosts %s allows only %s"
+              .formatted(words, n, hostsFile, named));
+    }
+  }
+
+  Link link() {
+    return new Link(
+        bandwidth == null || bandwidth.equals("off")
+            ? 0
+            : OptionValues.quantity(
+                "--bandwidth", bandwidth, Quantity::bytesPerSecond, "1KiB/s", "1TiB/s"),
+        delay == null ? 0 : OptionValues.quantity("--delay", delay, Quantity::ns, "0ns", "10s"),
+        0);
+  }
+
+  /**
+   * Returns a copy of the replication whose replicas run where the options say.
+   *
+   * @param words the option that asks for the replication, for error messages
+   */
+  public Replication placed(Replication asked, String words) {
+    require(asked.quorum().n(), words);
+    Placement placement = placement() == Placement.ONE_PROCESS ? asked.placement() : placement();
+    if (asked.placement() != Placement.ONE_PROCESS && asked.placement() != placement) {
+      throw new UsageException(
+          "%s and --%s specify conflicting replica placements; use only one of them"
+              .formatted(words, placement.label()));
+    }
+    if (placement == Placement.ONE_PROCESS && link().emulated()) {
+      throw new UsageException(
+          "--delay works only between processes: add --processes " + asked.quorum().n());
+    }
+    try {
+      Replication placed =
+          new Replication(
+              asked.protocol(),
+              asked.quorum(),
+              placement,
+              link(),
+              asked.fault(),
+              asked.ratis(),
+              asked.hedge());
+      ReplicaHosts.require(Optional.of(placed), hosts());
+      return placed;
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(words + " has " + e.getMessage(), e);
+    }
+  }
+}

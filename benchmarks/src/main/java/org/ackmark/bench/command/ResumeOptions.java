@@ -1,0 +1,137 @@
+package org.ackmark.bench.command;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.results.Run;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * Validates the options given with {@code --resume} against the interrupted run's options. Options
+ * may be repeated, but not changed. Values that were redacted in the stored command line, such as
+ * the home directory, are taken from the new options.
+ */
+record ResumeOptions(Run run, Path results, ParseResult stored, List<String> words) {
+  /** Options that are checked elsewhere, or below. */
+  private static final Set<String> ELSEWHERE = Set.of("--dir", "--log-path", "--out", "--resume");
+
+  private static final Pattern HIDDEN = Pattern.compile("<[a-z]+>");
+
+  ResumeOptions(Run run, Path results, ParseResult stored) {
+    this(run, results, stored, new ArrayList<>(run.command()));
+  }
+
+  /**
+   * Returns the command line of the stopped run, with hidden parts replaced by the values given
+   * now.
+   *
+   * @throws UsageException if an option differs, or a hidden part is not given again
+   */
+  List<String> repeatedBy(ParseResult now) {
+    now.matchedOptions().stream()
+        .filter(option -> option.arity().max() > 0) // the others say how to show and to check
+        .filter(option -> !ELSEWHERE.contains(option.longestName()))
+        .forEach(this::requireSame);
+    if (now.hasMatchedOption("--out")) {
+      requireSameFolder(now.matchedOption("--out").getValue());
+    }
+    now.matchedPositionals().forEach(this::requireSame);
+    stored.matchedOptions().stream()
+        .filter(option -> !ELSEWHERE.contains(option.longestName()))
+        .filter(option -> !option.longestName().equals(WorkloadOption.NAME)) // not read again
+        .forEach(this::requireKnown);
+    return words;
+  }
+
+  private void requireSame(OptionSpec given) {
+    String name = given.longestName();
+    if (name.equals("--seed")) {
+      requireSame(name, List.of(Long.toString(run.seed())), given.originalStringValues());
+      return;
+    }
+    OptionSpec before = stored.commandSpec().findOption(name);
+    if (!Objects.equals(before.getValue(), given.getValue())) {
+      boolean matched = stored.hasMatchedOption(name);
+      List<String> was = matched ? before.originalStringValues() : defaults(given);
+      requireSame(name, was, given.originalStringValues());
+    }
+  }
+
+  private static List<String> defaults(ArgSpec option) {
+    return option.defaultValue() == null ? List.of() : List.of(option.defaultValue());
+  }
+
+  /**
+   * Compares only names: the file of a profile may have moved, and its content is compared later.
+   */
+  private void requireSame(ArgSpec given) {
+    List<String> texts = given.originalStringValues();
+    if (!stored.matchedPositionals().isEmpty() && !Files.isRegularFile(Path.of(texts.getFirst()))) {
+      requireSame(
+          ErrorPrinter.name(given),
+          stored.matchedPositionals().getFirst().originalStringValues(),
+          texts);
+    }
+  }
+
+  private void requireSameFolder(Path out) {
+    if (!out.toAbsolutePath().normalize().equals(results.toAbsolutePath().normalize())) {
+      throw new UsageException(
+          "run %s stores its results in %s, not in %s; omit --out"
+              .formatted(run.id(), results, out));
+    }
+  }
+
+  private void requireSame(String name, List<String> was, List<String> is) {
+    if (was.size() != is.size()
+        || !IntStream.range(0, was.size()).allMatch(i -> isSame(was.get(i), is.get(i)))) {
+      String all = String.join(", ", was);
+      String started = was.isEmpty() ? "without " + name : "with " + name + " " + all;
+      throw new UsageException(
+          "run %s was started %s, not with %s; omit that argument to resume, or start a new run"
+              .formatted(run.id(), started, String.join(", ", is)));
+    }
+    for (int i = 0; i < was.size(); i++) {
+      reveal(was.get(i), is.get(i));
+    }
+  }
+
+  /** Each hidden part of {@code was} stands for any text. */
+  private static boolean isSame(String was, String is) {
+    String form =
+        HIDDEN
+            .splitAsStream(was + " ") // keeps what is empty at the end
+            .map(Pattern::quote)
+            .collect(Collectors.joining(".+"));
+    return (is + " ").matches(form);
+  }
+
+  private void reveal(String hidden, String value) {
+    if (HIDDEN.matcher(hidden).find()) {
+      words.replaceAll(word ->
+          word.equals(hidden) || word.endsWith("=" + hidden)
+              ? word.substring(0, word.length() - hidden.length()) + value
+              : word);
+    }
+  }
+
+  private void requireKnown(OptionSpec option) {
+    for (String value : option.originalStringValues()) {
+      boolean there = words.stream().anyMatch(w -> w.equals(value) || w.endsWith("=" + value));
+      if (there && HIDDEN.matcher(value).find()) {
+        throw new UsageException(
+            "run %s was started with %s %s, which is stored partly redacted; specify the option again"
+                .formatted(run.id(), option.longestName(), value));
+      }
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package org.ackmark.bench.crash.power;
+
+import java.util.SplittableRandom;
+import org.ackmark.bench.crash.power.Recording.Request;
+import org.ackmark.results.crash.CrashClass;
+
+/**
+ * Chooses a random point at which to inject a disk fault, based on the I/O counts of a fault-free
+ * run of the same program. Immutable.
+ *
+ * <pre>
+ * class  moment                                  lasts
+ * full   the start, with 0 to all it needs left  until the program reports an error
+ * full   after any acknowledgement               the same, but at most 10 ms, 100 ms or 1 s
+ * eio    any write, or any flush                 that one request
+ * stall  any write or flush                      some seconds
+ * </pre>
+ *
+ * @param acknowledgements number of acknowledgements in the fault-free run
+ * @param writtenBytes how much the device received, which is more than the space that it needed
+ * @param stallNs the length of a stall
+ */
+record FaultTiming(
+    long acknowledgements, long writes, long flushes, long writtenBytes, long stallNs) {
+  private static final long BLOCK_BYTES = 4096;
+  private static final long MAX_LEFT_BYTES = 32 << 20;
+  private static final long[] FULL_NS = {10_000_000, 100_000_000, 1_000_000_000};
+
+  /** Returns the moments of the run that has this trace. */
+  static FaultTiming of(BlockTrace trace, long acknowledgements, long stallNs) {
+    int events = trace.events().size() - 1;
+    long writes = trace.writes(0, events).size();
+    long bytes =
+        trace.writes(0, events).stream().mapToLong(i -> trace.write(i).lengthBytes()).sum();
+    return new FaultTiming(acknowledgements, writes, events - writes, bytes, stallNs);
+  }
+
+  DiskFault any(CrashClass fault, SplittableRandom random) {
+    return switch (fault) {
+      case FULL ->
+          acknowledgements < 2 || random.nextInt(3) == 0
+              ? FullDisk.atStart(leftBytes(random))
+              : FullDisk.after(
+                  upTo(acknowledgements - 1, random), FULL_NS[random.nextInt(FULL_NS.length)]);
+      case EIO ->
+          flushes > 0 && random.nextInt(3) == 0
+              ? new FailedRequest(Request.FLUSH, upTo(flushes, random))
+              : new FailedRequest(Request.WRITE, upTo(writes, random));
+      case STALL -> new Stall(upTo(writes + flushes, random), stallNs);
+      case KILL, KERNEL, POWER, SIMULATED -> throw new IllegalArgumentException("fault=" + fault);
+    };
+  }
+
+  private long leftBytes(SplittableRandom random) {
+    long blocks = Math.clamp(writtenBytes, 4 * BLOCK_BYTES, MAX_LEFT_BYTES) / BLOCK_BYTES;
+    return (earlyUpTo(blocks, random) - 1) * BLOCK_BYTES;
+  }
+
+  /**
+   * Returns a number from 1 on. Half are early ones, because a start has the most kinds of work.
+   */
+  private static long upTo(long last, SplittableRandom random) {
+    return random.nextBoolean() ? earlyUpTo(last, random) : 1 + random.nextLong(Math.max(1, last));
+  }
+
+  /** Returns a number from 1 on, whose logarithm is uniform. */
+  private static long earlyUpTo(long last, SplittableRandom random) {
+    return (long) Math.pow((double) last + 1, random.nextDouble());
+  }
+}

@@ -1,0 +1,100 @@
+package org.ackmark.bench.measure;
+
+import java.util.Optional;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Limit;
+import org.ackmark.results.ObservationBuilder;
+import org.ackmark.results.Quantities;
+
+/**
+ * Warm-up statistics that show whether a measurement ran with JIT-compiled code and with its files
+ * in the page cache. Immutable.
+ *
+ * @param compilerCores cores that the JIT compilers of all JVMs used in the window; null if a
+ *     replica did not report
+ * @param warmUpNs length of the warm-up
+ * @param warmUpCommits operations of this kind that the JVM had completed before the window
+ * @param cutShort whether the byte limit made the warm-up idle or end early
+ * @param readBytesPerSecond what this JVM read from devices in the window; null if not known
+ */
+public record WarmUpStats(
+    Double compilerCores,
+    long warmUpNs,
+    long warmUpCommits,
+    boolean cutShort,
+    Double readBytesPerSecond) {
+  /** Above this share of a core, the JIT compiler is considered to have distorted the result. */
+  public static final double MAX_COMPILER_CORES = 0.05;
+
+  /** A log that uses less waits for its device nearly all the time, however slow its code is. */
+  private static final double MIN_BUSY_CORES = 0.25;
+
+  /** HotSpot's Tier4CompileThreshold. */
+  private static final long MIN_COMMITS = 15_000;
+
+  /** 256 pages a second; loading a class now and then stays below it. */
+  private static final double MIN_COLD_BYTES_PER_SECOND = 1 << 20;
+
+  /** Stores the evidence as metrics of an observation. */
+  public void addTo(ObservationBuilder observation) {
+    if (compilerCores != null) {
+      observation.metric("compilerCores", compilerCores);
+    }
+    if (readBytesPerSecond != null) {
+      observation.metric("readBytesPerSecond", readBytesPerSecond);
+    }
+    observation
+        .metric("warmUpNs", (double) warmUpNs)
+        .metric("warmUpCommits", (double) warmUpCommits)
+        .metric("warmUpCutShort", cutShort ? 1 : 0);
+  }
+
+  boolean compilerWorked() {
+    return compilerCores != null && compilerCores > MAX_COMPILER_CORES;
+  }
+
+  /** Returns why a window with this cost did not measure compiled code; empty if it did. */
+  public Optional<String> doubt(Cost cost) {
+    if (compilerCores == null) {
+      return Optional.of("a replica did not report whether its JIT compiler was active");
+    }
+    if (compilerWorked()) {
+      return Optional.of(
+          "the JIT compiler used %s of a core during the measurement"
+              .formatted(Quantities.percent(100 * compilerCores)));
+    }
+    boolean busy =
+        cost.cpuNsPerCommit() != null
+            && cost.cpuNsPerCommit() * cost.commitsPerSecond() / 1e9 >= MIN_BUSY_CORES;
+    return busy && warmUpCommits < MIN_COMMITS
+        ? Optional.of(
+            "the warm-up had only %s, too few for the JIT compiler"
+                .formatted(Quantities.count(warmUpCommits, "commit")))
+        : Optional.empty();
+  }
+
+  /**
+   * Adds to a bottleneck description that the log's files were not cached, if the window showed
+   * that.
+   */
+  public Limit withColdCache(Limit limit) {
+    return readBytesPerSecond == null || readBytesPerSecond < MIN_COLD_BYTES_PER_SECOND
+        ? limit
+        : limit.withMoreEvidence(
+            "The process also read %s/s from a device: its files were not in the page cache."
+                .formatted(Quantities.size(readBytesPerSecond)));
+  }
+
+  /** Returns the compiler as the bottleneck, if there is a {@link #doubt} that points to it. */
+  public Optional<Limit> limit(Cost cost) {
+    String advice =
+        cutShort
+            ? "The warm-up reached its byte limit; raise observation.warmUpBytes, or set --warm-up"
+                + " for ackmark load."
+            : "Use the automatic warm-up, or a longer fixed warm-up.";
+    return doubt(cost)
+        .filter(_ -> compilerCores != null)
+        .map(why ->
+            new Limit(Limit.Cause.COMPILER, "The warm-up was incomplete: " + why + ".", advice));
+  }
+}

@@ -1,0 +1,75 @@
+package org.ackmark.bench.replicas.node;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.ackmark.quorum.net.NodeId;
+import org.ackmark.quorum.net.Service;
+import org.ackmark.quorum.ratis.RatisCounters;
+import org.ackmark.quorum.ratis.RatisGroup;
+import org.ackmark.quorum.ratis.RatisOptions;
+import org.ackmark.quorum.ratis.RatisReplica;
+import org.ackmark.quorum.ratis.RatisSync;
+import org.ackmark.wal.WalCounters;
+
+/**
+ * The options that all replicas of one Apache Ratis group must share. The replicas communicate by
+ * gRPC over loopback even within one process, because Ratis has no in-process transport.
+ * Commit-index log entries are disabled, because they would cost syncs without making writes safer.
+ * Immutable.
+ *
+ * @param addresses addresses of all replicas as host:port, in the order of their numbers
+ */
+public record RatisGroupConfig(RatisSync sync, String group, List<String> addresses) {
+  /**
+   * This is long, because replicas that share a disk may all wait for one sync without losing the
+   * leader.
+   */
+  private static final Duration ELECTION = Duration.ofSeconds(1);
+
+  /** Answers nothing, because Ratis has its own server. */
+  private static final Service ASKED_ELSEWHERE = (_, _, _) -> {};
+
+  public RatisGroupConfig {
+    addresses = List.copyOf(addresses);
+  }
+
+  /** Returns the options for a new group with this many replicas on this machine. */
+  public static RatisGroupConfig onLoopback(int replicas, RatisSync sync) throws IOException {
+    RatisGroup group = RatisGroup.onThisMachine("ackmark-" + UUID.randomUUID(), replicas);
+    List<String> addresses =
+        group.addresses().stream()
+            .map(each -> each.getHostString() + ":" + each.getPort())
+            .toList();
+    return new RatisGroupConfig(sync, group.name(), addresses);
+  }
+
+  private RatisGroup members() {
+    return RatisGroup.of(group, addresses);
+  }
+
+  /** Starts the replica with that number, and recovers it if there are files in the directory. */
+  RunningReplica open(NodeId node, Path folder) throws IOException {
+    return running(start(node, folder));
+  }
+
+  /** Like {@link #open}, for a caller that also calls the replica. */
+  public RatisReplica start(NodeId node, Path folder) throws IOException {
+    RatisOptions options =
+        RatisOptions.DEFAULTS.withSync(sync).withElection(ELECTION).withoutNotes();
+    return RatisReplica.open(members(), node.number(), folder, options);
+  }
+
+  /** Returns a wrapper that exposes the replica's counters and closes the replica. */
+  public static RunningReplica running(RatisReplica replica) {
+    return new RunningReplica(
+        ASKED_ELSEWHERE, () -> counted(replica.counters()), List.of(), List.of(replica));
+  }
+
+  /** Ratis counts neither writes nor bytes. */
+  private static WalCounters counted(RatisCounters counters) {
+    return new WalCounters(counters.appended(), 0, 0, counters.flushes(), 0);
+  }
+}

@@ -1,0 +1,51 @@
+package org.ackmark.bench.replicas.node;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+
+/**
+ * Reserves a local TCP port for a replica node, even while the node is down. A bound socket that
+ * never listens prevents the operating system from assigning the port to another program. On Linux,
+ * the node can still listen on the port with {@code SO_REUSEADDR}. On other systems, the port is
+ * only chosen, not reserved. Connections are refused while no node listens.
+ */
+public final class ReservedPort implements Closeable {
+  private static final InetAddress HERE = InetAddress.ofLiteral("127.0.0.1");
+
+  private final Socket holder = new Socket();
+  private final int number;
+
+  /** Chooses a free port and holds it until {@link #close}. */
+  public ReservedPort() throws IOException {
+    holder.setReuseAddress(true);
+    holder.bind(new InetSocketAddress(HERE, 0));
+    number = holder.getLocalPort();
+    if (!canListen()) {
+      holder.close();
+    }
+  }
+
+  private boolean canListen() throws IOException {
+    try (ServerSocket node = new ServerSocket()) {
+      node.setReuseAddress(true);
+      node.bind(new InetSocketAddress(HERE, number));
+      return true;
+    } catch (BindException e) {
+      return false;
+    }
+  }
+
+  public int number() {
+    return number;
+  }
+
+  @Override
+  public void close() throws IOException {
+    holder.close();
+  }
+}

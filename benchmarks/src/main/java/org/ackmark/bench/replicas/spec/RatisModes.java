@@ -1,0 +1,37 @@
+package org.ackmark.bench.replicas.spec;
+
+import java.util.Arrays;
+import org.ackmark.bench.input.Label;
+import org.ackmark.quorum.ratis.RatisReads;
+import org.ackmark.quorum.ratis.RatisSync;
+import org.ackmark.wal.Level;
+
+/**
+ * The sync mode and the read mode of Apache Ratis. Immutable.
+ *
+ * @param sync when its log syncs, which determines the level at which it acknowledges
+ * @param reads whether the leader asks the other replicas before it answers
+ */
+public record RatisModes(RatisSync sync, RatisReads reads) {
+
+  public static RatisModes of(RatisSync sync) {
+    return new RatisModes(sync, RatisReads.LINEARIZABLE);
+  }
+
+  /** Returns the safest kind of sync that acknowledges at a level. */
+  public static RatisSync safest(Level level) {
+    return Arrays.stream(RatisSync.values())
+        .filter(sync -> sync.level() == level)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  boolean linearizable() {
+    return reads == RatisReads.LINEARIZABLE;
+  }
+
+  /** Returns a text such as {@code forced} or {@code forced-default-reads}. */
+  String label() {
+    return Label.of(sync) + (linearizable() ? "" : "-" + Label.of(reads) + "-reads");
+  }
+}

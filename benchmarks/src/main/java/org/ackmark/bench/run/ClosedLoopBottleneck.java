@@ -1,0 +1,86 @@
+package org.ackmark.bench.run;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.ackmark.bench.jmh.ForkMetric;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.LostCpu;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.WriteCaps;
+import org.ackmark.bench.machine.limit.LogUse;
+import org.ackmark.bench.machine.limit.MachineUse;
+import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Limit;
+import org.ackmark.wal.io.FileMethod;
+import org.ackmark.wal.io.PosixDisk;
+
+/**
+ * Identifies the bottleneck of a closed-loop measurement from its counters and the disk probes. It
+ * does not time each call or run a pause detector, because either would slow the fastest logs.
+ * Immutable.
+ *
+ * @param cpuQuota processors that the control group allows; null if it sets no limit
+ * @param remoteHosts whether replicas run on hosts beyond loopback
+ */
+record ClosedLoopBottleneck(
+    int cpus, Double cpuQuota, WriteCaps caps, boolean copiesOnWrite, boolean remoteHosts) {
+  static ClosedLoopBottleneck in(Path folder, Optional<Hosts> hosts) {
+    MeasuredDirectory directory = MeasuredDirectory.of(folder);
+    return new ClosedLoopBottleneck(
+        Runtime.getRuntime().availableProcessors(),
+        new LostCpu(KernelFiles.live()).quota().orElse(null),
+        WriteCaps.of(directory, KernelFiles.live()),
+        PosixDisk.copiesOnWrite(directory.fileSystem()),
+        hosts.filter(Hosts::anyRemote).isPresent());
+  }
+
+  /**
+   * Returns the bottleneck.
+   *
+   * @param syncNs probed time of a write and sync like the log's; null if commits wait for no sync
+   *     or not only for this disk
+   * @param smallSyncNs probed time of a small write and its sync; null if not known
+   */
+  Limit of(LogSpec log, Cost cost, ForkResult result, Double syncNs, Long smallSyncNs) {
+    double syncs = perSecond(cost, cost.syncsPerCommit());
+    double busyShare = syncNs == null ? 0 : Math.min(1, syncs * syncNs / 1e9);
+    double logBytes = perSecond(cost, cost.bytesPerCommit());
+    MachineUse machine =
+        new MachineUse(
+                result.count(ForkMetric.ACTIVE_NS),
+                Map.of(),
+                result.count(ForkMetric.THROTTLED_NS),
+                result.metrics().get(ForkMetric.LOST_CPU_PERCENT),
+                null,
+                cpus,
+                cpuQuota,
+                null)
+            .withCost(cost, caps, copiesOnWrite);
+    boolean commitsWait = log.guarantee() == Guarantee.POWER_LOSS || log.replication().isPresent();
+    boolean mapped = log.fileMethod().equals(Optional.of(FileMethod.MAPPED));
+    Limit seen =
+        machine.limitOfRate(
+            new LogUse(
+                syncs,
+                logBytes,
+                busyShare,
+                null,
+                null,
+                smallSyncNs,
+                commitsWait,
+                mapped,
+                syncNs != null));
+    return log.replication()
+        .filter(_ -> seen.cause() == Limit.Cause.UNKNOWN)
+        .flatMap(on -> ReplicaBottleneck.of(on, result.metrics(), smallSyncNs, remoteHosts))
+        .orElse(seen);
+  }
+
+  private static double perSecond(Cost cost, Double perCommit) {
+    return perCommit == null ? 0 : perCommit * cost.commitsPerSecond();
+  }
+}

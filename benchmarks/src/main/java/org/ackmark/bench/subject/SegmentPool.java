@@ -1,0 +1,131 @@
+package org.ackmark.bench.subject;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ackmark.wal.Preallocation;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.format.SegmentName;
+
+/**
+ * A pool of preallocated segment files that successive benchmark logs recycle. Before each
+ * measurement, all segments become spares, and enough are created for the log's peak size. No file
+ * is therefore zero-filled during the measurement. The files are never read, so they are cached
+ * only as a result of writing, as in production.
+ */
+final class SegmentPool {
+  /** The segment in use, the prepared one, one that is being recycled, and one in reserve. */
+  private static final int SPARE_SEGMENTS = 4;
+
+  /** Far above the numbers that a new log gives to its segments, so that names never collide. */
+  private static final long FIRST_NUMBER = 900_000_000_000L;
+
+  private static final int CHUNK_BYTES = 1 << 20;
+
+  private final Path directory;
+  private final WalOptions options;
+  private final int fileCount;
+
+  SegmentPool(Path directory, WalOptions options, long logBytes) {
+    this.directory = directory;
+    this.options = options;
+    this.fileCount = fileCount(options, logBytes);
+  }
+
+  private static int fileCount(WalOptions options, long logBytes) {
+    long segmentBytes = options.segmentBytes();
+    return Math.toIntExact((logBytes + segmentBytes - 1) / segmentBytes) + SPARE_SEGMENTS;
+  }
+
+  /**
+   * Returns the disk space in bytes that a log with these options needs to write {@code logBytes}.
+   */
+  static long bytes(WalOptions options, long logBytes) {
+    // A prepared log keeps its spares beside the segments that it has filled.
+    long files = fileCount(options, logBytes);
+    boolean prepared = options.preallocation() == Preallocation.PREPARED;
+    long spares = prepared ? Math.max(files, options.spareSegments()) : 0;
+    return (files + spares) * options.segmentBytes();
+  }
+
+  /** Returns the options with room for the spares; unchanged if the log keeps none. */
+  WalOptions options() {
+    return recycles() || options.preallocation() == Preallocation.PREPARED
+        ? options.withPreallocation(
+            options.preallocation(), Math.max(options.spareSegments(), fileCount))
+        : options;
+  }
+
+  private boolean recycles() {
+    return options.preallocation() == Preallocation.RECYCLED;
+  }
+
+  /** Prepares the directory for a new log. Its files are synced when this returns. */
+  void prepare() throws IOException {
+    Files.createDirectories(directory);
+    List<Path> usable = new ArrayList<>();
+    for (Path file : files()) {
+      if (recycles() && isSegment(file) && Files.size(file) == options.segmentBytes()) {
+        usable.add(file);
+      } else {
+        Files.delete(file);
+      }
+    }
+    rename(usable);
+    for (int i = usable.size(); recycles() && i < fileCount; i++) {
+      fill(spare(i));
+    }
+    force(directory);
+  }
+
+  private void rename(List<Path> usable) throws IOException {
+    List<Path> temporary = new ArrayList<>();
+    for (Path file : usable) { // twice, because the final names may be taken
+      temporary.add(Files.move(file, directory.resolve("renamed-" + temporary.size())));
+    }
+    for (int i = 0; i < temporary.size(); i++) {
+      Files.move(temporary.get(i), spare(i));
+    }
+  }
+
+  private Path spare(int index) {
+    return directory.resolve(SegmentName.spare(FIRST_NUMBER + index));
+  }
+
+  private List<Path> files() throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.sorted().toList();
+    }
+  }
+
+  private static boolean isSegment(Path file) {
+    String name = file.getFileName().toString();
+    return SegmentName.segmentNumber(name).isPresent() || SegmentName.spareNumber(name).isPresent();
+  }
+
+  private void fill(Path file) throws IOException {
+    try (FileChannel channel =
+        FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+      ByteBuffer zeros = ByteBuffer.allocateDirect(CHUNK_BYTES);
+      for (long left = options.segmentBytes(); left > 0; left -= zeros.capacity()) {
+        zeros.clear().limit((int) Math.min(left, zeros.capacity()));
+        while (zeros.hasRemaining()) {
+          channel.write(zeros);
+        }
+      }
+      channel.force(true);
+    }
+  }
+
+  private static void force(Path directory) throws IOException {
+    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+      channel.force(true);
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package org.ackmark.bench.systems;
+
+import java.io.IOException;
+import java.util.List;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.limit.LogUse;
+import org.ackmark.bench.machine.limit.MachineUse;
+import org.ackmark.bench.machine.limit.MachineWatch;
+import org.ackmark.bench.machine.probe.Probe;
+import org.ackmark.bench.machine.probe.ProbeMethod;
+import org.ackmark.bench.machine.probe.ProbePlan;
+import org.ackmark.bench.machine.probe.Setting;
+import org.ackmark.results.Limit;
+import org.ackmark.results.ProbePoint;
+
+/**
+ * Finds the bottleneck after a disk check, by running sequential commits while monitoring the
+ * machine. Running afterwards keeps monitoring overhead out of the check, and observes the disk at
+ * its final throughput level. Not thread-safe; single use.
+ */
+final class BottleneckTrial implements Probe.Progress {
+  private static final long MAX_NS = 3_000_000_000L;
+  private static final int ROUNDS = 6;
+  private static final long FILE_BYTES = 16 << 20;
+
+  private final MeasuredDirectory directory;
+  private MachineWatch watch; // started after the first slice, when the files exist
+  private MachineUse use; // set after the last slice, before the files are deleted
+
+  BottleneckTrial(MeasuredDirectory directory) {
+    this.directory = directory;
+  }
+
+  /** Returns the plan of the trial that follows a check of this length. */
+  static ProbePlan plan(WritePattern pattern, long checkNs) {
+    Setting alone = new Setting(pattern.method(), pattern.sizeBytes(), 1);
+    long bytes = Math.max(FILE_BYTES, pattern.sizeBytes());
+    return new ProbePlan(List.of(alone), ROUNDS, 1, bytes, bytes)
+        .lasting(Math.min(MAX_NS, checkNs / 3));
+  }
+
+  /** Returns the bottleneck; null if this kind of write is not possible here. */
+  Limit run(ProbePlan plan) throws IOException {
+    ProbePoint point;
+    try {
+      point = new Probe(directory, plan).run(this).points().getFirst();
+    } finally {
+      if (watch != null) {
+        watch.close();
+      }
+    }
+    if (point.skipped() != null) {
+      return null;
+    }
+    double syncs = point.opsPerSecond();
+    LogUse log =
+        new LogUse(
+            syncs,
+            syncs * point.sizeBytes(),
+            1,
+            point.latency().p50Ns(),
+            point.latency().maxNs(),
+            null,
+            true,
+            plan.settings().getFirst().method() == ProbeMethod.MMAP_MSYNC,
+            true);
+    return use.limitOfRate(log);
+  }
+
+  @Override
+  public void sliced(Setting setting, int done, int total) {
+    if (done == 1) {
+      watch = MachineWatch.start(directory, System::nanoTime);
+    } else if (done == total) {
+      use = watch.stop().use();
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package org.ackmark.bench.tune;
+
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.stats.Interval;
+import org.ackmark.results.stats.SignedRank;
+
+/**
+ * Computes estimates and confidence intervals from repeated load tests of one log configuration.
+ * Each test is one sample. Latencies are log-transformed because their noise is multiplicative.
+ */
+final class BlockStatistics {
+  /** The two-sided confidence; each bound alone holds with 95 %. */
+  static final double CONFIDENCE = 0.90;
+
+  private static final double HALF = 0.5;
+
+  private BlockStatistics() {}
+
+  /** Returns the centre of a metric; very large if most loads failed. */
+  static long centerNs(List<LoadTestResult> blocks, Slo.Statistic metric) {
+    return Math.round(Math.exp(SignedRank.center(logs(blocks, metric))));
+  }
+
+  static Interval intervalNs(List<LoadTestResult> blocks, Slo.Statistic metric) {
+    Interval logs = SignedRank.centerInterval(logs(blocks, metric), CONFIDENCE);
+    return new Interval(Math.exp(logs.low()), Math.exp(logs.high()));
+  }
+
+  private static double[] logs(List<LoadTestResult> blocks, Slo.Statistic metric) {
+    return values(blocks, block -> Math.log((double) Math.max(1, block.ns(metric))));
+  }
+
+  /** Returns whether a bound holds; inconclusive if the interval includes it. */
+  static Outcome outcome(List<LoadTestResult> blocks, Slo.Term term) {
+    Interval ns = intervalNs(blocks, term.statistic());
+    if (ns.high() < term.limitNs()) {
+      return Outcome.MET;
+    }
+    return ns.low() >= term.limitNs() ? Outcome.NOT_MET : Outcome.INCONCLUSIVE;
+  }
+
+  /** Returns whether the rate is sustained. An occasional miss is tolerated. */
+  static Outcome held(List<LoadTestResult> blocks) {
+    Interval missed =
+        SignedRank.centerInterval(values(blocks, block -> block.held() ? 0 : 1), CONFIDENCE);
+    if (missed.high() < HALF) {
+      return Outcome.MET;
+    }
+    return missed.low() > HALF ? Outcome.NOT_MET : Outcome.INCONCLUSIVE;
+  }
+
+  private static double[] values(List<LoadTestResult> blocks, ToDoubleFunction<LoadTestResult> value) {
+    return blocks.stream().mapToDouble(value).toArray();
+  }
+}

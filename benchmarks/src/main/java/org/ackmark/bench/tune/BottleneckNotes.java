@@ -1,0 +1,36 @@
+package org.ackmark.bench.tune;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.results.Limit;
+import org.ackmark.results.Limit.Cause;
+import org.ackmark.results.Observation;
+
+/**
+ * Writes notes for a tuning result about the best configuration's bottleneck and about machine
+ * stalls during other load tests.
+ */
+final class BottleneckNotes {
+  private BottleneckNotes() {}
+
+  /** Returns the notes for the blocks of the best setting, among all loads of the run. */
+  static List<String> of(List<LoadTestResult> blocks, List<Observation> all) {
+    List<String> notes = new ArrayList<>();
+    Optional<Limit> limit =
+        Limit.mostCommon(blocks.stream().map(block -> all.get(block.number())).toList());
+    limit.filter(each -> each.cause() != Cause.NONE).map(Limit::paragraph).ifPresent(notes::add);
+    long stalled = all.stream().map(Observation::limit).filter(BottleneckNotes::isStall).count();
+    if (stalled > 1 && !isStall(limit.orElse(null))) {
+      notes.add(
+          "This machine stalls under load: pauses determined the p99 in %s of %s load tests."
+              .formatted(stalled, all.size()));
+    }
+    return notes;
+  }
+
+  private static boolean isStall(Limit limit) {
+    return limit != null
+        && (limit.cause() == Cause.PAUSED_MACHINE || limit.cause() == Cause.CPU_QUOTA);
+  }
+}

@@ -1,0 +1,129 @@
+package org.ackmark.bench.tune;
+
+import java.util.EnumSet;
+import java.util.Optional;
+import org.ackmark.bench.load.RateTrial;
+import org.ackmark.bench.objective.Interference;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Status;
+import org.ackmark.results.latency.LatencyHistogram;
+
+/**
+ * The result of one load test of a log configuration, run in a separate process. Immutable.
+ *
+ * @param number its place among the observations of the run, counted from 0; -1 if it was stopped
+ * @param response times from when a record was due to its acknowledgement; none if the load failed
+ * @param problem why it did not hold the rate, or failed; null if it held it
+ * @param disturbed whether conditions were unusual meanwhile
+ * @param interference what limited it from outside the log; null if nothing is known to
+ * @param histogram all response times, not to be changed; null if they were not read
+ */
+record LoadTestResult(
+    int number,
+    long ratePerSecond,
+    Latency response,
+    String problem,
+    boolean disturbed,
+    Interference interference,
+    LatencyHistogram histogram) {
+  /** The response time of a failed load; longer than any recorded time. */
+  static final long FAILED_NS = 1_000_000_000_000_000L;
+
+  /** In an overloaded log the median is about half of the final backlog. */
+  private static final int STALL_FACTOR = 4;
+
+  /** Creates a load without interference and without a histogram. */
+  LoadTestResult(int number, long ratePerSecond, Latency response, String problem, boolean disturbed) {
+    this(number, ratePerSecond, response, problem, disturbed, null, null);
+  }
+
+  static LoadTestResult of(RateTrial trial, Optional<Slo> slo, LatencyHistogram histogram) {
+    Observation observation = trial.observation();
+    double behind = observation.metrics().getOrDefault("recordsBehind", 0.0);
+    boolean held =
+        observation.status() == Status.MISSED
+            ? isAllowedStall(1e9 * behind / trial.ratePerSecond(), trial.response(), slo)
+            : observation.status() == Status.OK || observation.status() == Status.DISTURBED;
+    return new LoadTestResult(
+        observation.block(),
+        trial.ratePerSecond(),
+        trial.response(),
+        held ? null : observation.why(),
+        trial.disturbed(),
+        Interference.of(observation).orElse(null),
+        histogram);
+  }
+
+  /**
+   * Returns whether a backlog at the end of the window is a short stall that the bounds allow, and
+   * no overload. The same stall a moment earlier would count only in the response times.
+   */
+  static boolean isAllowedStall(double backlogNs, Latency response, Optional<Slo> slo) {
+    return response.p50Ns() != null
+        && STALL_FACTOR * response.p50Ns() < backlogNs
+        && slo.filter(s -> s.terms().stream().anyMatch(t -> backlogNs < t.limitNs())).isPresent();
+  }
+
+  /** Returns a load that was stopped at the end of the budget. */
+  static LoadTestResult stopped(long ratePerSecond) {
+    return new LoadTestResult(-1, ratePerSecond, Latency.none(), TimeBudget.NO_TIME, false);
+  }
+
+  boolean wasStopped() {
+    return number < 0;
+  }
+
+  /** Returns a copy that is marked as disturbed or undisturbed. */
+  LoadTestResult disturbed(boolean wasDisturbed) {
+    return new LoadTestResult(
+        number, ratePerSecond, response, problem, wasDisturbed, interference, histogram);
+  }
+
+  /**
+   * Returns the load re-evaluated against looser bounds, which may allow a stall at the end of its
+   * window.
+   */
+  LoadTestResult under(Slo looser) {
+    return !failed()
+            && isAllowedStall((double) ns(Slo.Statistic.MAX), response, Optional.of(looser))
+        ? new LoadTestResult(number, ratePerSecond, response, null, disturbed, interference, histogram)
+        : this;
+  }
+
+  /** Returns whether this load alone misses a bound. A failed one misses all. */
+  boolean misses(Slo.Term term) {
+    return failed() || !term.allows(ns(term.statistic()));
+  }
+
+  /** Returns whether a miss of this load may have another cause than the setting. */
+  boolean isExcused() {
+    return disturbed || interference != null;
+  }
+
+  /** Returns whether it has no response times. */
+  boolean failed() {
+    return response.maxNs() == null;
+  }
+
+  boolean held() {
+    return problem == null;
+  }
+
+  /** Returns a percentile. With too few values for it, the maximum is its upper bound. */
+  long ns(Slo.Statistic metric) {
+    for (Slo.Statistic each : EnumSet.range(metric, Slo.Statistic.MAX)) {
+      Long ns = each.of(response);
+      if (ns != null) {
+        return ns;
+      }
+    }
+    return FAILED_NS;
+  }
+
+  /** Returns the metric by which settings are ranked. */
+  long p99Ns() {
+    return ns(Slo.Statistic.P99);
+  }
+}

@@ -1,0 +1,201 @@
+package org.ackmark.bench.machine.limit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import org.ackmark.bench.machine.WriteCaps;
+import org.ackmark.results.Limit;
+import org.ackmark.results.Limit.Cause;
+import org.junit.jupiter.api.Test;
+
+/** Each test changes one thing about an undisturbed log that makes 4,000 syncs a second. */
+class BottleneckAnalysisTest {
+  private static final long MS = 1_000_000;
+  private static final long MIB = 1 << 20;
+  private static final Pauses OFTEN = new Pauses(10, 150 * MS, 15 * MS);
+
+  private Map<Wait, Pauses> pauses = Map.of(Wait.PAUSED_MACHINE, Pauses.NONE);
+  private long throttledNs;
+  private double usedCpus = 0.5;
+  private double deviceBytes = 25 * MIB;
+  private double flushes = 4000;
+  private boolean steady;
+  private WriteCaps caps = new WriteCaps(null, null);
+  private boolean copiesOnWrite;
+  private double syncs = 4000;
+  private double logBytes = 5 * MIB;
+  private double busyShare = 0.95;
+  private long medianSyncNs = 200_000;
+  private long smallSyncNs = 200_000;
+  private boolean commitsWait = true;
+  private boolean mapped;
+  private boolean seenWhole = true;
+
+  private BottleneckAnalysis limits() {
+    DeviceUse device = new DeviceUse(2 * syncs, deviceBytes, flushes, steady, caps, copiesOnWrite);
+    return new BottleneckAnalysis(
+        new MachineUse(1000 * MS, pauses, throttledNs, 0.0, usedCpus, 2, null, device),
+        new LogUse(
+            syncs,
+            logBytes,
+            busyShare,
+            medianSyncNs,
+            20 * MS,
+            smallSyncNs,
+            commitsWait,
+            mapped,
+            seenWhole));
+  }
+
+  private Cause ofRate() {
+    return limits().ofRate().cause();
+  }
+
+  private Cause ofWait(Wait wait) {
+    return limits().ofSlowCommits(new SlowCommits(10 * MS, Map.of(wait, 100L))).cause();
+  }
+
+  private void syncsPerSecond(double perSecond) {
+    syncs = perSecond;
+    flushes = perSecond;
+    deviceBytes = logBytes + 4096 * perSecond;
+  }
+
+  @Test
+  void shouldNameTheSyncTimeOfAnUndisturbedLog() {
+    assertEquals(Cause.SYNC_TIME, ofRate());
+    assertEquals(Cause.SYNC_TIME, ofWait(Wait.DEVICE));
+    assertTrue(limits().ofRate().evidence().contains("238 µs"), limits().ofRate().evidence());
+  }
+
+  @Test
+  void shouldNotBlameTheDeviceOrTheJvmForAPausedMachine() {
+    pauses = Map.of(Wait.PAUSED_MACHINE, OFTEN);
+    assertEquals(Cause.PAUSED_MACHINE, ofRate());
+    assertEquals(Cause.PAUSED_MACHINE, ofWait(Wait.PAUSED_MACHINE));
+    throttledNs = 50 * MS;
+    assertEquals(Cause.CPU_QUOTA, ofWait(Wait.PAUSED_MACHINE));
+    throttledNs = 150 * MS;
+    assertEquals(Cause.CPU_QUOTA, ofRate());
+  }
+
+  @Test
+  void shouldNotNameAPausedMachineThatMayOnlyBeBusy() {
+    pauses = Map.of();
+    assertEquals(Cause.UNKNOWN, ofWait(Wait.PAUSED_MACHINE));
+  }
+
+  @Test
+  void shouldMentionStallsBesideAnotherLimit() {
+    assertFalse(limits().ofRate().evidence().contains("stalled"));
+    pauses = Map.of(Wait.PAUSED_MACHINE, new Pauses(3, 40 * MS, 14 * MS));
+    Limit limit = limits().ofRate();
+    assertEquals(Cause.SYNC_TIME, limit.cause());
+    assertTrue(limit.evidence().contains("stalled 3 times for up to 14.0 ms"), limit.evidence());
+  }
+
+  @Test
+  void shouldTakeANarrowMajorityOnlyFromAMachineThatStalls() {
+    SlowCommits slow = new SlowCommits(14 * MS, Map.of(Wait.DEVICE, 40L, Wait.PAUSED_MACHINE, 60L));
+    assertEquals(Cause.UNKNOWN, limits().ofSlowCommits(slow).cause());
+    pauses = Map.of(Wait.PAUSED_MACHINE, OFTEN);
+    assertEquals(Cause.PAUSED_MACHINE, limits().ofSlowCommits(slow).cause());
+  }
+
+  @Test
+  void shouldNameTheCollectionsThatTheJvmReports() {
+    pauses = Map.of(Wait.JVM_PAUSE, OFTEN);
+    assertEquals(Cause.JVM_PAUSE, ofRate());
+    assertEquals(Cause.JVM_PAUSE, ofWait(Wait.JVM_PAUSE));
+  }
+
+  @Test
+  void shouldNameADeclaredCapOnlyIfItIsReached() {
+    caps = new WriteCaps(50_000L, 500 * MIB);
+    assertEquals(Cause.SYNC_TIME, ofRate());
+    caps = new WriteCaps(8_000L, 500 * MIB);
+    assertEquals(Cause.OPERATION_CAP, ofRate());
+    caps = new WriteCaps(50_000L, 25 * MIB);
+    assertEquals(Cause.BANDWIDTH, ofRate());
+  }
+
+  @Test
+  void shouldDistinguishAHiddenCapFromSlowSyncsAndRandomStalls() {
+    syncsPerSecond(500);
+    assertEquals(Cause.SYNC_TIME, ofRate());
+    steady = true;
+    assertEquals(Cause.OPERATION_CAP, ofRate());
+    medianSyncNs = 2 * MS;
+    assertEquals(Cause.SYNC_TIME, ofRate());
+  }
+
+  @Test
+  void shouldDistinguishBandwidthFromTheLargeGroupsOfSlowSyncs() {
+    logBytes = 200 * MIB;
+    syncsPerSecond(200);
+    assertEquals(Cause.BANDWIDTH, ofRate());
+    smallSyncNs = 4 * MS;
+    assertEquals(Cause.SYNC_TIME, ofRate());
+  }
+
+  @Test
+  void shouldDistinguishOtherWritersFromTheFileSystemsOwnWrites() {
+    deviceBytes = 400 * MIB;
+    assertEquals(Cause.OTHER_WRITERS, ofWait(Wait.DEVICE));
+    mapped = true;
+    assertEquals(Cause.UNKNOWN, ofWait(Wait.DEVICE));
+    copiesOnWrite = true;
+    assertEquals(Cause.SYNC_TIME, ofWait(Wait.DEVICE));
+    flushes = 4 * syncs;
+    assertEquals(Cause.OTHER_WRITERS, ofWait(Wait.DEVICE));
+  }
+
+  @Test
+  void shouldNameOtherWritersBeforeThePausesThatTheyCause() {
+    pauses = Map.of(Wait.PAUSED_MACHINE, OFTEN);
+    deviceBytes = 400 * MIB;
+    assertEquals(Cause.OTHER_WRITERS, ofRate());
+    busyShare = 0.2;
+    assertEquals(Cause.PAUSED_MACHINE, ofRate());
+  }
+
+  @Test
+  void shouldNameTheProcessorOfALogThatDoesNotWaitForItsSyncs() {
+    usedCpus = 1;
+    assertEquals(Cause.SYNC_TIME, ofRate());
+    commitsWait = false;
+    assertEquals(Cause.PROCESSOR, ofRate());
+    assertEquals(Cause.SENDER, limits().ofLateSender().cause());
+    usedCpus = 1.9;
+    assertEquals(Cause.PROCESSOR, limits().ofLateSender().cause());
+  }
+
+  @Test
+  void shouldSayUnknownInsteadOfGuessing() {
+    Map<Wait, Long> mixed = Map.of(Wait.DEVICE, 40L, Wait.QUEUE, 30L, Wait.JVM_PAUSE, 30L);
+    assertEquals(Cause.UNKNOWN, limits().ofSlowCommits(new SlowCommits(MS, mixed)).cause());
+    busyShare = 0.2;
+    assertEquals(Cause.UNKNOWN, ofRate());
+    assertEquals(Cause.QUEUE, ofWait(Wait.QUEUE));
+    seenWhole = false;
+    assertEquals(Cause.UNKNOWN, ofWait(Wait.QUEUE));
+  }
+
+  @Test
+  void shouldCallOnlyAnEvenRateSteady() {
+    assertTrue(MachineWatch.isSteady(List.of(1000.0, 1002.0, 998.0, 1000.0, 1200.0)));
+    assertFalse(MachineWatch.isSteady(List.of(1000.0, 1300.0, 700.0, 850.0, 1200.0)));
+    assertFalse(MachineWatch.isSteady(List.of(1000.0, 1000.0)));
+  }
+
+  @Test
+  void shouldNotBlameTheQueueWhileTheLimitIsUnknown() {
+    SlowCommits slow = new SlowCommits(MS, Map.of(Wait.QUEUE, 90L, Wait.UNKNOWN, 10L));
+    assertTrue(limits().ofSlowCommits(slow).evidence().contains("by cause: queue 90, unknown 10."));
+    seenWhole = false;
+    assertTrue(limits().ofSlowCommits(slow).evidence().contains("by cause: unknown 100."));
+  }
+}

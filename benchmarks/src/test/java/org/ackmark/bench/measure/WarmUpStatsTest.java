@@ -1,0 +1,46 @@
+package org.ackmark.bench.measure;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Optional;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Limit;
+import org.junit.jupiter.api.Test;
+
+class WarmUpStatsTest {
+  private static final Cost BUSY = Cost.counted(8_000L, 8_000.0, 1.0).withUsage(null, 100_000.0);
+  private static final Cost WAITING = Cost.counted(100L, 100.0, 1.0).withUsage(null, 100_000.0);
+
+  @Test
+  void shouldNameTheCompilerAboveFivePercentOfACore() {
+    assertEquals(Optional.empty(), new WarmUpStats(0.05, 1, 50_000, false, null).doubt(BUSY));
+    assertEquals(
+        Limit.Cause.COMPILER,
+        new WarmUpStats(0.051, 1, 50_000, false, null).limit(BUSY).orElseThrow().cause());
+  }
+
+  @Test
+  void shouldNotPassUncompiledCodeUnlessTheLogMostlyWaits() {
+    assertTrue(new WarmUpStats(0.0, 1, 500, false, null).doubt(BUSY).isPresent());
+    assertEquals(Optional.empty(), new WarmUpStats(0.0, 1, 500, false, null).doubt(WAITING));
+  }
+
+  @Test
+  void shouldReportAColdCacheOnlyAfterManyReads() {
+    Limit limit = new Limit(Limit.Cause.UNKNOWN, "Nothing.", null);
+    assertEquals(limit, new WarmUpStats(0.0, 1, 1, false, 4096.0).withColdCache(limit));
+    assertTrue(
+        new WarmUpStats(0.0, 1, 1, false, 3e7)
+            .withColdCache(limit)
+            .evidence()
+            .contains("read 28.6 MiB/s"));
+  }
+
+  @Test
+  void shouldNeitherPassNorBlameACompilerThatWasNotSeen() {
+    WarmUpStats unknown = new WarmUpStats(null, 1, 50_000, false, null);
+    assertTrue(unknown.doubt(BUSY).isPresent());
+    assertEquals(Optional.empty(), unknown.limit(BUSY));
+  }
+}

@@ -1,0 +1,112 @@
+package org.ackmark.quorum.log;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+
+/**
+ * Flow control for replication to one follower. Tracks the requests in flight, oldest first, and
+ * decides when another request may be sent.
+ *
+ * <p>The first few requests are sent immediately. On a high-latency link, a fixed request limit
+ * would delay records by up to a whole round trip. Further requests are therefore paced, at
+ * intervals of a small fraction of the oldest request's age. A record then waits for about that
+ * fraction of a round trip. For an unresponsive follower, the number of requests grows only
+ * logarithmically with time.
+ *
+ * <p>Not thread-safe.
+ */
+final class InFlightRequests {
+  /** Keeps a short link and the device busy at once; further records are sent together. */
+  private static final int UNSPACED = 8;
+
+  private static final int PER_ROUND_TRIP = 64;
+
+  /** Messages that follow each other more closely cost more CPU time than they save. */
+  private static final long MIN_GAP_NS = 100_000;
+
+  /** One request. Two with the same content are still two flights. */
+  static final class Flight {
+    final LogRequest request;
+    final long lastLsn; // if the replying follower lacks this record, a message was lost
+    private final long bytes;
+    private final long sentNs;
+
+    private Flight(LogRequest request, long lastLsn, long bytes, long sentNs) {
+      this.request = request;
+      this.lastLsn = lastLsn;
+      this.bytes = bytes;
+      this.sentNs = sentNs;
+    }
+
+    private boolean settledBy(ReplicaStatus reported) {
+      return request instanceof LogRequest.Append append
+          && reported.lsnAt(append.level()) >= lastLsn;
+    }
+  }
+
+  private final Deque<Flight> flights = new ArrayDeque<>();
+  private final long windowBytes;
+  private long bytes;
+
+  InFlightRequests(long windowBytes) {
+    this.windowBytes = windowBytes;
+  }
+
+  boolean isEmpty() {
+    return flights.isEmpty();
+  }
+
+  /** When the oldest request was sent; there must be one. */
+  long oldestSentNs() {
+    return flights.getFirst().sentNs;
+  }
+
+  boolean hasRoom(long nowNs) {
+    return !isFull() && gapLeftNs(nowNs) <= 0;
+  }
+
+  /** Whether only a reply makes room. */
+  boolean isFull() {
+    return bytes >= windowBytes;
+  }
+
+  /** The time until pacing allows the next request; 0 or less if it is allowed now. */
+  long gapLeftNs(long nowNs) {
+    if (flights.size() < UNSPACED) {
+      return 0;
+    }
+    long gapNs = Math.max(MIN_GAP_NS, (nowNs - oldestSentNs()) / PER_ROUND_TRIP);
+    return flights.getLast().sentNs + gapNs - nowNs;
+  }
+
+  Flight add(LogRequest request, long lastLsn, long requestBytes, long nowNs) {
+    Flight flight = new Flight(request, lastLsn, requestBytes, nowNs);
+    flights.add(flight);
+    bytes += requestBytes;
+    return flight;
+  }
+
+  /** Returns whether a reply to the flight was still awaited. */
+  boolean remove(Flight flight) {
+    boolean awaited = flights.remove(flight);
+    bytes -= awaited ? flight.bytes : 0;
+    return awaited;
+  }
+
+  /** Removes the requests that the reported state acknowledges, since their replies may be lost. */
+  void settle(ReplicaStatus reported) {
+    for (Iterator<Flight> each = flights.iterator(); each.hasNext(); ) {
+      Flight flight = each.next();
+      if (flight.settledBy(reported)) {
+        each.remove();
+        bytes -= flight.bytes;
+      }
+    }
+  }
+
+  void clear() {
+    flights.clear();
+    bytes = 0;
+  }
+}

@@ -1,0 +1,144 @@
+package org.ackmark.results.answer;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Replication;
+import org.ackmark.results.summary.Groups;
+import org.ackmark.results.summary.Summary;
+import org.ackmark.results.summary.Work;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.TableStyle;
+
+/**
+ * Compares the put throughput of Ackmark's replicated store with Apache Ratis and etcd under the
+ * same load and quorum, and describes the extra work that those systems do. Immutable.
+ */
+public final class StoreComparison {
+  /** The name of the metric for the share of the CPU time that a separate client took. */
+  public static final String CLIENT_CPU_PERCENT = "clientCpuPercent";
+
+  public static final String TITLE = "Put throughput compared with other replicated stores";
+
+  private static final String LOG = "log";
+  private static final String RATIS = "ratis";
+  private static final String ETCD = "etcd";
+
+  private final List<CandidateLog> rows;
+
+  private StoreComparison(List<CandidateLog> rows) {
+    this.rows = rows;
+  }
+
+  /** Finds the stores that were compared. There are none if several loads or builds qualify. */
+  public static StoreComparison of(List<Observation> observations) {
+    List<Observation> puts =
+        observations.stream()
+            .filter(each -> each.arm() == null && each.point().benchmark().equals("store-put"))
+            .filter(each -> Replication.of(each.point()).isPresent())
+            .toList();
+    List<CandidateLog> measured =
+        Groups.by(puts, Observation::point).values().stream()
+            .map(all -> new CandidateLog(Summary.of(all).getFirst(), all))
+            .filter(each -> each.summary().cost().commitsPerSecond() != null)
+            .filter(each -> List.of(LOG, RATIS, ETCD).contains(protocol(each)))
+            .sorted(Comparator.comparingDouble(CandidateLog::perSecond).reversed())
+            .toList();
+    List<List<CandidateLog>> compared =
+        Groups.by(measured, StoreComparison::load).values().stream()
+            .filter(alike -> alike.stream().map(StoreComparison::protocol).distinct().count() > 1)
+            .toList();
+    return new StoreComparison(compared.size() == 1 ? compared.getFirst() : List.of());
+  }
+
+  private static List<Object> load(CandidateLog row) {
+    return List.of(Work.of(row.summary()), row.load(), replication(row).label());
+  }
+
+  private static Replication replication(CandidateLog row) {
+    return Replication.of(row.summary().point()).orElseThrow();
+  }
+
+  private static String protocol(CandidateLog row) {
+    return replication(row).protocol();
+  }
+
+  public boolean isEmpty() {
+    return rows.isEmpty();
+  }
+
+  public Columns<?> columns() {
+    return Columns.of(rows)
+        .text("store", StoreComparison::name)
+        .number("puts/s", row -> Quantities.rate(row.perSecond()))
+        .number("over the blocks", StoreComparison::range)
+        .number("CPU/put", row -> Quantities.time(row.summary().cost().cpuNsPerCommit()))
+        .number("syncs/put", row -> Quantities.ratio(row.summary().cost().syncsPerCommit()));
+  }
+
+  private static String name(CandidateLog row) {
+    return switch (protocol(row)) {
+      case LOG -> "Ackmark " + row.variant();
+      case ETCD ->
+          ETCD + row.all().getFirst().knobs().value(ThirdPartyComparison.VERSION).map(v -> " " + v).orElse("");
+      default -> Replication.protocolOf(row.summary().point());
+    };
+  }
+
+  private static String range(CandidateLog row) {
+    if (!row.valid()) {
+      return "not valid";
+    }
+    DoubleSummaryStatistics rates = row.rates().summaryStatistics();
+    return row.once()
+        ? "one block"
+        : Quantities.rate(rates.getMin()) + " to " + Quantities.rate(rates.getMax());
+  }
+
+  /** Returns a paragraph on how to read the table, and one on each other store in it. */
+  public List<String> differences() {
+    List<String> said = new ArrayList<>();
+    said.add(
+        "CPU time and syncs are totals over all processes, which share this machine. Ackmark does"
+            + " less: it elects no leader, its replicas are fixed, and only its leader applies the"
+            + " puts.");
+    row(RATIS)
+        .ifPresent(_ ->
+            said.add(
+                "Ratis elects a leader, adds and removes replicas, and applies each put on every"
+                    + " replica. Its writers run in the leader's process."));
+    row(ETCD).map(StoreComparison::ofEtcd).ifPresent(said::add);
+    return said;
+  }
+
+  private static String ofEtcd(CandidateLog etcd) {
+    Double share = etcd.summary().metrics().get(CLIENT_CPU_PERCENT);
+    return "etcd elects a leader, adds and removes members, keeps every revision in a second synced"
+        + " store on each member, and serves watches and leases. Only etcd's writers send"
+        + " each put across a socket, so the comparison is unequal"
+        + (share == null
+            ? "."
+            : ": the client used " + Math.round(share) + " % of etcd's CPU/put.");
+  }
+
+  private Optional<CandidateLog> row(String protocol) {
+    return rows.stream().filter(row -> protocol(row).equals(protocol)).findFirst();
+  }
+
+  /** Returns the comparison for a terminal; empty if there is none. */
+  public String render(TableStyle style) {
+    if (isEmpty()) {
+      return "";
+    }
+    Paragraphs text = new Paragraphs(style);
+    text.table(columns());
+    text.line("");
+    differences().forEach(text::paragraph);
+    return "\n" + style.strong(TITLE) + "\n" + text.shown() + "\n";
+  }
+}

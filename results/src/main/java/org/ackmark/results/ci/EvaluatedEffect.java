@@ -1,0 +1,91 @@
+package org.ackmark.results.ci;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ackmark.results.Point;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.compare.Comparison;
+import org.ackmark.results.compare.Effect;
+import org.ackmark.results.compare.Margin;
+import org.ackmark.results.compare.Outcome;
+import org.ackmark.results.compare.Verdict;
+import org.ackmark.results.compare.EffectCells;
+
+/**
+ * The change in one benchmark's primary metric, with its CI outcome. A regression counts as
+ * inconclusive if the control (a second copy of the base build) also differed from the base.
+ */
+record EvaluatedEffect(Comparison comparison, Effect effect) {
+  private static final Comparator<EvaluatedEffect> WORST_FIRST =
+      Comparator.comparing(EvaluatedEffect::outcome)
+          .thenComparing(Comparator.comparingDouble(EvaluatedEffect::harmPercent).reversed());
+
+  static List<EvaluatedEffect> worstFirst(List<Comparison> comparisons) {
+    return comparisons.stream().flatMap(EvaluatedEffect::of).sorted(WORST_FIRST).toList();
+  }
+
+  static Stream<EvaluatedEffect> of(Comparison comparison) {
+    return comparison.judged().stream().map(effect -> new EvaluatedEffect(comparison, effect));
+  }
+
+  Outcome outcome() {
+    boolean open = comparison.verdict() == null || vetoed();
+    return open && effect.failure() == null ? Outcome.INCONCLUSIVE : effect.outcome();
+  }
+
+  /** Returns why there is no verdict, and any caveats; empty if there are none. */
+  String remark() {
+    Integer more = effect.moreSamples();
+    return Stream.of(
+            effect.note(),
+            comparison.noVerdict(),
+            vetoed() ? "not confirmed: two copies of the base build also differed" : null,
+            more == null ? null : "about " + more + " more samples needed for a verdict")
+        .filter(Objects::nonNull)
+        .collect(Collectors.joining("; "));
+  }
+
+  String title() {
+    Point point = effect.point();
+    Stream<String> named =
+        Stream.of(
+            point.variant(),
+            point.benchmark(),
+            point.writers() + " " + point.threadKind().label(),
+            Quantities.size(point.recordBytes()),
+            point.guarantee().label());
+    Stream<String> others = point.params().values().entrySet().stream().map(Object::toString);
+    return Stream.concat(named, others).collect(Collectors.joining(", "));
+  }
+
+  /** Returns effect, interval, margin and note in one line. */
+  String sentence() {
+    if (effect.effectPercent() == null) {
+      return effect.metric() + ": " + (remark().isEmpty() ? "not measured" : remark());
+    }
+    String estimate =
+        "%s %s, interval %s, margin %s, %s samples, %s in the base, %s in the candidate"
+            .formatted(
+                effect.metric(),
+                EffectCells.effect(effect),
+                EffectCells.interval(effect),
+                Margin.range(effect.marginPercent()),
+                effect.samples(),
+                EffectCells.value(effect, effect.base()),
+                EffectCells.value(effect, effect.candidate()));
+    return remark().isEmpty() ? estimate : estimate + "; " + remark();
+  }
+
+  private boolean vetoed() {
+    return effect.verdict() == Verdict.REGRESSED && comparison.verdict() != Verdict.REGRESSED;
+  }
+
+  /** Returns the change for the worse; negative for an improvement, 0 if it is unknown. */
+  private double harmPercent() {
+    double change = Objects.requireNonNullElse(effect.effectPercent(), 0.0);
+    return effect.higherIsBetter() ? -change : change;
+  }
+}

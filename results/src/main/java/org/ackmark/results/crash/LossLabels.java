@@ -1,0 +1,133 @@
+package org.ackmark.results.crash;
+
+import org.ackmark.results.Quantities;
+
+/**
+ * Formats a log's measured and allowed data loss as short labels, such as {@code none} or {@code
+ * unbounded}. Pure.
+ */
+public final class LossLabels {
+  public static final String MEANING =
+      "The worst loss in the tested power cuts, from the oldest lost commit to the newest."
+          + " unbounded: the log never syncs by itself, so an amount would only reflect the length"
+          + " of the test. all of run: the log lost nearly everything the test wrote. all: the log"
+          + " has no files and was not tested.";
+
+  public static final String SIMULATED_MEANING =
+      "Power cuts on a simulated disk that may drop, tear and reorder unsynced writes. The logs are"
+          + " scaled down and time is not simulated, so the amounts do not apply to the real disk."
+          + " bounded: the log lost commits, but stayed within its scaled-down byte limit; its time"
+          + " limit was not tested.";
+
+  /**
+   * Shown if a simulated log lost commits within its limit. Its bytes would understate the loss.
+   */
+  public static final String BOUNDED = "bounded";
+
+  /** Shown if more was lost than allowed. Capitals stand out without colour. */
+  public static final String BROKEN = "BROKEN";
+
+  /** Shown if nothing was lost in as many crashes as {@link CrashOutcome#isConclusive} requires. */
+  public static final String NONE = "none";
+
+  /**
+   * Shown if nothing limits the loss, so that its amount only reflects how often the test made the
+   * log sync.
+   */
+  public static final String UNBOUNDED = "unbounded";
+
+  /** Shown if the amount only reflects the length of the run. */
+  public static final String ALL_OF_RUN = "all of run";
+
+  /** The long form of {@link #ALL_OF_RUN}, for sentences. */
+  public static final String ALL_OF_THE_RUN = "all of the run";
+
+  public static final String ALL_OF_RUN_MEANING =
+      "At least 3/4 of a run's commits were lost. No limit was seen, so a longer run may lose"
+          + " more.";
+
+  /** Shown if nothing was lost, but in too few crashes to be conclusive. */
+  public static final String TOO_FEW = "too few";
+
+  private LossLabels() {}
+
+  /**
+   * Returns the loss of the worst state as a time, or in bytes if there is no time. An amount that
+   * depends on the length of the test is not shown, because it would rank logs by chance.
+   *
+   * @throws IllegalArgumentException if the row has no verdict
+   */
+  public static String lost(CrashRow row) {
+    return switch (row.verdict()) {
+      case BROKEN -> BROKEN;
+      case KEPT -> isScaledDown(row) ? BOUNDED : amount(row.outcome());
+      case NO_PROMISE -> isUnbounded(row) ? UNBOUNDED : amount(row.outcome());
+      case NOT_JUDGED, SKIPPED ->
+          throw new IllegalArgumentException("verdict=" + row.verdict() + ": " + row.reason());
+    };
+  }
+
+  /**
+   * Returns the worst loss and the number of states: {@code nothing in 51 crash states}.
+   *
+   * @throws IllegalArgumentException if the row has no verdict
+   */
+  public static String found(CrashRow row) {
+    String simulated = row.crashClass() == CrashClass.SIMULATED ? "simulated " : "";
+    long states = row.outcome().statesDistinct();
+    return worst(row) + " in " + Quantities.count(states, simulated + "crash state");
+  }
+
+  private static String worst(CrashRow row) {
+    if (row.outcome().lostNothing()) {
+      return "nothing";
+    }
+    if (isUnbounded(row)) {
+      return "an unbounded amount";
+    }
+    if (!row.broken() && row.outcome().lostAWholeRun()) {
+      return ALL_OF_THE_RUN;
+    }
+    return isScaledDown(row)
+        ? "up to " + amount(row.outcome()) + " (scaled down)"
+        : "up to " + lost(row);
+  }
+
+  /** Returns whether the loss was bounded by a smaller limit than the one that the log states. */
+  public static boolean isScaledDown(CrashRow row) {
+    return row.crashClass() == CrashClass.SIMULATED
+        && row.verdict() == CrashVerdict.KEPT
+        && !row.outcome().lostNothing();
+  }
+
+  /** Returns whether the log lost commits without a limit, in a test that cannot size the loss. */
+  public static boolean isUnbounded(CrashRow row) {
+    return row.verdict() == CrashVerdict.NO_PROMISE
+        && !row.outcome().lostNothing()
+        && row.outcome().runsLostWhole() == null;
+  }
+
+  /** Returns whether the size of the loss says something about the log, and not about the test. */
+  public static boolean hasAmount(CrashRow row) {
+    return !isUnbounded(row) && !row.outcome().lostAWholeRun();
+  }
+
+  /** Formats the worst loss. A single lost record spans no time, so it is given in bytes. */
+  private static String amount(CrashOutcome outcome) {
+    if (outcome.lostNothing()) {
+      return outcome.isConclusive() ? NONE : TOO_FEW;
+    }
+    if (outcome.lostAWholeRun()) {
+      return ALL_OF_RUN;
+    }
+    boolean timed = outcome.lossWindowNs() != null && outcome.lossWindowNs().max() > 0;
+    return timed
+        ? Quantities.time(outcome.lossWindowNs().max())
+        : Quantities.size(outcome.lostBytes().max());
+  }
+
+  /** Returns the loss that the log's guarantee allows in a power failure. */
+  public static String allowed(CrashedLog log) {
+    return log.mayLose(CrashClass.POWER).brief();
+  }
+}

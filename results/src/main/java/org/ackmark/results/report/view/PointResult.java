@@ -1,0 +1,121 @@
+package org.ackmark.results.report.view;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.ackmark.results.Fault;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
+import org.ackmark.results.Replication;
+import org.ackmark.results.Status;
+import org.ackmark.results.answer.CandidateLog;
+import org.ackmark.results.latency.Timing;
+import org.ackmark.results.summary.Groups;
+import org.ackmark.results.summary.Summary;
+
+/**
+ * The results for one log variant, workload and build: summary statistics, individual measurements
+ * and latency distributions. Immutable.
+ *
+ * @param distributions the merged distributions of the used observations; a timing without samples
+ *     is absent
+ * @param courses the time series of each observation that recorded one
+ */
+public record PointResult(
+    Summary summary,
+    List<Observation> all,
+    Map<Timing, Distribution> distributions,
+    List<LatencySeries> courses) {
+  /** The name of the open-loop benchmark, which offers a rate regardless of acknowledgements. */
+  public static final String OFFERED_LOAD = "load";
+
+  /** The parameter that holds the offered rate. */
+  public static final String OFFERED_RATE = "ratePerSecond";
+
+  public Point point() {
+    return summary.point();
+  }
+
+  public Guarantee guarantee() {
+    return point().guarantee();
+  }
+
+  /** Returns the 99th percentile; null if there were too few commits. */
+  public Double p99Ns() {
+    Long ns = summary.latency().p99Ns();
+    return ns == null ? null : (Double) Math.max(1.0, ns);
+  }
+
+  /** Returns the commits per second; null for other work. */
+  public Double perSecond() {
+    return summary.cost().commitsPerSecond();
+  }
+
+  /** Returns the variant, with its quorum, fault and arm if it has them. */
+  public String name() {
+    String arm = summary.arm() == null ? "" : " (" + summary.arm() + ")";
+    return named(point()) + arm;
+  }
+
+  /** Returns the variant of a point, with its quorum and fault if it has them. */
+  public static String named(Point point) {
+    String quorum = Replication.labelOf(point);
+    String fault = Fault.of(point).map(f -> ", " + f.words()).orElse("");
+    return point.variant() + quorum + fault;
+  }
+
+  public boolean replicated() {
+    return Replication.of(point()).isPresent();
+  }
+
+  /** Returns the fault that was injected into a replica; empty if there was none. */
+  public Optional<Fault> fault() {
+    return Fault.of(point());
+  }
+
+  /** Returns whether a rate was offered, so that commits per second do not show the capacity. */
+  public boolean offered() {
+    return point().benchmark().equals(OFFERED_LOAD);
+  }
+
+  /** Returns the offered rate; 0 if there was none. */
+  public double offeredPerSecond() {
+    return point()
+        .params()
+        .value(OFFERED_RATE)
+        .filter(Number.class::isInstance)
+        .map(rate -> ((Number) rate).doubleValue())
+        .orElse(0.0);
+  }
+
+  /** Returns whether its results are unreliable: none of its blocks was valid, or one failed. */
+  public boolean unreliable() {
+    return !summary.trusted();
+  }
+
+  public CandidateLog contender() {
+    return new CandidateLog(summary, all);
+  }
+
+  public long count(Status status) {
+    return all.stream().filter(o -> o.status() == status).count();
+  }
+
+  public Optional<Distribution> distribution(Timing timing) {
+    return Optional.ofNullable(distributions.get(timing));
+  }
+
+  /** Returns one time series for each block, preferring response times to service times. */
+  public List<LatencySeries> blocks() {
+    return Groups.by(courses, course -> course.observation().block()).values().stream()
+        .map(block ->
+            block.stream()
+                .filter(course -> course.timing() == Timing.RESPONSE)
+                .findFirst()
+                .orElse(block.getFirst()))
+        .sorted(Comparator.comparingInt(course -> course.observation().block()))
+        .toList();
+  }
+}

@@ -1,0 +1,89 @@
+package org.ackmark.wal.commit;
+
+/**
+ * The time window after a sync in which group commit waits for the acknowledged writers to submit
+ * their next records. With blocking callers, the last to submit leads the next group. With
+ * listeners, the window ends when the completion thread has called them all. If writers are still
+ * missing at the deadline, the committer thread leads. The committer polls the deadline, because
+ * signalling it would cost a wake-up per group.
+ *
+ * <p>The group leader opens the window; any thread may close it or read its state.
+ */
+final class GroupJoinWindow {
+  /** The committer stops checking when no such wait has happened for this time. */
+  private static final long WATCH_NS = 5_000_000;
+
+  private static final long POLL_INTERVAL_NS = 100_000;
+
+  /**
+   * Frequent checks keep a second CPU awake. A virtual machine with a CPU quota is then stopped by
+   * its host: for 10 ms of each 100 ms, where this was measured.
+   */
+  private static final long RELAXED_POLL_INTERVAL_NS = 2_000_000;
+
+  private volatile long expectedLsn; // 0: not waiting
+  private volatile long deadlineNs;
+  private volatile boolean watched;
+  private volatile boolean relaxed;
+
+  /** Waits for {@code expectedLsn} to be appended, until {@code deadline}. */
+  void begin(long lsn, long deadline) {
+    deadlineNs = deadline;
+    expectedLsn = lsn;
+  }
+
+  void end() {
+    if (expectedLsn != 0) {
+      expectedLsn = 0;
+    }
+  }
+
+  boolean isOpen() {
+    return expectedLsn != 0;
+  }
+
+  /** Whether all writers have returned. */
+  boolean isComplete(long appendedLsn) {
+    return appendedLsn >= expectedLsn;
+  }
+
+  /** Whether the log is waiting and the deadline has not passed. */
+  boolean isAwaited() {
+    return expectedLsn != 0 && System.nanoTime() - deadlineNs < 0;
+  }
+
+  /** Whether the committer will check the deadline in time; if not, it must be signalled. */
+  boolean isWatched() {
+    return watched;
+  }
+
+  /** Lets the committer check seldom, because another thread will call {@link #alert} in time. */
+  void relax() {
+    relaxed = true;
+  }
+
+  /** Ends {@link #relax}. Returns whether the committer may oversleep, and must be signalled. */
+  boolean alert() {
+    if (!relaxed) {
+      return false;
+    }
+    relaxed = false;
+    return true;
+  }
+
+  /** How long the committer may sleep before it checks again; 0 to sleep until signalled. */
+  long pollIntervalNs() {
+    long nowNs = System.nanoTime();
+    if (isOpen() && nowNs - deadlineNs >= WATCH_NS) {
+      end();
+      return POLL_INTERVAL_NS; // checks once more, for threads that have relied on it until now
+    }
+    watched = isOpen() || nowNs - deadlineNs < WATCH_NS && deadlineNs != 0;
+    if (!watched && isOpen()) {
+      watched = true; // begun after the first check, by a thread that saw watched as true
+    }
+    return watched
+        ? Math.max(relaxed ? RELAXED_POLL_INTERVAL_NS : POLL_INTERVAL_NS, deadlineNs - nowNs)
+        : 0;
+  }
+}

@@ -1,0 +1,72 @@
+package org.ackmark.wal.segment;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.format.SegmentHeader;
+import org.ackmark.wal.sim.Operation;
+import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Which logs get zeros in their next segment. */
+@Timeout(60)
+class SegmentPreallocatorTest {
+  private static final long SEGMENT_BYTES = 32 << 20;
+
+  /** Returns the bytes of zeros in the segment that is made in the background. */
+  private static long zerosAfter(long lastFilledInNs) throws Exception {
+    SimDisk disk = new SimDisk("next segment");
+    AtomicLong writtenBytes = new AtomicLong();
+    CountDownLatch named = new CountDownLatch(1);
+    disk.hook(operation -> {
+      if (operation.kind() == Operation.Kind.WRITE) {
+        writtenBytes.addAndGet(operation.lengthBytes());
+      } else if (operation.kind() == Operation.Kind.RENAME) {
+        named.countDown();
+      }
+    });
+    WalOptions options = WalOptions.of(Variant.GROUP).withSegmentBytes(SEGMENT_BYTES);
+    try (SegmentPreallocator supply = new SegmentPreallocator(new SegmentFiles(disk, options, Long.BYTES))) {
+      supply.prepare(new SegmentHeader(new UUID(1, 2), 1, 0, 1, 0, 1, Long.BYTES));
+      supply.lastFilledIn(lastFilledInNs);
+      named.await();
+    }
+    return writtenBytes.get() - SegmentHeader.BYTES;
+  }
+
+  @Test
+  void shouldNotDelayAFastLogByZerosThatCannotKeepUp() throws Exception {
+    assertTrue(zerosAfter(TimeUnit.MILLISECONDS.toNanos(100)) < SEGMENT_BYTES);
+  }
+
+  @Test
+  void shouldNotLeaveThePagesOfReservedBlocksToCommits() throws Exception {
+    SimDisk disk = new SimDisk("next segment");
+    CountDownLatch readToItsEnd = new CountDownLatch(1);
+    disk.hook(operation -> {
+      if (operation.kind() == Operation.Kind.READ
+          && operation.offset() + operation.lengthBytes() == SEGMENT_BYTES) {
+        readToItsEnd.countDown();
+      }
+    });
+    WalOptions options = WalOptions.of(Variant.GROUP).withSegmentBytes(SEGMENT_BYTES);
+    try (SegmentPreallocator supply = new SegmentPreallocator(new SegmentFiles(disk, options, Long.BYTES))) {
+      supply.prepare(new SegmentHeader(new UUID(1, 2), 1, 0, 1, 0, 1, Long.BYTES));
+      supply.hurry();
+
+      assertTrue(readToItsEnd.await(50, TimeUnit.SECONDS));
+    }
+  }
+
+  @Test
+  void shouldFillTheWholeSegmentOfASlowLog() throws Exception {
+    assertEquals(SEGMENT_BYTES, zerosAfter(TimeUnit.SECONDS.toNanos(10)));
+  }
+}
