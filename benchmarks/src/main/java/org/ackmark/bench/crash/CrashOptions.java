@@ -14,18 +14,16 @@ import org.ackmark.results.crash.CrashClass;
 /**
  * The options of an {@code ackmark crash} run. Immutable.
  *
- * @param session where to record the run; its directory holds the logs of killed processes and the
- *     images of file systems
- * @param subjects the logs; none if there is a driver
- * @param driver the program to test instead of logs
- * @param costNs for how long to time the driver's commits on the real disk; 0 for not at all
- * @param classes crash classes to test; empty for all that are possible here
- * @param fileSystems file systems for kernel crashes and power losses; empty for all that are
- *     available
- * @param like a directory whose file system to imitate
- * @param diskBytes size of the disk for each file system; empty for the smallest
- * @param states number of states for each log and class, instead of the extent's budget
- * @param timeNs approximate time for the whole run, instead of the extent's budget
+ * @param session where to record the run. The session's directory also holds the files under test and the file system images
+ * @param subjects the write-ahead logs to test; empty if a user's program is tested instead
+ * @param driver the user's program to test instead of write-ahead logs
+ * @param costNs how long to measure the program's commit performance on the real disk; 0 skips the measurement
+ * @param classes the kinds of crash to test; empty for all kinds that this machine supports
+ * @param fileSystems the file systems on which to test kernel crashes and power loss; empty for all available file systems
+ * @param like a directory whose file system settings are copied to the test disk
+ * @param diskBytes size of the test disk; empty for the minimum size that each file system allows
+ * @param states number of crashes to test for each log and kind of crash; overrides the preset in {@code extent}
+ * @param timeNs approximate duration of the whole run; overrides the preset in {@code extent}
  */
 record CrashOptions(
     SessionOptions session,

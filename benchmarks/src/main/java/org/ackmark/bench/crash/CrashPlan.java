@@ -15,9 +15,9 @@ import org.ackmark.results.text.TableStyle;
  * The planned tests of {@code ackmark crash} and their duration, as printed by {@code --dry-run}.
  * Immutable.
  *
- * @param subjects the names of the logs, or of the driver
- * @param timeNs the sum of the steps' times; null if a step has no time limit
- * @param leftOut why real file systems are not tested here; null if they are, or are not wanted
+ * @param subjects the names of the logs or the program to be tested
+ * @param timeNs the total duration of all tests; null if any test has no time limit
+ * @param leftOut the reason why the tests on real file systems are skipped; null if those tests will run or were not requested
  */
 record CrashPlan(List<String> subjects, List<Step> steps, Long timeNs, String leftOut) {
   /**

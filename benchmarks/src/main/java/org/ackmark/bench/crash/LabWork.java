@@ -9,11 +9,10 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 
 /**
- * One step of an {@code ackmark crash} run: a crash test method ({@link Lab}) and the logs or
- * drivers to test with it.
+ * One step of an {@code ackmark crash} run: a crash test method ({@link Lab}) and the logs or programs to which the method is applied.
  *
- * @param classes the crash classes that get a result row per subject; may be empty
- * @param fileSystem name of the file system in its rows
+ * @param classes the kinds of crash for which each log or program gets a row in the results; may be empty
+ * @param fileSystem the file system name to show in those rows
  */
 record LabWork<S extends Lab.Subject>(
     String title, Lab<S> lab, List<S> subjects, Set<CrashClass> classes, String fileSystem) {

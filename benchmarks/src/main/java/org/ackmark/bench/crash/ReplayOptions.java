@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * The command-line options for replaying or mounting a crash state that a failed test has saved.
+ * The command-line options for examining the disk contents that a failed crash test has saved. The user can either run recovery on them again or mount them.
  */
 final class ReplayOptions {
   private static final int DEPTH = 3; // of a state within the directory of a run

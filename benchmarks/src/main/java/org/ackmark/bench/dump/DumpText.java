@@ -3,6 +3,7 @@ package org.ackmark.bench.dump;
 import java.util.Locale;
 import org.ackmark.wal.format.SegmentHeader;
 
+/** Formats the header and entries of a write-ahead log segment file for the terminal. */
 final class DumpText {
   private DumpText() {}
 
@@ -18,8 +19,7 @@ final class DumpText {
     SegmentHeader header = dump.header();
     return String.format(
         Locale.ROOT,
-        "%s: segment %d of log %s, %d bytes%nfollows segment %d; epoch %d, which keeps older"
-            + " records up to lsn %d; low-water mark %d; writes start at multiples of %d%n",
+        "%s: segment %d of log %s, %d bytes%nfollows segment %d; epoch %d (retains records of earlier epochs up to lsn %d); low-water mark %d; writes are aligned to %d bytes%n",
         dump.name(),
         header.number(),
         header.logId(),

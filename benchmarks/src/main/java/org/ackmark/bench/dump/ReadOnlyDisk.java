@@ -12,8 +12,7 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * A disk that opens files read-only, for log segments that belong to another user or are on a
- * read-only file system. A thread interrupt closes the file.
+ * A disk implementation that opens files read-only. This allows reading log segments that belong to another user or are on a read-only file system. If a thread is interrupted while reading a file, that file is closed.
  */
 final class ReadOnlyDisk extends ForwardingDisk {
   private final Path directory;

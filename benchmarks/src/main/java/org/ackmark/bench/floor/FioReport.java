@@ -10,7 +10,7 @@ import org.ackmark.results.text.TableStyle;
 /**
  * The result of comparing the write throughput measured by Ackmark's disk probe and by fio.
  *
- * @param unavailable why fio was not run; null if it was
+ * @param unavailable the reason why fio could not be run; null if fio ran
  */
 record FioReport(String unavailable, List<FioComparison> comparisons) {
   static final double AGREEMENT_PERCENT = 10;

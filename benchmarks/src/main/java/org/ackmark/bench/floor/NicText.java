@@ -41,7 +41,7 @@ final class NicText {
     return point.queueDepth() > 1
         ? "bandwidth of one connection: %s/s"
             .formatted(Quantities.size(point.opsPerSecond() * point.sizeBytes()))
-        : "round-trip time T for a %s batch to a replica, excluding sync: %s (median, idle)"
+        : "round-trip time T for a %s batch to a replica, excluding sync: %s (median, no other load)"
             .formatted(
                 Quantities.size(point.sizeBytes()), Quantities.time(point.latency().p50Ns()));
   }

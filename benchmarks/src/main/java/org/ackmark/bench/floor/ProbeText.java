@@ -17,7 +17,7 @@ import org.ackmark.results.text.TableStyle;
 
 /**
  * Formats the disk probe's write-and-sync latencies to fit one terminal screen. The descriptions of
- * the I/O methods are omitted below 100 columns.
+ * the I/O methods are omitted if the terminal is narrower than 100 columns.
  */
 final class ProbeText {
   private static final int FULL_WIDTH = 100;

@@ -4,8 +4,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Caps the time that a benchmark run spends monitoring the disk or waiting for it to become idle.
- * The build sets the cap with {@code -Dackmark.longestDiskWaitMs}, because tests share a disk that
- * is never idle and would otherwise wait for seconds in every run. Do not set the property for real
+ * The cap exists for Ackmark's own tests, which share a disk that is never idle. Without the cap, every test run would wait for several seconds. The build sets the cap with {@code -Dackmark.longestDiskWaitMs}. Do not set the property for real
  * measurements.
  */
 final class DiskWait {

@@ -8,9 +8,9 @@ import org.ackmark.wal.io.PosixDisk;
 /**
  * A mounted file system, parsed from one line of {@code /proc/self/mountinfo} (proc(5)).
  *
- * @param device device number as {@code major:minor}; a major number of 0 is no block device
- * @param root directory within the file system that is mounted
- * @param point path at which it is mounted
+ * @param device the device number as {@code major:minor}; a major number of 0 does not refer to a block device
+ * @param root the directory of the file system that forms the root of this mount
+ * @param point the mount point
  * @param type type of the file system, such as {@code ext4}
  * @param source the mounted device or directory, such as {@code /dev/sda1}
  * @param options options of the mount and of the file system, without duplicates

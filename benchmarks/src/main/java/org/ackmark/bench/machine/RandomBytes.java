@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Supplies incompressible benchmark payloads as successive slices of a shared 16 MiB pool of random
  * bytes. Repeating one record would favour file systems, devices and logs that compress data.
- * Generating new random bytes would take as long as a fast commit. Not thread-safe; use one
+ * Generating new random bytes for each record would take as long as a fast commit. Not thread-safe; use one
  * instance per writer.
  */
 public final class RandomBytes {

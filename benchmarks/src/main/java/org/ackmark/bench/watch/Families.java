@@ -12,7 +12,7 @@ import org.ackmark.results.watch.FileFamily.Kind;
 /**
  * Groups traced files into families. Files belong to one family if their paths differ only in
  * numbers, as log segments do. Once a directory or the whole trace has too many families, further
- * files are grouped more coarsely.
+ * files are grouped more coarsely, for example by file extension.
  */
 final class Families {
   static final int MAX_FAMILIES = 64;

@@ -8,8 +8,7 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.results.watch.SyncMethod;
 
 /**
- * Tracks a traced program's written data until it is synced or deleted, and adds the time spent
- * unsynced to the statistics of the file's group ({@link Family}).
+ * Measures how long the data that a traced program writes remains unsynced. Each write is tracked until its file is synced or deleted. The elapsed time is then added to the statistics for the file's group of similarly named files ({@link Family}).
  */
 final class UnsyncedFiles {
   static final int MAX_FILES = 20_000;

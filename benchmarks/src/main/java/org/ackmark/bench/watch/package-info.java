@@ -2,10 +2,10 @@
  * Implements {@code ackmark watch}, which reports how a running program writes and syncs its files.
  *
  * <pre>
- *   ProgramTrace ─▶ Ledger ─┬─▶ Families ─▶ Family ─▶ CallSums, Steps ─┐
- *   calls, as they          ├─▶ UnsyncedFiles                          ├─▶ WatchResult
- *   return                  ├─▶ RenameLedger                           │
- *                           └─▶ SlowCalls, SyncingTime ────────────────┘
+ * ProgramTrace ─▶ CallAggregator ─┬─▶ Families ─▶ Family ─▶ CallSums, Steps ─┐
+ * reports each completed          ├─▶ UnsyncedFiles                          ├─▶ WatchResult
+ * system call                     ├─▶ RenameLedger                           │
+ *                                 └─▶ SlowCalls, SyncingTime ────────────────┘
  * </pre>
  *
  * <p>System calls are aggregated, not stored. Every data structure has a fixed size limit, so

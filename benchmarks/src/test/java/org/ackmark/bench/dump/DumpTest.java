@@ -50,7 +50,7 @@ class DumpTest {
     flip(file, fourth.offset() + 50);
     Dump dump = Dump.of(file);
     assertEquals(fourth.offset(), dump.runEndOffset());
-    assertEquals("the header of lsn 4 is valid, its payload's CRC is not", dump.runEnd());
+    assertEquals("the header of lsn 4 is valid, but the payload has a CRC mismatch", dump.runEnd());
     assertEquals(List.of(1L, 2L, 3L, 5L, 6L, 7L, 8L, 9L, 10L), records(dump));
     Dump.Entry gap = dump.entries().get(3);
     assertTrue(gap.isGap());

@@ -13,8 +13,7 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * Models the file changes made by a program's traced system calls, and when each change became
- * durable under POSIX rules. Real file systems persist more than POSIX requires. Immutable.
+ * Derives from a program's traced system calls which file changes the program made, and when POSIX guarantees that each change was durable. A real file system may persist a change earlier. Immutable.
  */
 final class CallModel {
   private final List<FileCall> calls;

@@ -20,8 +20,7 @@ import org.ackmark.results.crash.Cause;
 import org.ackmark.results.crash.Diagnosis;
 
 /**
- * Finds the cause of a failed crash test, such as a missing fsync. Takes a few seconds, because it
- * mounts and recovers several crash states.
+ * Finds the cause of a failed crash test, such as a missing fsync. The analysis takes a few seconds, because it mounts several post-crash disk images and runs recovery on them.
  */
 public final class CauseAnalysis {
   private static final int MAX_PROVED = 3;
@@ -183,6 +182,6 @@ public final class CauseAnalysis {
             .formatted(Sentences.quoted(call.path()));
       }
     }
-    return "any unsynced changes lost in this crash are also lost in crashes that pass the check";
+    return "no lost change explains the failure: other crashes lost the same unsynced changes, if any, and passed the check";
   }
 }

@@ -6,9 +6,9 @@ import org.ackmark.bench.machine.trace.FileCall.Kind;
 /**
  * The effect of one system call on a file's content, size or name.
  *
- * @param offset first byte that a write changes, also if it appends
+ * @param offset file offset of the first byte written; also set for a write in append mode
  * @param sizeBefore size of the file before the call
- * @param durableNs when a sync that covers it returned, or {@link #NEVER}
+ * @param durableNs the time at which a sync made the change durable, or {@link #NEVER}
  */
 record Change(FileCall call, long offset, long sizeBefore, long durableNs) {
   static final long NEVER = Long.MAX_VALUE;

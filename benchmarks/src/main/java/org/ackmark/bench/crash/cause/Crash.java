@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A mountable disk image of a recorded run after a simulated crash, as used by the cause analysis.
- * Not thread-safe.
+ * The disk image that a simulated crash leaves behind. {@link CauseAnalysis} mounts the image to find out why a crash test failed. Not thread-safe.
  */
 public interface Crash {
   /** A write of the device, or a part of one. */

@@ -9,8 +9,8 @@ import org.ackmark.results.crash.Cause;
  * before syncing it.
  *
  * @param call the call whose effect was lost
- * @param related other calls that the sentence names
- * @param acknowledged whether an acknowledgement came between the call and the cut
+ * @param related the other system calls that are mentioned in the explanation for the user
+ * @param acknowledged whether the program acknowledged an operation between the call and the crash
  * @param ofLost whether the oldest lost operation depends on the call
  */
 record Finding(

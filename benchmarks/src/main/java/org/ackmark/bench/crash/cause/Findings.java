@@ -18,7 +18,7 @@ import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
  * Classifies the likely mistake, such as a missing sync, for each file that lost changes in a
- * crash. Includes harmless losses, which {@link CauseRanking} ranks lower afterwards. Not thread-safe.
+ * crash. The results include harmless losses, which {@link CauseRanking} ranks lower afterwards. Not thread-safe.
  */
 final class Findings {
   /** A program that never syncs leaves a file for each operation, and they are all alike. */
@@ -171,7 +171,7 @@ final class Findings {
                       .early(write.call(), beganNs)
                       .map(sync ->
                           Words.of(
-                              "; the %s came before its last %s"
+                              "; the %s came before the file's last %s"
                                   .formatted(quoted(sync.name()), quoted(write.call().name())),
                               sync))
                       .orElseGet(() ->

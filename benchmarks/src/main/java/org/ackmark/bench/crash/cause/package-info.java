@@ -1,20 +1,18 @@
 /**
- * Explains why a crash test failed: which system call on which file was lost, and which sync was
- * missing.
+ * Explains why a crash test failed, by identifying the file change that was lost and the sync that was missing.
  *
  * <pre>
- * file calls ──▶ CallModel: when each change became durable, by the rules of POSIX
- *                   │
- * Crash ──▶ Snapshot ──▶ Damage: which unsynced changes the state lacks, before its recovery
- *                   │
- * Operations ──▶ Findings: a mistake for each file that lacks something
- *                   │
- * other states ──▶ Contrast: which of them matter ──▶ CauseAnalysis ──▶ Diagnosis
+ * CallModel      derives from the system calls when each change became durable under POSIX
+ * Snapshot       lists the files that exist after the crash and before recovery
+ * LostChanges    determines which unsynced changes are missing from those files
+ * Findings       names the program's likely mistake for each file that lost changes
+ * CauseRanking   ranks the mistakes by comparing the crash with harmless crashes
+ * CauseAnalysis  runs these steps and returns a Diagnosis
  * </pre>
  *
- * <p>The trace only shows which changes could be lost, and most of those are harmless. A cause
- * therefore counts as proved only if the change is actually missing after the crash. All times are
- * those of {@link System#nanoTime}, which counts from the start of Linux, so that they can be
- * compared directly.
+ * <p>The system call trace shows only which changes could be lost, and most such losses are harmless. A cause
+ * therefore counts as proved only if the change is actually missing after the crash.
+ *
+ * <p>All timestamps use the clock of {@link System#nanoTime}. On Linux that clock counts from boot, so timestamps from different processes can be compared directly.
  */
 package org.ackmark.bench.crash.cause;

@@ -10,8 +10,8 @@ import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
  * The keys and values that a crash test driver reports after recovery, parsed from the output of
  * its {@code check} action. Immutable.
  *
- * @param failure why the recovery failed; empty if it did not
- * @param late whether it failed only because it timed out
+ * @param failure the reason why recovery failed; empty if recovery succeeded
+ * @param late whether a timeout was the only reason for the failure
  */
 record CheckedContent(
     Map<String, String> values, Optional<String> failure, boolean late, long recoveryNs) {

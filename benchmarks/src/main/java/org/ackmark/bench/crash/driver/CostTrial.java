@@ -17,10 +17,10 @@ import org.ackmark.results.ThreadKind;
 /**
  * Measures the commit throughput and latency of a crash test driver in a real directory, without a
  * crash. Latency is the time between reading the driver's {@code begin ID} and {@code ack ID}
- * lines. It includes the driver's own overhead and a few microseconds for the pipe.
+ * lines. This time includes the driver's own overhead and a few microseconds for the pipe.
  *
- * @param folder directory for the files, which is created and finally deleted
- * @param timeNs how long to measure, from the first acknowledgement
+ * @param folder the directory for the driver's files, which this class creates and afterwards deletes
+ * @param timeNs the duration of the measurement, which starts at the first acknowledgement
  */
 record CostTrial(Driver driver, Path folder, long timeNs) {
   Observation run() throws IOException, InterruptedException {

@@ -6,9 +6,9 @@ import org.ackmark.results.Quantities;
 /**
  * The exit code, output and duration of one invocation of a crash test driver. Immutable.
  *
- * @param late whether it was killed after a timeout; its exit code means nothing then
- * @param lines its standard output
- * @param said its error message; empty if it printed nothing
+ * @param late whether the driver was killed after a timeout, in which case the exit code is meaningless
+ * @param lines the driver's standard output
+ * @param said the driver's error message; empty if the driver printed none
  */
 record DriverCallResult(boolean late, int exitCode, List<String> lines, String said, long tookNs) {
   DriverCallResult {

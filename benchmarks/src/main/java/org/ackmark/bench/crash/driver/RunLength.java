@@ -1,13 +1,12 @@
 package org.ackmark.bench.crash.driver;
 
 /**
- * The limits that decide when a crash test stops the driver's workload. Times are measured from the
- * first acknowledgement.
+ * The limits that decide when a crash test stops the tested program's workload.
  *
- * @param operations number of acknowledged operations that are enough
- * @param minNs shortest time, even with more operations
- * @param maxNs longest time, even with fewer operations
- * @param silentNs longest time from the start of the run without an acknowledgement
+ * @param operations the number of acknowledged operations after which the workload normally stops
+ * @param minNs the minimum running time after the first acknowledgement, even if enough operations have completed
+ * @param maxNs the maximum running time after the first acknowledgement, even if too few operations have completed
+ * @param silentNs how long to wait for the first acknowledgement, measured from the start of the run
  */
 record RunLength(int operations, long minNs, long maxNs, long silentNs) {
   private static final long SILENT_NS = 60_000_000_000L;

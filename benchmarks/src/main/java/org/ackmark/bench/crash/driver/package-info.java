@@ -8,9 +8,8 @@
  *                                       OperationHistory ── ContentChecker ──▶ StateVerdict
  * </pre>
  *
- * <p>With the {@code KeyProtocol} a driver acknowledges operations on keys, and lists the keys that
- * exist after a crash. With the {@code CommandProtocol} it is a few commands and their exit codes.
- * Everything else works as for logs: {@code DriverKills} kills it, and the package {@code power}
- * cuts its power. {@code CostTrial} times its commits without a crash.
+ * <p>There are two protocols. With {@code KeyProtocol}, the driver prints an acknowledgement for each key-value operation, and lists the keys that exist after a crash. With {@code CommandProtocol}, the driver consists of a few shell commands, whose exit codes report success or failure.
+ *
+ * <p>A driver is crashed in the same ways as a write-ahead log: {@code DriverKills} kills its processes, and the {@code power} package simulates power loss. {@code CostTrial} measures the driver's commit throughput and latency without a crash.
  */
 package org.ackmark.bench.crash.driver;

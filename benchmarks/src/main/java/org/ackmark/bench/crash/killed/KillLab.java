@@ -27,15 +27,13 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 
 /**
- * Tests process crashes by killing JVMs that write to logs. Each JVM writes to many logs, each with
- * its own threads and kill point. One kill thus crashes many logs, which saves JVM start-up time.
+ * Tests process crashes by killing JVMs that write to logs. Each JVM writes to many logs. Each log has its own threads, and its own point at which it stops to wait for the kill. One kill thus crashes many logs, which saves JVM start-up time.
  * Not thread-safe.
  *
- * @param folder the lab's own directory, which it creates and deletes
- * @param random source of the records, and of the times and points of the crashes
- * @param budget budget for all logs together, extended until each has enough crashes for a
- *     conclusion
- * @param failed directory for states in which a log violated its guarantee; need not exist
+ * @param folder the working directory, which the test creates and afterwards deletes
+ * @param random generates the records, and chooses when and where each crash happens
+ * @param budget limits the testing of all logs together. The time limit is extended if a log has been crashed too few times for a verdict
+ * @param failed the directory in which the files of failed tests are saved; need not exist
  */
 public record KillLab(
     Path folder, String fileSystem, SplittableRandom random, StateBudget budget, Path failed)

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
  * A group of logs that share one child process, which a crash test repeatedly kills and restarts.
  * Not thread-safe.
  *
- * @param logs the logs, which do not exist yet; their order changes
- * @param errors file for the error output of the processes
+ * @param logs the logs to test, whose files do not exist yet; this class reorders the list
+ * @param errors the file that receives the child's standard error
  */
 record KilledLogs(List<KilledLog> logs, Path errors, List<String> flags, SplittableRandom random) {
   private static final long MIN_UPTIME_NS = 5_000_000; // until the kill, after the recovery

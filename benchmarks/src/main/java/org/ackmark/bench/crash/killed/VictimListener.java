@@ -3,8 +3,7 @@ package org.ackmark.bench.crash.killed;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 
 /**
- * Receives, in order, the events of one log in the child JVM that a crash test kills (the victim).
- * A single thread calls all listeners of that JVM, so a blocking listener soon blocks the JVM.
+ * Receives, in order, the events that a crash test's child JVM (the victim) reports for one log. A single thread in the parent process calls the listeners of all the child's logs. If a listener blocks, the child JVM therefore soon blocks too.
  */
 interface VictimListener {
 

@@ -9,13 +9,11 @@ import org.ackmark.bench.crash.lab.TestedLog;
  *
  * @param directory existing directory of the log
  * @param script the records written so far
- * @param outstanding largest number of records that wait for their acknowledgement
+ * @param outstanding the maximum number of unacknowledged records in flight
  * @param snapshotEvery number of records between snapshots; 0 for none
- * @param trap where to stop; null for no trap, which is required for a third-party log
- * @param paceNs shortest average time between two writes; 0 for none. Without it, a log that does
- *     not wait for its device could finish before its first sync
- * @param waits whether to start writing only when all logs of the victim are {@link
- *     VictimProcess#release released}
+ * @param trap the file operation at which the log stops and waits to be killed, or null if the log does not stop. Must be null for a third-party log
+ * @param paceNs the minimum average interval between writes; 0 for no rate limit. Without a limit, a log that syncs in the background could write all its records before its first sync
+ * @param waits whether to delay writing until the parent {@link VictimProcess#release signals} all logs in the child JVM to start
  */
 record VictimTask(
     String directory,

@@ -5,11 +5,9 @@
  * <pre>
  * VictimProcess ── VictimTask ──▶ Victim (another JVM): recovers a log, reports its content, writes
  *       ▲                            │
- *       └───── acknowledgements ─────┘ each is sent at once; the kernel keeps what is in a pipe
+ *       └───── acknowledgements ─────┘ sent immediately, through a pipe that outlives the victim
  * </pre>
  *
- * <p>{@code KillLab} kills such victims. The JVM that recovers a log is also the next victim, so a
- * crash costs only one start. {@code VictimRunner} runs victims for the package {@code power}, and
- * collects their {@code AcknowledgementTimes}.
+ * <p>A victim is a child JVM that writes to logs until {@code KillLab} kills it. The JVM that then recovers the logs becomes the next victim, so each crash needs only one JVM start. {@code VictimRunner} runs the same child JVMs for the power loss tests, and records when each record was acknowledged ({@code AcknowledgementTimes}).
  */
 package org.ackmark.bench.crash.killed;

@@ -13,7 +13,7 @@ import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.Spread;
 
 /**
- * Aggregates crash test results for one combination of log, crash class and file system.
+ * Aggregates crash test results for one combination of log, kind of crash and file system.
  * Thread-safe.
  */
 public final class CrashTally {

@@ -19,15 +19,11 @@ import org.ackmark.wal.store.StoreRecord;
  * From the seed alone, any process can compute the record at an LSN and the store's content at that
  * point. Immutable.
  *
- * <p>Each record is a batch of one to three changes to a few keys, which reveals partly applied
- * batches. If a recovery truncates the log and writing continues, LSNs are used again. The new
- * records differ from the old ones ({@link #resumedAfter}), which reveals truncated records that
- * reappear.
+ * <p>Each record is a batch of one to three changes to a few keys, so that the test can detect a partly applied batch. If recovery truncates the log and writing continues, LSNs are reused. The new records differ from the old records with the same LSNs ({@link #resumedAfter}), so that the test can detect a truncated record that reappears.
  *
- * @param valueBytes largest size of most values. Below 8, each record is as small as a store can
- *     write it, and some records are equal
- * @param largeBytes largest size of the few large values; 0 for none
- * @param resumptions the LSNs after which writing was resumed, in order of time
+ * @param valueBytes the maximum size of an ordinary value. If this is less than 8, every record has the smallest size that the store can write, and some records are identical
+ * @param largeBytes the maximum size of the occasional large value; 0 disables large values
+ * @param resumptions the LSNs after which writing resumed following a recovery, in chronological order
  */
 public record RecordScript(long seed, int valueBytes, int largeBytes, List<Long> resumptions) {
   /** Few keys, so that most records of a log affect the store's content. */

@@ -6,9 +6,9 @@ import java.util.function.Supplier;
  * The result of recovering a log after a crash and verifying its records against the data written.
  * Lost acknowledged records are counted separately, by {@link StateVerdict}.
  *
- * @param lsn last record of the log; with a fault, a record up to which all are intact
- * @param detail description of the fault; empty without one
- * @param recoveryNs how long opening took
+ * @param lsn the last LSN of the recovered log. If verification failed, this is an LSN up to which all records are intact
+ * @param detail a description of the failure; empty if there was no failure
+ * @param recoveryNs the time taken to open and recover the log
  */
 public record RecoveryFinding(long lsn, ContentFault fault, String detail, long recoveryNs) {
   /** Marks the detail of a hole that lies between two records of one replay. */

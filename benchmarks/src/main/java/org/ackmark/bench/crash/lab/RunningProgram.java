@@ -3,7 +3,7 @@ package org.ackmark.bench.crash.lab;
 import java.util.Optional;
 
 /**
- * The progress of a log or driver that runs in a child process during disk fault injection. Not
+ * The progress of a log or user program that runs in a child process during disk fault injection. Not
  * thread-safe.
  */
 public interface RunningProgram {

@@ -18,7 +18,7 @@ import org.ackmark.wal.sim.SimDisk;
  * A log's files after a crash, saved with the settings needed to rerun recovery. Stored as a
  * directory that contains {@code state.json} and a {@code files} subdirectory. Immutable.
  *
- * @param neededLsn last record that must not be missing
+ * @param neededLsn the LSN up to which recovery must find every record
  */
 public record SavedState(TestedLog subject, RecordScript script, long neededLsn, String found) {
   private static final JsonMapper JSON =

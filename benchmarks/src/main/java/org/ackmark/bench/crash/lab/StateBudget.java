@@ -1,11 +1,9 @@
 package org.ackmark.bench.crash.lab;
 
 /**
- * Limits the crash testing of one log to a number of distinct crash states or a duration, whichever
- * is reached first. The duration is extended if a busy machine has tested too few states for a
- * verdict.
+ * Limits how long one log is crash-tested. Testing stops after a given number of distinct post-crash disk states or after a given time, whichever comes first. The time is extended if too few states have been tested for a verdict, as can happen on a busy machine.
  *
- * @param byClock whether the time is a fixed wall-clock time, even on a busy machine
+ * @param byClock whether the time limit is strict and is never extended
  */
 public record StateBudget(long states, long timeNs, boolean byClock) {
   private static final int MAX_TIMES = 4; // the time is extended at most by this factor

@@ -18,8 +18,8 @@ import org.ackmark.wal.store.StoreOptions;
  * Identifies the log under test in a crash test; {@link #spec} gives its full description. Stored
  * as JSON in saved crash states, so its fields must not change. Immutable.
  *
- * @param options the variant and its settings; ignored for a third-party log
- * @param foreignLog name of the provider of a third-party log; null for a variant
+ * @param options the variant and settings of Ackmark's own log; ignored for a third-party log
+ * @param foreignLog the provider name of a third-party log; null for Ackmark's own log
  */
 public record TestedLog(WalOptions options, String foreignLog) implements Lab.Subject {
   public static TestedLog of(WalOptions options) {

@@ -1,6 +1,6 @@
 /**
  * Classes shared by all crash test methods ("labs"). A lab writes a generated sequence of records
- * (the script) to a log and crashes it. It then compares the recovered log with the written and the
+ * (the script) to a log and crashes the log. The lab then compares the recovered log with the written and the
  * acknowledged records.
  *
  * <pre>
@@ -13,9 +13,8 @@
  *                                                            CrashTally ── row ──▶ CrashNotes
  * </pre>
  *
- * <p>The labs differ only in how the crash happens: {@code killed} kills processes, {@code power}
- * records the writes of a block device with a volatile cache and builds the states that it may have
- * after a crash, and {@code simulated} uses the simulated disk. The package {@code driver} produces
- * the same verdicts for other programs, whose drivers report what was written and what is found.
+ * <p>The labs differ only in how they cause the crash. The {@code killed} package kills processes. The {@code power} package records the writes to a block device with a volatile cache, and builds the disk images that a crash could leave. The {@code simulated} package uses a simulated in-memory disk.
+ *
+ * <p>The {@code driver} package applies the same checks to a user's program. A driver script reports which data the program wrote, and which data is present after recovery.
  */
 package org.ackmark.bench.crash.lab;

@@ -4,12 +4,11 @@ import java.util.List;
 import org.ackmark.results.crash.CrashClass;
 
 /**
- * One possible content of a block device after a crash: all writes recorded before the crash, minus
- * some unflushed parts. Only meaningful together with its {@link BlockTrace}. Immutable.
+ * One possible state of a block device after a crash. The state contains all writes recorded before the crash, except for some data that had not been flushed. The writes and flushes (events) are identified by their index in a {@link BlockTrace}. Immutable.
  *
- * @param shape rule by which the device lost data
- * @param from number of leading events that are certainly durable
- * @param cut first event after the crash
+ * @param shape the pattern of data loss, such as losing one write or all unflushed writes
+ * @param from the number of events at the start of the trace that are certainly durable
+ * @param cut the index of the first event that the crash prevented
  * @param dropped parts of writes that the device lost, in order
  */
 record CrashState(Shape shape, int from, int cut, List<Fragment> dropped) {

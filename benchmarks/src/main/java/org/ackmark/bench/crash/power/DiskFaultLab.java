@@ -18,13 +18,13 @@ import org.ackmark.results.crash.CrashClass;
 
 /**
  * Tests logs and programs on a real file system that fills up, or whose device fails or stalls.
- * After the fault is cleared, they must recover all data that their guarantee covers. Has the same
+ * After the fault is cleared, the log or program must recover all data that its durability guarantee covers. Has the same
  * system requirements as {@link PowerLab}.
  *
- * @param fault a class for which {@link CrashClass#isFault} holds
- * @param budget budget for each subject
- * @param folder the lab's own directory, which it creates and deletes
- * @param failed directory for states in which a subject violated its guarantee; need not exist
+ * @param fault the kind of disk fault; {@link CrashClass#isFault} must be true
+ * @param budget limits the number of faults and the test duration for each log or program
+ * @param folder the working directory, which the test creates and afterwards deletes
+ * @param failed the directory in which the disk contents of failed tests are saved; need not exist
  */
 public record DiskFaultLab(
     CrashClass fault, long seed, StateBudget budget, FileSystemLike spec, Path folder, Path failed)

@@ -18,10 +18,10 @@ import org.ackmark.results.crash.Diagnosis;
 /**
  * One recorded run of a crash test driver: its operations, system calls and block I/O trace.
  *
- * @param testedFs the file system before the run, with what the driver had prepared
- * @param held values by key that the driver had prepared
- * @param lateNs how late its acknowledgements may have been read on a busy machine
- * @param calls its file calls in the test directory, which go on for a moment after the cut
+ * @param testedFs the file system before the run, including the files from the driver's prepare step
+ * @param held the keys and values that existed after the prepare step
+ * @param lateNs the maximum delay with which the test may have read an acknowledgement on a busy machine
+ * @param calls the driver's system calls on files in the test directory, including calls made shortly after the simulated power loss
  */
 record DriverRun(
     Driver driver,

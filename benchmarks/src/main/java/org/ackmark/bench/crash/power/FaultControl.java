@@ -11,9 +11,7 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashControl;
 
 /**
- * The control experiment for disk fault injection. It runs a program that syncs each record but
- * acknowledges it even if the sync fails or hangs. The program loses data only if the injected
- * fault takes effect.
+ * A control experiment that verifies that disk fault injection works. The experiment runs a deliberately incorrect program, which syncs each record but acknowledges the record even if the sync fails or hangs. This program loses data only if the injected fault takes effect.
  */
 final class FaultControl {
   /** A file system hides many failures: it repeats a write, or has a second copy. */

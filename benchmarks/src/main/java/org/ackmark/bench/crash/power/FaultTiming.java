@@ -9,15 +9,17 @@ import org.ackmark.results.crash.CrashClass;
  * run of the same program. Immutable.
  *
  * <pre>
- * class  moment                                  lasts
- * full   the start, with 0 to all it needs left  until the program reports an error
- * full   after any acknowledgement               the same, but at most 10 ms, 100 ms or 1 s
- * eio    any write, or any flush                 that one request
- * stall  any write or flush                      some seconds
+ * fault      begins                        ends
+ * full disk  at the start, with a random   when the program reports an error
+ *            amount of space still free
+ * full disk  after any acknowledgement     when the program reports an error, or after
+ *                                          a timeout of 10 ms, 100 ms or 1 s
+ * I/O error  at any write or flush         after that one request
+ * stall      at any write or flush         after a few seconds
  * </pre>
  *
  * @param acknowledgements number of acknowledgements in the fault-free run
- * @param writtenBytes how much the device received, which is more than the space that it needed
+ * @param writtenBytes the bytes written to the device in the fault-free run; used as an upper bound on the disk space that the program needs
  * @param stallNs the length of a stall
  */
 record FaultTiming(

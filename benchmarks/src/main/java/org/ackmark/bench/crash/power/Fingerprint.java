@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Hashes the disk content of each crash state of a block trace without building the disk image. The
- * hash is a sum of sector hashes, each mixed with the sector's position. States must be requested
+ * Computes a hash of the disk contents after a simulated crash. The hash is derived from the block I/O trace, without building the disk image. The
+ * hash is a sum of sector hashes, each mixed with the sector's position. Crashes must be hashed
  * in chronological order. Not thread-safe.
  */
 final class Fingerprint {

@@ -13,9 +13,9 @@ import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.wal.Guarantee;
 
 /**
- * Records successive runs of a log for power loss tests. Every second run resumes from a crash of
+ * Records successive runs of a log for power loss tests. Every second run starts from the disk contents left by a crash of
  * the previous run, and every third run includes a process kill. Half of the runs include records
- * larger than a segment, which makes their crash states several times larger and slower to check.
+ * larger than a log segment. The disk images of these runs are several times larger than the others, and take longer to check.
  * Not thread-safe.
  */
 final class LogRuns implements FaultedRuns {

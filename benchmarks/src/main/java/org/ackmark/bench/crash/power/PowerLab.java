@@ -23,11 +23,11 @@ import org.ackmark.bench.process.DirectoryTrees;
  * device that discards unflushed writes. See {@link
  * org.ackmark.bench.machine.device.LabRequirements} for the system requirements.
  *
- * @param seed seed for the records and the selection of states; threads may run in another order
- * @param budget budget for each log
+ * @param seed determines the records and the choice of crashes, but not the thread scheduling
+ * @param budget limits the number of crashes and the test duration for each log
  * @param spec the file system to create
- * @param folder the lab's own directory, which it creates and deletes
- * @param failed directory for states in which a log violated its guarantee; need not exist
+ * @param folder the working directory, which the test creates and afterwards deletes
+ * @param failed the directory in which the disk contents of failed tests are saved; need not exist
  */
 public record PowerLab(long seed, StateBudget budget, FileSystemLike spec, Path folder, Path failed)
     implements Lab<TestedLog> {

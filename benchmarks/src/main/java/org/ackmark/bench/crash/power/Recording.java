@@ -14,10 +14,9 @@ import org.ackmark.bench.machine.device.PagedImage;
 /**
  * A virtual block device with a volatile write cache that records all writes and flushes in order.
  *
- * <p>The time of each event is taken before the kernel gets its answer, so anything that was
- * acknowledged earlier must survive a crash before that event. A flush takes time, as on a real
- * device, and does not cover writes that arrive meanwhile. The device works until a {@link Defect}
- * begins or a {@link Gate} interferes. Thread-safe.
+ * <p>Each request is timestamped before the device replies to the kernel. A commit that was acknowledged before that timestamp cannot depend on the request, and so must survive a crash just before the request.
+ *
+ * <p>As on a real device, a flush takes time and does not cover writes that arrive during the flush. Tests can inject faults through a {@link Defect} or a {@link Gate}. Thread-safe.
  */
 final class Recording implements BlockImage {
   /** The block request types other than reads. */

@@ -26,8 +26,7 @@ import org.ackmark.bench.machine.device.PagedImage;
 import org.ackmark.results.crash.FailingState;
 
 /**
- * A compressed file that reproduces a failed crash test. It contains the durable device content,
- * the later writes, and which of them were lost. A seed alone cannot reproduce a failure, because
+ * A compressed file that reproduces a failed crash test. The file contains the flushed contents of the device, the writes issued since the last flush, and a list of the writes that the crash lost. A seed alone cannot reproduce a failure, because
  * kernel thread scheduling is not deterministic. Immutable.
  */
 public record Reproducer(Note note, BlockTrace trace) {

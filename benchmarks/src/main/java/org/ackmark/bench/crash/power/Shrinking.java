@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds a smallest set of items that causes a failure, by delta debugging (Zeller and Hildebrandt,
+ * Finds a minimal set of items that causes a failure, by delta debugging (Zeller and Hildebrandt,
  * 2002). Has no side effects apart from running the trials.
  */
 final class Shrinking {

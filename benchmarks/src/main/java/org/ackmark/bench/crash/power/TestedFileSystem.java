@@ -15,8 +15,8 @@ import org.ackmark.bench.machine.device.PagedImage;
 /**
  * The file system on which a crash test runs: its type, mount options and initial disk image.
  *
- * @param mountOptions options as after {@code mount -o}
- * @param empty image of a device with the file system, which contains only an empty directory
+ * @param mountOptions the mount options, in the syntax of {@code mount -o}
+ * @param empty the disk image of the formatted file system, which contains only an empty directory
  */
 record TestedFileSystem(FileSystemType type, String mountOptions, PagedImage empty) {
   /** The log's directory on each file system. */

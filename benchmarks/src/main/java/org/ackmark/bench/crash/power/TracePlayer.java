@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import org.ackmark.bench.machine.device.PagedImage;
 
 /**
- * Builds post-crash disk images by replaying a block I/O trace. This is cheap if the crashes are
+ * Builds post-crash disk images by replaying a block I/O trace. Building is fast if the images are
  * requested in chronological order. Thread-safe.
  */
 final class TracePlayer {

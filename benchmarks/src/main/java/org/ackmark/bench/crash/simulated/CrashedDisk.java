@@ -9,9 +9,8 @@ import org.ackmark.wal.sim.SimDisk;
  * A simulated disk after a crash, and the log records that recovery must find on it.
  *
  * @param ackedLsn last record acknowledged before the crash
- * @param safeLsn last record that must exist whatever the log guarantees, because the log had
- *     reported it as durable, or returned it after an earlier crash
- * @param writtenLsn last record that must exist if only the process crashed
+ * @param safeLsn the LSN up to which records must survive regardless of the log's durability guarantee, because the log had reported them as durable or had recovered them after an earlier crash
+ * @param writtenLsn the LSN up to which records must survive a process crash
  * @param depth number of earlier crashes
  */
 record CrashedDisk(

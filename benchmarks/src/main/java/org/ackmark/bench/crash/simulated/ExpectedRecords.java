@@ -15,7 +15,7 @@ import org.ackmark.wal.sim.SimDisk;
 /**
  * Tracks a log's written and acknowledged records, against which every simulated crash is checked.
  * Also simulates the loss of all unsynced data just after each acknowledgement, because such
- * crashes expose violations soonest. Thread-safe.
+ * crashes are the quickest way to expose a premature acknowledgement. Thread-safe.
  */
 final class ExpectedRecords implements CrashWorkload.Ledger {
   private static final int CLAIMS_CHECKED_IN = 4; // one in this many crashes

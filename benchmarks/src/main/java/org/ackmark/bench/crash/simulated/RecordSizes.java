@@ -9,12 +9,12 @@ import org.ackmark.bench.crash.lab.TestedLog;
  * a few huge records, which must be written, synced and copied in parts. Others keep many tiny
  * records in flight. Immutable.
  *
- * @param valueBytes largest size of most values
- * @param largeBytes largest size of the few large values; 0 for none
- * @param incarnations largest number of incarnations, each from an opening to a crash or a close
- * @param records largest number of records in an incarnation
- * @param shortened whether most incarnations have fewer records, but more demanding callers
- * @param rarer factor by which crashes are rarer, because each takes longer to check
+ * @param valueBytes the maximum size of an ordinary value
+ * @param largeBytes the maximum size of the occasional large value; 0 disables large values
+ * @param incarnations the maximum number of cycles in which the log is opened, written to, and then crashed or closed
+ * @param records the maximum number of records written in one cycle
+ * @param shortened whether a cycle may write fewer records than the maximum, with writer threads that use the log in more demanding ways
+ * @param rarer the factor by which the frequency of simulated crashes is reduced, for tests in which each crash takes long to check
  */
 record RecordSizes(
     int valueBytes,

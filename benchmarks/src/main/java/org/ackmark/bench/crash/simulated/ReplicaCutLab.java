@@ -24,12 +24,10 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Measures what replicated logs lose when some of their replicas lose power. The real log runs
- * under load on simulated disks, which discard all unsynced data.
+ * Measures how many acknowledged records a replicated log loses when some of its replicas lose power. The production code runs under load on simulated disks, which discard all unsynced data at the power loss.
  *
- * @param seed determines the crash points and the disk and network delays, but threads may run in
- *     another order
- * @param timeNs the time for all cases together; each gets a few cuts even if that takes longer
+ * @param seed determines the crash points and the disk and network delays, but not the thread scheduling
+ * @param timeNs the total time for all test cases. Every case is tested with at least a few power losses, even if this time is exceeded
  */
 public record ReplicaCutLab(long seed, long timeNs) {
   /** More than the CPU count, because a cut mostly waits for syncs and messages. */

@@ -23,8 +23,7 @@ import org.ackmark.wal.sim.SimDisk;
  * latency of each disk and network link, and the acknowledgement that triggers the power loss.
  * Single use.
  *
- * <p>A leader needs only W replicas, and the others may be any distance behind. This rarely happens
- * by chance in a short run, so a <em>lagging</em> run disconnects them for the last few records.
+ * <p>A commit needs only a write quorum of W replicas, so the remaining replicas may lag arbitrarily far behind. Such a lag rarely arises by chance in a short run. The {@code lagging} option therefore disconnects the remaining replicas while the last few records are written.
  */
 final class ReplicaLoad {
   private static final int IN_FLIGHT = 64;

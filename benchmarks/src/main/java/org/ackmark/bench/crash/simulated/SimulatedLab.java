@@ -29,9 +29,9 @@ import org.ackmark.wal.WalOptions;
 /**
  * Crash-tests logs on simulated disks, using two threads per CPU.
  *
- * @param seed gives the same tests at first, but threads may run in another order
- * @param budget budget for each log
- * @param failed directory for states in which a log violated its guarantee; need not exist
+ * @param seed determines the random choices. Runs with the same seed start alike, but may diverge because thread scheduling varies
+ * @param budget limits the number of crashes and the test duration for each log
+ * @param failed the directory in which the files of failed tests are saved; need not exist
  */
 public record SimulatedLab(long seed, StateBudget budget, Path failed) implements Lab<TestedLog> {
   /** The name of the disk model in results. The model allows any order of writes. */

@@ -29,7 +29,7 @@ import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.LogOpener;
 
 /**
- * Runs the numbered replicas of a replicated log in this process, using the production code on
+ * Runs the replicas of a replicated log in this process, using the production code on
  * simulated disks. Not thread-safe, except for {@code disconnect}.
  */
 final class SimulatedReplicas implements Closeable {

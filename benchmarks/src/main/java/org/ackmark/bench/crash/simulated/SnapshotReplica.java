@@ -13,10 +13,10 @@ import org.ackmark.wal.store.SnapshotCopies;
 /**
  * Crash-tests snapshot transfer to a lagging replica, which receives the store's newest snapshot
  * instead of the missing records. A completely received snapshot must survive any crash, because
- * the sender then deletes those records. Not thread-safe; single use.
+ * the sender then deletes the records that the snapshot replaces. Not thread-safe; single use.
  *
  * @param script the records of the store
- * @param random guarded by this
+ * @param random the source of random choices; guarded by this object's lock
  * @param disk an empty disk
  */
 record SnapshotReplica(

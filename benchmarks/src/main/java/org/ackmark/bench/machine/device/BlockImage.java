@@ -9,9 +9,9 @@ import java.nio.ByteBuffer;
  *
  * <p>Methods are called concurrently. Offsets and lengths are multiples of 512 and lie within the
  * device. The kernel blocks until each call returns, so an implementation must not access files on
- * the device or wait for a thread that does. An {@link IOException} reaches the file system as EIO,
- * a {@link org.ackmark.wal.io.NoSpaceException} as ENOSPC, an {@link
- * java.io.InterruptedIOException} as EINTR.
+ * the device or wait for a thread that accesses them.
+ *
+ * <p>An {@link IOException} is normally reported to the file system as EIO. A {@link org.ackmark.wal.io.NoSpaceException} is reported as ENOSPC, and an {@link java.io.InterruptedIOException} is reported as EINTR.
  */
 public interface BlockImage {
   /** Returns the device's size, which never changes. */

@@ -14,7 +14,7 @@ import java.util.List;
  * A contiguous byte range of a file and its offset on the block device. On btrfs, the offset is a
  * logical file system address, not a device address.
  *
- * @param unwritten whether it is only allocated, and reads as zeros
+ * @param unwritten whether the range is allocated but not yet written, and therefore reads as zeros
  */
 public record Extent(long fileOffset, long deviceOffset, long lengthBytes, boolean unwritten) {
   // The request, the structures and the flags are those of linux/fiemap.h, on all CPUs.

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * The mkfs options that reproduce the features of an existing file system, parsed from the output
  * of a tool such as {@code dumpe2fs}.
  *
- * @param differences features that a small image on one device can't have
+ * @param differences the features that cannot be reproduced on a small, single-device test image
  */
 record FileSystemFeatures(List<String> makeOptions, List<String> differences) {
   /**
@@ -40,7 +40,7 @@ record FileSystemFeatures(List<String> makeOptions, List<String> differences) {
     List<String> differences = new ArrayList<>();
     if (!features.contains("has_journal")) {
       differences.add(
-          "the lack of a journal: a crash could destroy a test image that has no journal");
+          "the lack of a journal, because a crash could destroy a test image without one");
     }
     if (field(output, "Journal device").isPresent()) {
       differences.add("the external journal device");

@@ -15,8 +15,8 @@ import org.ackmark.bench.machine.MeasuredDirectory;
  * The mkfs and mount options for a small test file system that mimics the file system of a given
  * directory, so that crash tests match the user's setup.
  *
- * @param makeOptions for {@link FileSystemType#make}
- * @param mountOptions for {@link MountedFileSystem#mount}
+ * @param makeOptions the options to pass to {@link FileSystemType#make}
+ * @param mountOptions the options to pass to {@link MountedFileSystem#mount}
  * @param differences the properties that could not be copied, each as a phrase for the user
  */
 public record FileSystemLike(

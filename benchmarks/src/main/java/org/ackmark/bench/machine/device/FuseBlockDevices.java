@@ -12,8 +12,7 @@ import java.nio.file.Path;
  * </pre>
  *
  * <p>Open one instance per process. Thread-safe. Only other processes may access files on these
- * devices. A page fault on such a file in this JVM could deadlock, because a safepoint stops the
- * FUSE server threads.
+ * devices. If a thread of this JVM took a page fault on such a file, the JVM could deadlock. The faulting thread would wait for the FUSE server threads, which a JVM safepoint may have stopped.
  */
 public final class FuseBlockDevices implements AutoCloseable {
   private final String owner = MountOwner.self().text();

@@ -14,11 +14,7 @@
  * MemoryDevice} records nothing and is far faster. It is used to mount the post-crash disk images
  * built from a recording, so that recovery can run in this process.
  *
- * <p>Mounting a clean image in memory, opening four files, writing and syncing one, and unmounting
- * takes 1.5 ms on ext4, 3.1 ms on btrfs and 4.4 ms on xfs, on two idle cores with Linux 6.18. Most
- * of that time is spent waiting for kernel threads, so more threads than cores help. {@link
- * MountedFileSystem#shutDown} makes the unmount slower, not faster. Replacing 12 MiB of contents
- * takes 4 ms of CPU time for the comparison.
+ * <p>A typical cycle mounts a clean in-memory image, opens four files, writes and syncs one file, and unmounts the image. On two idle cores with Linux 6.18, this cycle takes 1.5 ms on ext4, 3.1 ms on btrfs and 4.4 ms on xfs. Most of that time is spent waiting for kernel threads, so using more threads than cores increases throughput. Calling {@link MountedFileSystem#shutDown} first makes the unmount slower, not faster. Loading another image requires comparing it with the device's current contents, which takes 4 ms of CPU time for 12 MiB.
  *
  * <p>Devices and mounts are removed when their process exits. If the process is killed, the next
  * run identifies the leftovers by their {@link MountOwner} name and removes them.

@@ -73,8 +73,7 @@ final class DeviceChecks {
       return Symptom.warning(
           WRITE_CACHE + ": unknown",
           "no queue/write_cache",
-          "ask the vendor whether the device has a volatile cache, and whether the cache survives a"
-              + " power loss");
+          "ask the vendor whether the device has a volatile cache, and whether the cache survives a power loss");
     }
     String evidence =
         s.disks().stream()
@@ -93,8 +92,7 @@ final class DeviceChecks {
         : Symptom.warning(
             "the kernel sends no flushes to the device because write_cache is set to write through",
             evidence,
-            "make sure that queue/write_cache was not set by hand, or that the cache survives a"
-                + " power loss");
+            "make sure that queue/write_cache was not set by hand, or that the cache survives a power loss");
   }
 
   private static Symptom scheduler(ExaminedMachine s) {
@@ -106,7 +104,7 @@ final class DeviceChecks {
         ? Symptom.warning(
             "the I/O scheduler delays writes to share the disk fairly",
             evidence,
-            "echo none (or mq-deadline) into /sys/block/DEVICE/queue/scheduler")
+            "write 'none' or 'mq-deadline' to /sys/block/DEVICE/queue/scheduler")
         : Symptom.fine("I/O scheduler", evidence.isEmpty() ? "device unknown" : evidence);
   }
 
@@ -118,7 +116,7 @@ final class DeviceChecks {
   private static Symptom throttled(ExaminedMachine s) {
     List<String> limits = s.machine().cgroup().ioMax();
     return limits.isEmpty()
-        ? Symptom.fine("no limit on I/O", "none in io.max or blkio.throttle")
+        ? Symptom.fine("no limit on I/O", "no limit is set in io.max or blkio.throttle")
         : Symptom.warning(
             "a cgroup limits disk I/O",
             String.join("; ", limits),

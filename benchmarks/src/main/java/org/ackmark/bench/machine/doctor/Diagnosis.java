@@ -9,9 +9,8 @@ import org.ackmark.results.Finding.Severity;
  * The results of the {@code ackmark doctor} checks, which determine whether a machine is suitable
  * for benchmarking.
  *
- * @param findings one finding per check, ordered by ID; only the prerequisite checks are included
- *     if any of them fails
- * @param strict whether warnings also block the benchmark
+ * @param findings one finding per check, ordered by ID. If a prerequisite check fails, the list contains only the prerequisite checks
+ * @param strict whether warnings also prevent the benchmark from running
  */
 public record Diagnosis(List<Finding> findings, boolean strict) {
   public List<Finding> of(Severity severity) {

@@ -21,7 +21,7 @@ import org.ackmark.results.Finding;
 import org.ackmark.results.environment.Environment;
 
 /**
- * Checks whether a machine and a directory are suitable for benchmarking. The checks block for a
+ * Checks whether a machine and a directory are suitable for benchmarking. The checks take a
  * few seconds.
  */
 public final class Doctor {

@@ -61,7 +61,7 @@ final class MachineChecks {
   private static Symptom processorLimit(ExaminedMachine s) {
     Double cpus = s.machine().cgroup().cpus();
     if (cpus == null) {
-      return Symptom.fine("no CPU quota", "none in cpu.max or cpu.cfs_quota_us");
+      return Symptom.fine("no CPU quota", "no quota is set in cpu.max or cpu.cfs_quota_us");
     }
     return Symptom.warning(
         "a cgroup CPU quota is set: threads stall when the quota is used up",
@@ -90,8 +90,7 @@ final class MachineChecks {
         .map(on ->
             on.equals(true)
                 ? Symptom.note(
-                    "turbo boost is on: the CPU frequency varies with temperature and the load on"
-                        + " other cores",
+                    "turbo boost is on: the CPU frequency varies with temperature and the load on other cores",
                     "intel_pstate/no_turbo or cpufreq/boost",
                     "disable turbo boost to detect differences of a few per cent")
                 : Symptom.fine("turbo boost is off", "intel_pstate/no_turbo or cpufreq/boost"))
@@ -109,7 +108,7 @@ final class MachineChecks {
         : Symptom.warning(
             "the hypervisor gives CPU time to other virtual machines",
             evidence,
-            "use a dedicated machine, or repeat the measurement more often (more blocks)");
+            "use a dedicated machine, or repeat the measurement more often");
   }
 
   private static Symptom stalls(ExaminedMachine s) {
@@ -122,8 +121,7 @@ final class MachineChecks {
         ? Symptom.warning(
             "the machine stalls under load, which can dominate p99 commit latency",
             evidence,
-            "check for a CPU quota on the container or host; syncing less often may avoid"
-                + " throttling")
+            "check for a CPU quota on the container or host; syncing less often may avoid throttling")
         : Symptom.fine("the machine does not stall under load", evidence);
   }
 

@@ -98,7 +98,7 @@ final class NetworkChecks {
             slow.stream()
                 .map(each -> each.name() + " " + each.speedMbps() + " Mbit/s")
                 .collect(Collectors.joining(", ")),
-            "check cable and switch, unless the link is meant to be slow");
+            "check the cable and the switch, unless the link is meant to be slow");
   }
 
   private static Symptom errors(ExaminedMachine s) {
@@ -107,7 +107,7 @@ final class NetworkChecks {
         ? Symptom.warning(
             "network packets are being corrupted, which causes retransmissions",
             errors + " errors during the check",
-            "check cable, port and driver")
+            "check the cable, the port and the driver")
         : Symptom.fine("no network errors during the check", "statistics/*_errors");
   }
 

@@ -2,8 +2,10 @@
  * Checks whether a machine and a directory are suitable for benchmarking ({@code ackmark doctor}).
  *
  * <pre>
- *   Doctor ── a rule for each id ── ExaminedMachine (facts, options, DirectoryTrials) ──▶ Symptom ──▶ Finding
- *   WorkDirectory   claims the directory, and cleans up what a killed run left there
+ * ExaminedMachine  holds the machine details, the options and the I/O test results
+ * Doctor           applies each check to the ExaminedMachine
+ * Symptom          is the result of one check, and is stored as a Finding
+ * WorkDirectory    locks the data directory, and deletes the files left by a killed run
  * </pre>
  *
  * <p>Each check is a pure function of the collected machine data. {@link Diagnosis} holds and

@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Attributes each slow commit to a cause, such as a pause, a log segment switch or disk I/O. A
- * cause applies if it covers at least half of the time from the commit's scheduled start to its
- * acknowledgement. Pauses inflate sync latency, so paused time is not counted as disk time. Disk
- * waits during a segment switch count towards the switch. If no cause applies, the commit is
- * classified as sent late, queued behind other records, or unknown. Immutable.
+ * Attributes each slow commit to a cause, such as a process pause, a log segment switch or disk I/O. A cause is chosen if it accounts for at least half of the commit's latency, measured from the scheduled start to the acknowledgement. Immutable.
+ *
+ * <p>Causes can overlap. Time during which the process was paused counts only as a pause, even if a sync was in progress. Time spent waiting for the disk during a segment switch counts as part of the switch.
+ *
+ * <p>If none of these causes is chosen, the class checks whether the load generator sent the commit late, or whether the commit was queued behind other records. Otherwise the cause is reported as unknown.
  */
 final class Attribution {
   /** A commit that spans many more calls than this waited for the records in front of it. */

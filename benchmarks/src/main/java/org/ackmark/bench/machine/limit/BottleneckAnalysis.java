@@ -89,7 +89,7 @@ final class BottleneckAnalysis {
     // Records in front of a commit prove no queue while it also waits for what was not measured.
     SlowCommits known = log.seenWhole() ? slow : slow.withoutQueue();
     String waits =
-        "The %s that took %s or more, by cause: %s."
+        "Causes of delay for the %s that took %s or more: %s."
             .formatted(
                 Quantities.count(slow.count(), "commit"),
                 Quantities.time(slow.fromNs()),
@@ -139,8 +139,7 @@ final class BottleneckAnalysis {
     return new Limit(
         Cause.CPU_QUOTA,
         "A cgroup quota limits this process" + allowed + ", and withheld " + withheld + ".",
-        "Raise the CPU quota, or use less CPU: a group commit delay reduces syncs and thread"
-            + " wake-ups.");
+        "Raise the CPU quota, or use less CPU: a group commit delay reduces syncs and thread wake-ups.");
   }
 
   private Limit pausedMachine() {
@@ -157,8 +156,7 @@ final class BottleneckAnalysis {
     return new Limit(
         Cause.PAUSED_MACHINE,
         (stood + stolen).strip(),
-        "The host may be enforcing a CPU quota. Try fewer syncs (a group commit delay) or dedicated"
-            + " CPUs.");
+        "The host may be enforcing a CPU quota. Try fewer syncs (a group commit delay) or dedicated CPUs.");
   }
 
   private Limit collections() {
@@ -201,8 +199,7 @@ final class BottleneckAnalysis {
   private static Limit unseen() {
     return new Limit(
         Cause.UNKNOWN,
-        "Most of the slow commits waited for something that is not measured, such as other"
-            + " replicas.",
+        "Most of the slow commits waited for something that is not measured, such as other replicas.",
         null);
   }
 

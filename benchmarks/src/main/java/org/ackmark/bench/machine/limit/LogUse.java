@@ -3,14 +3,13 @@ package org.ackmark.bench.machine.limit;
 /**
  * The I/O load that a write-ahead log put on its disk during a measurement. Immutable.
  *
- * @param bytesPerSecond bytes that it wrote, with headers and padding; 0 if not known
- * @param busyShare share of the time that it spent in writes and syncs
- * @param medianSyncNs null if the syncs were not timed, or too few
- * @param maxCallNs the longest write or sync; null if they were not timed
- * @param smallSyncNs median time of a small write and its sync before the measurement; null if not
- *     known
+ * @param bytesPerSecond the log's write rate, including headers and padding; 0 if not known
+ * @param busyShare the fraction of the time that the log spent in writes and syncs
+ * @param medianSyncNs the median sync latency; null if syncs were not timed or there were too few syncs
+ * @param maxCallNs the duration of the longest write or sync; null if these calls were not timed
+ * @param smallSyncNs the median latency of a small synced write, determined before the measurement; null if not known
  * @param commitsWait whether an acknowledgement waits for a sync
- * @param mapped whether the log writes to a memory-mapped file, where a sync can write whole folios
+ * @param mapped whether the log writes to a memory-mapped file, in which case a sync can write whole folios (groups of pages)
  * @param seenWhole false if commits also wait for something unmeasured, such as other replicas
  */
 public record LogUse(

@@ -10,13 +10,12 @@ import org.ackmark.results.Limit;
 /**
  * The CPU usage, disk usage and pauses observed during a measurement. Immutable.
  *
- * @param pauses the pauses by kind; a kind that was not looked for is absent
- * @param throttledNs time that a CPU quota withheld, summed over the CPUs
- * @param lostCpuPercent share of the requested CPU time that the hypervisor or a quota took; null
- *     if not known
- * @param usedCpus CPUs that the measured processes kept busy on average; null if not known
- * @param cpus CPUs that they could use
- * @param cpuQuota CPUs that the cgroup allows; null if it sets no limit
+ * @param pauses the pauses, grouped by cause; causes that were not monitored have no entry
+ * @param throttledNs the time for which a CPU quota throttled the process, summed over all CPUs
+ * @param lostCpuPercent the percentage of the requested CPU time that was lost to hypervisor steal or quota throttling; null if not known
+ * @param usedCpus the average number of CPUs that the measured processes kept busy; null if not known
+ * @param cpus the number of CPUs available to those processes
+ * @param cpuQuota the cgroup's CPU quota, as a number of CPUs; null if there is no quota
  * @param device null if device write counters are unavailable
  */
 public record MachineUse(

@@ -14,7 +14,7 @@ import org.ackmark.results.Quantities;
  * <p>The counts are derived from one {@link Span} per commit. The span's {@code note} field holds
  * the number of records queued ahead of the commit, or {@link #SENT_LATE}.
  *
- * @param fromNs response time from which a commit counted as slow
+ * @param fromNs the response time at or above which a commit counts as slow
  */
 public record SlowCommits(long fromNs, Map<Wait, Long> byWait) {
   /** The note of a commit that waited longer for its sender than for the log. */

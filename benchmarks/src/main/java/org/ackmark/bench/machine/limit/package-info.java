@@ -3,12 +3,12 @@
  * run.
  *
  * <pre>
- *   MachineWatch ── PauseMeter, the kernel's counters ──&gt; MachineUse ─┐
- *   the log's calls to the device ──────────────────────&gt; LogUse ─────┼─&gt; Limits ── DeviceBottleneck
- *   Attribution of the slowest commits ─────────────────&gt; SlowCommits ┘
+ * MachineWatch (pauses, kernel counters) ──▶ MachineUse ──┐
+ * the log's writes and syncs ──────────────▶ LogUse ──────┼─▶ BottleneckAnalysis
+ * Attribution of the slowest commits ──────▶ SlowCommits ─┘     └── DeviceBottleneck
  * </pre>
  *
- * <p>Pauses inflate sync latency, so machine and JVM pauses are checked before the disk. If the
+ * <p>A pause of the machine or the JVM makes syncs appear slow, so the analysis rules out pauses before it considers the disk. If the
  * metrics match no cause, the bottleneck is reported as unknown.
  */
 package org.ackmark.bench.machine.limit;

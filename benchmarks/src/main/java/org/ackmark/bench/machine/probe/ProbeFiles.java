@@ -11,9 +11,7 @@ import org.ackmark.wal.io.ForeignFunctions;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * Manages the disk probe's test files: one reusable zero-filled file, and a new file for each time
- * slice that tests appends or preallocated blocks. All files are deleted together at the end,
- * because deletion causes disk I/O.
+ * Manages the disk probe's test files. Overwrite tests share one zero-filled file. Tests that append or write to preallocated space get a new file for each time slice. No file is deleted until the probe ends, because deletion causes disk I/O that would disturb the measurement.
  */
 final class ProbeFiles implements AutoCloseable {
   private static final String PREFIX = "probe-";

@@ -11,7 +11,7 @@ import org.ackmark.results.latency.PackedHistogram;
 /**
  * The results of a long-running disk probe ({@link SustainedProbe}) as a time series. Immutable.
  *
- * @param intervals at least one
+ * @param intervals the results for each time interval; never empty
  */
 public record ProbeSeries(List<Interval> intervals) {
   /** Drift is taken between this many parts of a range, as between the rounds of a short probe. */

@@ -5,9 +5,9 @@
  * <pre>
  *   Probe ── ProbePlan ── Setting (ProbeMethod × size × depth)
  *      ├──── PointRun ── WriteLoop ── LogFile (the log's own system calls)
- *      └──── SustainedProbe ── ProbeSeries (the same rounds for a given time)
- *   Floor     one setting, measured in slices that can alternate with a log's slices
- *   MixedProbe ── WriteStream ── StreamWriter (several files at once, at given rates or flat out)
+ *      └──── SustainedProbe ── ProbeSeries (repeats the probe for a given time)
+ *   Floor     measures one Setting in time slices, which can alternate with a log benchmark
+ *   MixedProbe ── WriteStream ── StreamWriter (several files at once, paced or at full speed)
  * </pre>
  *
  * <p>Every return code is checked: a failed write or sync ends the probe.

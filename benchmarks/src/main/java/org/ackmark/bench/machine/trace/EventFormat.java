@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
  * The binary layout of one type of kernel trace event, parsed from its tracefs {@code format} file.
  * Immutable.
  *
- * @param id the number in the first two bytes of each event
- * @param fields its fields in their order, without those that all events have
+ * @param id the event type ID, which is stored in the first two bytes of each event
+ * @param fields the event's fields in order, excluding the fields common to all event types
  */
 record EventFormat(String name, int id, List<Field> fields) {
   private static final Pattern HEAD = Pattern.compile("name: (\\w+)\nID: (\\d+)\n");

@@ -7,15 +7,14 @@ import java.util.Set;
  * never included. Stored as JSON with saved crash-test disk images. Immutable.
  *
  * @param name name of the system call, such as {@code pwrite64}
- * @param path name of the file when the call was made, or its last name if it had none any more;
- *     empty if the call concerns no single file
+ * @param path the file's path at the time of the call, or its last path if the file had been deleted; empty if the call does not apply to one particular file
  * @param newPath the name that a rename or a hard link gives the file; otherwise empty
  * @param file ID of the file or directory, stable across renames and links, and never reused; 0 if
  *     the call concerns no single file
  * @param offset start of the affected byte range, or {@link #UNKNOWN}
  * @param length length of the affected byte range, or {@link #UNKNOWN}
- * @param startNs when it began, on the clock of {@link System#nanoTime}
- * @param endNs when it returned, on the same clock
+ * @param startNs the time at which the call began, on the clock of {@link System#nanoTime}
+ * @param endNs the time at which the call returned, on the same clock
  * @param thread the kernel's ID of the calling thread
  * @param result return value, or the negated errno on failure
  */

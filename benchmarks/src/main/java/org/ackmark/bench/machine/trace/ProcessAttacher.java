@@ -11,8 +11,7 @@ import org.ackmark.bench.machine.trace.RunningProcess.Target;
 
 /**
  * Registers an already running process with a {@link CallResolver}, by reading its open files and
- * memory mappings from {@code /proc}. Older trace events may still arrive afterwards. Replaying
- * them is harmless, because they lead to the same state.
+ * memory mappings from {@code /proc}. Trace events that occurred before {@code /proc} was read may still arrive afterwards. Applying these events is harmless, because they lead to the state that was already read.
  *
  * @param listener receives the process's deleted files, writable mappings and asynchronous I/O
  *     queues

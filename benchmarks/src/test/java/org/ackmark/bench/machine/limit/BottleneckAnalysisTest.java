@@ -194,8 +194,8 @@ class BottleneckAnalysisTest {
   @Test
   void shouldNotBlameTheQueueWhileTheLimitIsUnknown() {
     SlowCommits slow = new SlowCommits(MS, Map.of(Wait.QUEUE, 90L, Wait.UNKNOWN, 10L));
-    assertTrue(limits().ofSlowCommits(slow).evidence().contains("by cause: queue 90, unknown 10."));
+    assertTrue(limits().ofSlowCommits(slow).evidence().contains("or more: queue 90, unknown 10."));
     seenWhole = false;
-    assertTrue(limits().ofSlowCommits(slow).evidence().contains("by cause: unknown 100."));
+    assertTrue(limits().ofSlowCommits(slow).evidence().contains("or more: unknown 100."));
   }
 }
