@@ -12,8 +12,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
- * Renders the command list in {@code ackmark --help}, grouped by task, with the commands for new
- * users first.
+ * Renders the list of commands in {@code ackmark --help}. The commands are grouped by task, and
+ * those that a new user needs come first.
  */
 final class CommandList implements IModelTransformer, IHelpSectionRenderer {
   private record Task(String heading, List<String> commands) {}

@@ -1,2 +1,5 @@
-/** The entry point, which lists the commands of all features. Nothing depends on this package. */
+/**
+ * The entry point of the {@code ackmark} program, where all of its commands are registered. No
+ * other package depends on this package.
+ */
 package org.ackmark.bench.cli;

@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 /**
  * Creates parsers for the program's command line.
  *
- * @param root the command that lists all others
+ * @param root the top-level command, of which all other commands are subcommands
  */
 public record CommandLines(Class<? extends CommandGroup> root, Terminal terminal) {
   /** Exit codes common to all commands. A command may override their descriptions. */

@@ -19,9 +19,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Converts command-line option values to their field types, and sets their placeholders in the
- * help. An invalid value causes an {@link IllegalArgumentException}, whose message is printed after
- * the option name.
+ * Converts the values of command-line options from text to Java types, and defines the placeholder
+ * that represents each type in the help. An invalid value causes an {@link
+ * IllegalArgumentException}, whose message is printed after the option name.
  */
 final class Converters {
   /** The JVM replaces bytes that the locale can't decode by this character. */

@@ -6,8 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares the names that a command-line option had in earlier releases. They are still accepted
- * from scripts and stored runs, but help and messages use only the current name.
+ * Declares the names that a command-line option had in earlier releases. The old names are still
+ * accepted, because scripts and the saved command lines of earlier runs may use them. The help and
+ * all messages use only the current name.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.FIELD)

@@ -21,8 +21,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
- * Lays out the help of a command. Lines break only at spaces; picocli would also break names such
- * as {@code tuned.yaml} and {@code 20k/s}.
+ * Lays out the help of a command so that lines break only at spaces. The default layout of picocli
+ * would also break a line inside a word such as {@code tuned.yaml} or {@code 20k/s}.
  */
 record HelpLayout(CommandSpec command) {
   private static final int NAME_COLUMNS = 22;

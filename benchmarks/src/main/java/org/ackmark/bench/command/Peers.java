@@ -7,8 +7,9 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
 
 /**
- * Locates the optional module of third-party log adapters and its benchmark profile, {@code peers}.
- * The {@code ackmark} launcher builds the module when that profile is requested.
+ * Locates the optional module that contains the adapters for third-party logs, and the benchmark
+ * profile {@code peers}, which measures those logs. The {@code ackmark} launcher script builds the
+ * module when the user runs that profile.
  *
  * @param profile the path of the profile
  * @param logs the directory of the adapter jars

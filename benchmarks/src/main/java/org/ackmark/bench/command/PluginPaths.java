@@ -12,9 +12,9 @@ import org.ackmark.bench.process.Checkout;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * Finds the jars and directories that may contain third-party logs. Searches the paths given on the
- * command line, and the {@code plugins} directories next to the {@code ackmark} launcher and in the
- * current directory. Loads no classes.
+ * Finds the jars and directories that may contain third-party log implementations, without loading
+ * any classes. It searches the paths given on the command line and two directories named {@code
+ * plugins}: one next to the {@code ackmark} launcher script, and one in the current directory.
  */
 final class PluginPaths {
   static final String SERVICE = "META-INF/services/" + LogProvider.class.getName();

@@ -25,7 +25,8 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /**
- * Base class of the commands that store their results as a run and can resume an interrupted run.
+ * Base class of the commands that save the results of each run in a directory, and that can resume
+ * an interrupted run.
  */
 public abstract class RecordingCommand extends ResultCommand {
   @Spec private CommandSpec spec;

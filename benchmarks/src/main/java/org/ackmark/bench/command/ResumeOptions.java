@@ -16,9 +16,12 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Validates the options given with {@code --resume} against the interrupted run's options. Options
- * may be repeated, but not changed. Values that were redacted in the stored command line, such as
- * the home directory, are taken from the new options.
+ * Checks that the options given together with {@code --resume} match the options with which the
+ * interrupted run was started. The user may specify an original option again, but may not change
+ * its value.
+ *
+ * <p>Private details, such as the home directory, are redacted when a run's command line is saved.
+ * The values that contained them are therefore taken from the new command line.
  */
 record ResumeOptions(Run run, Path results, ParseResult stored, List<String> words) {
   /** Options that are checked elsewhere, or below. */

@@ -12,8 +12,8 @@ import org.ackmark.results.text.Wrapping;
 /**
  * The output streams and the arguments of this invocation of the program.
  *
- * @param out for results
- * @param err for messages
+ * @param out the stream for results
+ * @param err the stream for messages
  */
 public record Terminal(PrintStream out, PrintStream err, List<String> words) {
   private static final int LONGEST = 1_000;

@@ -1,11 +1,15 @@
 /**
  * Base classes for commands, and the command-line options shared by several commands. This package
- * does not depend on any feature package.
+ * does not depend on the packages that implement individual commands.
  *
  * <pre>
- *   AckmarkCommand ── ResultCommand ── RecordingCommand     add --verbose; --json; --dir, --out, --resume
- *         └────────── CommandGroup                          has only subcommands
- *   CommandLines ── Converters, ErrorPrinter                values become types, exceptions exit codes
+ *   AckmarkCommand                  provides --verbose
+ *     ├── CommandGroup              only groups subcommands
+ *     └── ResultCommand             adds --json
+ *           └── RecordingCommand    adds --dir, --out and --resume
+ *   CommandLines                    creates the parser
+ *     ├── Converters                converts option values to Java types
+ *     └── ErrorPrinter              converts exceptions to messages and exit codes
  * </pre>
  */
 package org.ackmark.bench.command;

@@ -7,8 +7,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Finds the valid name closest to a mistyped name, by case-insensitive Damerau-Levenshtein
- * distance. A unique prefix of at least three letters also matches. Has no side effects.
+ * Finds the valid name that is closest to a mistyped name, by case-insensitive Damerau-Levenshtein
+ * distance. An abbreviation of at least three letters is also recognised if exactly one valid name
+ * begins with it. Has no side effects.
  */
 public final class NearestName {
   /** One error in three letters is a typing error; more make another word. */

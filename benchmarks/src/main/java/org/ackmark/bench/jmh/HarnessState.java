@@ -23,10 +23,12 @@ import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.runner.IterationType;
 
 /**
- * Base class of the JMH benchmark states, which drives a {@link Trial} from JMH's iteration
- * callbacks. Its settings come from the {@link Assignment} passed to this JVM, or from JMH
- * parameters in a manual run. An iteration runs either continuously or in time slices that
- * alternate with other JVMs.
+ * Base class of the JMH state objects of the benchmarks. It starts and stops the measurement of a
+ * log (a {@link Trial}) when JMH begins and ends an iteration. The settings come from the {@link
+ * Assignment} that was passed to this JVM, or from JMH parameters if JMH was started by hand.
+ *
+ * <p>An iteration either runs without interruption, or is divided into time slices so that this JVM
+ * can take turns with other benchmark JVMs.
  */
 class HarnessState {
   /** The directory for benchmarks that are started by hand; default is the current directory. */

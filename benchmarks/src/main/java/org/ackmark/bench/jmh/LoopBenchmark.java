@@ -12,8 +12,9 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Control;
 
 /**
- * JMH benchmark for writers that use callbacks, an event loop or virtual threads. The writers run
- * in their own closed loop, and JMH's single thread only counts completed operations.
+ * JMH benchmark for log writers that use callbacks, an event loop or virtual threads. The writers
+ * run independently of JMH, and each starts a new operation as soon as its previous operation
+ * completes. JMH runs a single thread, which only counts the completed operations.
  *
  * <pre>
  *   ackmark jmh LoopBenchmark -p variant=group -p threadKind=callbacks -p writers=64

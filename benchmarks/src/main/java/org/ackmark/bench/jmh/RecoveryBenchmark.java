@@ -32,8 +32,9 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
- * Measures how long a log is unavailable after a crash. Opens it once, in a new JVM and with its
- * files evicted from the page cache, as after a reboot.
+ * Measures how long a log is unavailable after a crash, by timing how long it takes to open the
+ * log. To reproduce the conditions after a reboot, the log is opened only once, in a new JVM, after
+ * its files have been evicted from the page cache.
  *
  * <pre>
  *   ackmark jmh RecoveryBenchmark -p logBytes=268435456

@@ -22,8 +22,8 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
- * Measures how long a store needs for a durable snapshot, after which its log can be truncated. The
- * snapshot is written once, in a new JVM.
+ * Measures how long a key-value store takes to write a durable snapshot, which allows the store to
+ * truncate its log. The snapshot is written once, in a new JVM.
  *
  * <pre>
  *   ackmark jmh SnapshotBenchmark -p keys=100000

@@ -13,9 +13,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.io.Joining;
 
 /**
- * Runs, in a benchmark JVM, the time slices that the {@link TimeSliceCoordinator} coordinator grants. Created
- * when the log is warmed up and idle. A separate thread runs the slices from {@link #start} to
- * {@link #close}.
+ * Lets a benchmark JVM take turns with other benchmark JVMs. The benchmark runs only during the
+ * time slices that the {@link TimeSliceCoordinator} grants to this JVM.
+ *
+ * <p>An instance is created when the log under test has been warmed up and is idle. Between the
+ * calls to {@link #start} and {@link #close}, a separate thread runs the time slices.
  */
 final class TimeSliceRunner implements AutoCloseable {
   static final String READY = "ready";

@@ -3,31 +3,29 @@
  *
  * <pre>
  *   LogBenchmark    one JMH thread per writer        ─┐
- *   StoreBenchmark  the same over the store          ─┼─ HarnessState ── Trial
+ *   StoreBenchmark  likewise, for a key-value store  ─┼─ HarnessState ── Trial
  *   LoopBenchmark   all other kinds of writers       ─┘
  *   RecoveryBenchmark, SnapshotBenchmark (single shot)
  * </pre>
  *
- * <p>The JVM receives its task as an {@link org.ackmark.bench.measure.Assignment}. It returns the
+ * <p>A benchmark JVM receives its parameters as an {@link org.ackmark.bench.measure.Assignment}. It returns the
  * metrics as JMH's secondary results ({@link org.ackmark.bench.jmh.MeterProfiler}) and as histogram
- * files. Latency is never taken from JMH's own samples. The trial warms up in JMH's set-up, and one
- * short warm-up iteration of JMH follows.
+ * files. Latency is never taken from JMH's own samples. The log is warmed up during JMH's set-up phase, after which JMH runs one short warm-up iteration of its own.
  *
- * <h2>Turns</h2>
+ * <h2>Time slices</h2>
  *
- * <p>A run that compares builds measures several logs in alternation, each in its own JVM, in
- * slices of 100 ms. If the speed of a device varies from second to second, each log gets the same
- * share of fast and slow moments. Their ratio can then be separated from the noise with far fewer
- * blocks than if they ran one after another.
+ * <p>When several builds of Ackmark are compared, the log of each build runs in its own JVM, and the JVMs take turns in time slices of 100 ms. If the speed of a device varies from second to second, each log gets the same
+ * share of fast and slow moments. A difference between the logs can then be distinguished from noise with far fewer repetitions than if the logs were measured one after another.
  *
  * <pre>
- *   TimeSliceCoordinator (the run)  &lt;--ready--  TimeSliceRunner (a fork, warm and idle)
- *                        --begin--&gt;                  to all, when all are ready
- *                        ---go----&gt;  Slices.begin    one at a time, in mirrored and shifted order
- *                        &lt;--done---  Slices.end
+ *   TimeSliceCoordinator      TimeSliceRunner (one in each benchmark JVM)
+ *                 &lt;--ready--  the log is warmed up and idle
+ *                 --begin--&gt;  sent to all JVMs when all of them are ready
+ *                 ---go----&gt;  sent to one JVM at a time, to start its time slice
+ *                 &lt;--done---  the time slice has ended
  * </pre>
  *
- * <p>They exchange lines of text over a Unix domain socket. Alternating short slices is the idea of
+ * <p>The order of the JVMs is reversed in every second round, and rotated after each pair of rounds. The messages are sent as lines of text over a Unix domain socket. Alternating short slices is the idea of
  * paired ("duet") benchmarking: Bulej and others, "Duet Benchmarking: Improving Measurement
  * Accuracy in the Cloud" (ICPE 2020). Here the logs take turns instead of running at the same time,
  * because they would queue behind each other on the device.

@@ -8,8 +8,8 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /**
- * Supplies the target rates of a load test from a fixed list, in order. A rate that is listed twice
- * must pass twice.
+ * Supplies the target rates of a load test from a fixed list, in order. If a rate is listed twice,
+ * it counts as sustained only if the log passes both tests at that rate.
  */
 final class GivenRates implements Rates {
   /** Closer together where the curve of response times rises. */

@@ -12,9 +12,10 @@ import org.ackmark.results.latency.LatencyRecorder;
 import org.ackmark.wal.AckListener;
 
 /**
- * Tracks the in-flight records of an open-loop load, and records their latency on acknowledgement.
- * The sender blocks when the in-flight limit is reached. Records scheduled meanwhile are sent late,
- * but are timed from their scheduled send time.
+ * Tracks the records that an open-loop load test has sent but the log has not yet acknowledged, and
+ * measures the latency of each record when it is acknowledged. The sending thread blocks when the
+ * number of records in flight reaches its limit. Records that become due while it is blocked are
+ * sent late, but their latency is still measured from their scheduled send time.
  *
  * <p>Only the sender calls {@link #send}, {@link #giveUp} and {@link #drain}. The threads that
  * receive acknowledgements call {@link #completed}. Allocates nothing per record.

@@ -16,7 +16,8 @@ import org.ackmark.results.Quantities;
  * Machine and disk measurements taken during a load test, used to identify its bottleneck.
  * Immutable.
  *
- * @param slow the commits beyond each percentile that had enough values, and the slowest one
+ * @param slow for each latency percentile with enough samples, the commits that were slower than
+ *     that percentile; for the maximum, the slowest commit
  */
 record LoadEvidence(
     MachineUse machine, WatchedDisk.Calls calls, Map<Slo.Statistic, SlowCommits> slow) {

@@ -23,12 +23,14 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * Converts the load test result for one target rate to a stored {@link Observation}. The in-flight
- * limit is stored as the number of writers. Immutable.
+ * Converts the result of a load test at one target rate to an {@link Observation}, the form in
+ * which measurements are saved. The observation's field for the number of writers holds the maximum
+ * number of records in flight. Immutable.
  *
- * @param subject the log with the options that took effect
- * @param capacityPerSecond capacity of the log; 0 if not measured
- * @param number place in the run, counted from 0: each observation is a block of its own
+ * @param subject the log under test, with its effective options
+ * @param capacityPerSecond the maximum throughput of the log; 0 if it was not measured
+ * @param number the position of this measurement in the run, counted from 0; also saved as the
+ *     number of its measurement block
  * @param lostCpuPercent share of the CPU time that other processes used; null if not known
  */
 record LoadMetrics(
@@ -114,7 +116,7 @@ record LoadMetrics(
               .formatted(Quantities.time(writeBackNs), Quantities.exactTime(result.windowNs()));
       return builder
           .limit(new Limit(Limit.Cause.BANDWIDTH, "The log never syncs, and " + times + ".", null))
-          .missed("missed its rate, because only the page cache kept up: " + times);
+          .missed("missed its rate, because the records accumulated in the page cache: " + times);
     }
     return verdict.missed()
         ? builder.missed(verdict.reason())

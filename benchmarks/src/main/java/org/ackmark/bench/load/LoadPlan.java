@@ -32,15 +32,18 @@ import org.ackmark.wal.spi.LogProvider;
  * The plan of an open-loop load test: its logs, target rates and durations. Built before any file
  * is written. Immutable.
  *
- * @param subjects the logs to measure: each variant, on each quorum if there are any
+ * @param subjects the logs to measure: one for each log variant or, with replication, one for each
+ *     combination of variant and quorum
  * @param overrides settings of the logs, each {@code key=value}
- * @param ratesPerSecond the rates; empty for a sweep, or for a search if there is an objective
- * @param slo the objective; empty for none
+ * @param ratesPerSecond the target rates. If the list is empty, the test searches for the highest
+ *     rate that meets the objective or, without an objective, measures a range of rates
+ * @param slo the latency objective; empty if there is none
  * @param windowNs how long to measure each rate
  * @param warmUp how long to run each rate before measuring
  * @param bound largest number of records in flight
- * @param seed seed of the arrivals
- * @param cleansAll whether all logs are cleaned; if not, only those that recycle, as in a run
+ * @param seed the random seed for the send times of the records
+ * @param cleansAll whether every log is truncated during the test; if false, only logs that recycle
+ *     their segment files are truncated, as in {@code ackmark run}
  */
 public record LoadPlan(
     SessionOptions session,
@@ -127,8 +130,7 @@ public record LoadPlan(
   public static int maxInFlight(String option, Integer asked, ThreadKind threads) {
     if (threads == ThreadKind.EVENT_LOOP) {
       throw new UsageException(
-          "--threads event-loop is only for closed-loop benchmarks; use callbacks, which here also"
-              + " sends all records from one thread");
+          "--threads event-loop is only for closed-loop benchmarks; use --threads callbacks, which also sends all records from one thread");
     }
     boolean callbacks = threads == ThreadKind.CALLBACKS;
     int byDefault = callbacks ? 4096 : 64;
@@ -159,8 +161,7 @@ public record LoadPlan(
     overrides.forEach(LoadPlan::requireKnob);
     if (!foreignLogs.isEmpty() && !replication.isEmpty()) {
       throw new UsageException(
-          "a log given with --log can't be replicated; omit --quorum and the other replication"
-              + " options");
+          "a log given with --log can't be replicated; omit --quorum and the other replication options");
     }
     List<String> variants = names.stream().filter(name -> !foreignLogs.contains(name)).toList();
     List<LogSpec> subjects = new ArrayList<>();
@@ -194,8 +195,7 @@ public record LoadPlan(
     ReplicaHosts.require(replication, hosts);
     if (replication.filter(each -> each.fault() != Fault.NONE).isPresent()) {
       throw new UsageException(
-          "--fault can't be combined with load, which measures a steady state; use ackmark quorum"
-              + " run quorum-faults");
+          "--fault can't be combined with load, which measures a steady state; use ackmark quorum run quorum-faults");
     }
   }
 

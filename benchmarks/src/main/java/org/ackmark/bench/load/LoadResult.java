@@ -8,17 +8,18 @@ import org.ackmark.results.Latency;
 /**
  * The result of a load test at one target rate, which the worker JVM returns as JSON.
  *
- * @param failure why there are no metrics; null if there are
- * @param startedAtMs start of the window, in milliseconds since 1970
- * @param offered number of records that were due in the window
+ * @param failure the reason why the test failed; null if it succeeded
+ * @param startedAtMs the start of the measurement window, in milliseconds since 1970
+ * @param offered the number of records that were scheduled to be sent during the window
  * @param acknowledgedInTime number of records acknowledged before the end of the window
- * @param acknowledged number of all acknowledged records, including later ones
- * @param service times from submit to acknowledgement
- * @param response times from intended start to acknowledgement
- * @param deviceFlushes number of flushes that the kernel counted; null if it counts none
+ * @param acknowledged the total number of acknowledged records, including those acknowledged after
+ *     the window
+ * @param service the latencies from the actual send time to the acknowledgement
+ * @param response the latencies from the scheduled send time to the acknowledgement
+ * @param deviceFlushes the number of device cache flushes; null if the kernel does not count them
  * @param perSecond acknowledgements per second, one value for each second
- * @param counts metrics of the observation, such as how often the sender waited
- * @param evidence the measurements used to identify the bottleneck; null if there are no metrics
+ * @param counts additional counters, such as how often the sending thread had to wait
+ * @param evidence the measurements used to identify the bottleneck; null if the test failed
  */
 record LoadResult(
     String failure,

@@ -7,8 +7,9 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Observation;
 
 /**
- * Replays the stored observations of an interrupted load test, in order, when it is resumed. The
- * remaining observations are discarded as soon as a different log or rate is requested. Not
+ * Supplies the saved measurements of an interrupted load test, in their original order, so that the
+ * resumed test does not have to repeat them. If the resumed test requests a log or rate that does
+ * not match the next saved measurement, none of the remaining measurements is reused. Not
  * thread-safe.
  */
 final class PastTrials {

@@ -17,8 +17,9 @@ import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 
 /**
- * Measures the target rates of a load test in sequence, and probes the disk between them. Each rate
- * is a separate measurement block. A resumed run reuses its stored observations in order. Not
+ * Runs a load test at one target rate after another, and measures the disk's raw write-and-sync
+ * latency between the rates. The result for each rate is saved and checked for interference
+ * separately. A resumed run reuses the results that were saved before the interruption. Not
  * thread-safe.
  */
 public final class RateObserver implements AutoCloseable {

@@ -22,8 +22,9 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
 
 /**
- * Runs a load test at one rate at a time: prepares the log's segment files, calls a worker JVM, and
- * waits for the disk to become idle. Calls block. Not thread-safe.
+ * Runs a load test at a single target rate. It prepares the log's segment files, runs the test in a
+ * worker JVM, and then waits for the disk to become idle. The methods block until their work is
+ * done. Not thread-safe.
  */
 final class RateRunner implements AutoCloseable {
   private static final JsonMapper JSON = new JsonMapper();

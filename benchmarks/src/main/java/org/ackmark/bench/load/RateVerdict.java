@@ -3,12 +3,18 @@ package org.ackmark.bench.load;
 import java.util.Locale;
 
 /**
- * Decides whether a log sustained the target rate, from its backlog: the records scheduled in the
- * measurement window but not acknowledged by its end. The window starts with no backlog. The
- * allowed backlog is 1 % of the scheduled records, capped at one second's worth. At least 50 ms'
- * worth or ten records are allowed, because some records are always in flight. Has no side effects.
+ * Decides whether a log sustained the target rate of a load test. The decision is based on the
+ * backlog: the records that were scheduled during the measurement window but were not acknowledged
+ * by its end. Has no side effects.
  *
- * @param ratePerSecond the offered rate
+ * <p>The window starts with no backlog. At its end, the backlog may be up to 1 % of the scheduled
+ * records, but no more than the number of records scheduled per second.
+ *
+ * <p>Some records are always in flight, so a small backlog is accepted even if it exceeds that
+ * limit. A backlog is small if it has at most ten records, or at most as many as are scheduled in
+ * 50 ms.
+ *
+ * @param ratePerSecond the target rate
  * @param offered number of records due in the window
  * @param acknowledged number of records acknowledged in the window
  */
@@ -38,8 +44,7 @@ record RateVerdict(long ratePerSecond, long offered, long acknowledged) {
   String reason() {
     return String.format(
         Locale.ROOT,
-        "missed its rate: %.1f %% of the scheduled records were acknowledged in time (needs %.0f"
-            + " %%); the final backlog was %,d records, or %.2f s",
+        "missed its rate: %.1f %% of the scheduled records were acknowledged in time (%.0f %% required); the final backlog was %,d records, or %.2f s of load",
         100.0 * acknowledged / Math.max(1, offered),
         100.0 * (offered - allowed()) / Math.max(1, offered),
         behind(),

@@ -5,10 +5,13 @@ import static org.ackmark.bench.load.LoadPlan.roundedRate;
 import java.util.OptionalLong;
 
 /**
- * Finds by bisection the highest target rate at which a load test passes. Narrows the interval to 5
- * %, then repeats its lower bound as confirmation. If that fails, lowers the rate by 5 % and
- * requires two passes. Assumes that, apart from noise, a log that sustains a rate also sustains all
- * lower rates.
+ * Finds the highest target rate at which a log passes a load test. It bisects until the highest
+ * rate that passed and the lowest rate that failed are within 5 % of each other. It then tests the
+ * rate that passed a second time. If this second test fails, the rate is lowered in steps of 5 %
+ * until the log passes twice at the same rate.
+ *
+ * <p>The search assumes that, apart from noise, a log that sustains a rate also sustains all lower
+ * rates.
  */
 final class Search implements Rates {
   private static final double RESOLUTION = 1.05;

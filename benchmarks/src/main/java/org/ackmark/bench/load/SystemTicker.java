@@ -3,10 +3,13 @@ package org.ackmark.bench.load;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The real-time clock of the load generator. Waits by parking, because spinning would take a CPU
- * from the log and, on small machines, from I/O processing. On a 2-CPU virtual machine at 20,000
- * records/s, the median send delay and CPU use were 87 µs and 20 % with parking, 25 µs and 27 %
- * with minimal timer slack, and 0.1 µs and 80 % when spinning for the last 60 µs.
+ * The real-time clock of the load generator. It waits by parking the thread, because spinning would
+ * take a CPU away from the log and, on small machines, from I/O processing.
+ *
+ * <p>Three ways of waiting were compared on a virtual machine with 2 CPUs, at 20,000 records/s.
+ * With plain parking, the median record was sent 87 µs late and CPU use was 20 %. With the kernel's
+ * timer slack set to its minimum, the delay was 25 µs and CPU use was 27 %. With spinning for the
+ * last 60 µs of each wait, the delay was 0.1 µs but CPU use was 80 %.
  */
 final class SystemTicker implements Ticker {
   private final long startNs = System.nanoTime();

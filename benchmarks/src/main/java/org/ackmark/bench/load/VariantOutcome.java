@@ -15,12 +15,13 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 
 /**
- * The load test results of one log variant, single or replicated, at all tested rates.
+ * The load test results of one log variant at all tested rates. The log may be replicated.
  *
- * @param capacityPerSecond capacity of the log; 0 if not measured
- * @param trials the rates, in the order in which they were tried
- * @param foundPerSecond the highest rate that was kept and that meets the objective, if there is
- *     one; empty if there is none, if it is not known yet, or if a stall contradicts it
+ * @param capacityPerSecond the maximum throughput of the log; 0 if it was not measured
+ * @param trials the result for each rate, in the order in which the rates were tested
+ * @param foundPerSecond the highest rate that the log sustained while meeting the latency
+ *     objective, if one was given. Empty if no such rate has been found, or if a stall in another
+ *     test shows that the log could exceed the maximum allowed latency at that rate
  */
 record VariantOutcome(
     LogSpec subject,
@@ -128,11 +129,11 @@ record VariantOutcome(
     if (passed.isPresent()) {
       return stall(trials, slo, passed.getAsLong())
           .map(trial ->
-              "one rate passed, but a commit took %s at %s/s"
+              "the objective was met at one rate, but a commit took %s in the test at %s/s"
                   .formatted(
                       Quantities.time(trial.response().maxNs()),
                       Quantities.number(trial.ratePerSecond())))
-          .orElse("one rate passed once, but not when repeated");
+          .orElse("the objective was met at one rate, but not when that test was repeated");
     }
     long disturbed = trials.stream().filter(RateTrial::disturbed).count();
     long tooFew =

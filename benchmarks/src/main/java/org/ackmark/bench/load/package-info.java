@@ -3,15 +3,13 @@
  * latency is measured from the scheduled send time.
  *
  * <pre>
- *   LoadSession ── LoadPlan, doctor, files of the run
- *      ├── Rates (GivenRates, Search): which rate comes next
+ *   LoadSession ── LoadPlan, environment checks, result files
+ *      ├── Rates (GivenRates, Search): chooses the next rate
  *      └── RateObserver ── RateRunner ── LoadMain, in a worker ── Trial
  *             └── LoadMetrics, RateVerdict        OpenLoad ── OpenLoop, InFlight
  *                                                 MachineWatch, WatchedDisk ── Attribution
  * </pre>
  *
- * <p>This avoids coordinated omission (G. Tene, wrk2): a loop that waits for a stalled log sends
- * nothing meanwhile, and so hardly measures the stall. Here every record that was due during the
- * stall counts with the time that it waited.
+ * <p>The fixed schedule avoids coordinated omission (G. Tene, wrk2). A load generator that waits for each response sends nothing while the log is stalled, so the stall barely appears in its results. Here, every record that was due during the stall is counted, and its latency includes the time that it waited to be sent.
  */
 package org.ackmark.bench.load;

@@ -11,19 +11,23 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
 /**
- * The parameters of one benchmark trial: the log, its writers, and the byte limits that end an
- * iteration. Released builds parse this record as JSON and reject unknown fields, so add new
- * settings to {@link TrialRules}. Immutable.
+ * The parameters that are passed to a benchmark JVM for one measurement: the log, its writers, and
+ * the number of bytes after which an iteration ends. Immutable.
+ *
+ * <p>Earlier releases of Ackmark read this record as JSON when they are compared with this build,
+ * and they reject unknown fields. New settings must therefore be added to {@link TrialRules}
+ * instead.
  *
  * @param label name of the variant in results
  * @param writers number of operations in flight at the same time
  * @param backgroundBytesPerSecond rate of other writes to the same disk; 0 for none
- * @param getPercent percentage of gets in the mix
+ * @param getPercent the percentage of operations that are gets, in a workload that mixes gets and
+ *     puts
  * @param logBytes size of the log to recover
- * @param warmUpBytes bytes in the log after which the warm-up stops
- * @param bytes bytes in the log after which a measured iteration stops
- * @param turns socket of the turn table, if measured iterations alternate with those of other JVMs;
- *     null if not
+ * @param warmUpBytes the number of bytes written to the log after which the warm-up stops
+ * @param bytes the number of bytes written to the log after which a measured iteration stops
+ * @param turns the socket of the coordinator that lets several benchmark JVMs take turns; null if
+ *     this JVM runs alone
  */
 public record Assignment(
     String label,

@@ -5,13 +5,15 @@ import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 
 /**
- * The limits on bytes written, summed over all replicas, at which a benchmark iteration ends.
+ * Limits how many bytes a benchmark iteration may write, summed over all replicas. The iteration
+ * ends when either the log's byte counter or the device's byte counter reaches its limit.
  * Immutable.
  *
- * @param loggedBytes limit on the log's own byte counter. The device's counter is not enough: it
- *     lags behind an unsynced log, and some machines have none
- * @param deviceBytes limit for the device's count
- * @param minLoggedBytes bytes to be logged before the device's count can end the iteration
+ * @param loggedBytes the limit for the log's counter. It is needed because the device's counter
+ *     lags behind when the log does not sync, and is not available on some machines
+ * @param deviceBytes the limit for the device's counter
+ * @param minLoggedBytes the number of bytes that the log must have written before the device's
+ *     limit applies
  */
 record ByteLimit(long loggedBytes, long deviceBytes, long minLoggedBytes) {
 

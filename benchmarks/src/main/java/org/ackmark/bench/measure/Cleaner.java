@@ -12,12 +12,14 @@ import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Truncates the start of a log during a benchmark, so that its segments are recycled. Truncates
- * once per two filled segments, because each truncation costs a sync.
+ * Truncates the start of a log during a benchmark, so that its segment files are recycled. Each
+ * truncation costs a sync, so the log is truncated only after every second segment has been filled.
+ * Thread-safe.
  *
- * <p>A log that never syncs by itself is synced before truncation, as an application would have to
- * do. Its writers block when all segments are full, as they would on a full page cache. The
- * measured throughput is therefore sustainable by the device. Thread-safe.
+ * <p>If the log variant never syncs by itself, this class syncs it before each truncation, as an
+ * application would have to do. The writers of such a log block when all segments are full, just as
+ * they would when the page cache is full. The measured throughput is therefore a rate that the
+ * device can sustain.
  */
 final class Cleaner implements AutoCloseable {
   private static final long POLL_INTERVAL_NS = 10_000_000;

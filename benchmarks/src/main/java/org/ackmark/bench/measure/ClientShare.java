@@ -5,11 +5,12 @@ import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.machine.UsageCounter;
 
 /**
- * Measures this client process's share of the CPU time used by the client and the servers that it
- * started. Immutable.
+ * Measures the CPU overhead of a benchmark client. This process is the client, and has started the
+ * servers under test. The result is the client's share of the CPU time that the client and the
+ * servers use together. Immutable.
  *
- * @param own counts this process
- * @param all counts the servers too
+ * @param own the usage counter for this process alone
+ * @param all the usage counter for this process and the servers together
  */
 record ClientShare(UsageCounter own, UsageCounter all, Usage ownBefore, Usage allBefore) {
   /** Begins to measure. The servers must be running. */

@@ -6,7 +6,7 @@ import org.ackmark.results.ThreadKind;
  * Describes a closed-loop load, in which each writer starts its next operation when the previous
  * operation completes.
  *
- * @param work the operation, as {@link WriterOperation#named} takes it
+ * @param work the name of the operation, as accepted by {@link WriterOperation#named}
  */
 public record ClosedLoop(ThreadKind threads, int writers, String work) implements Load.Kind {
   public static final String COMMIT = "commit";

@@ -6,8 +6,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.process.HelperThread;
 
 /**
- * Monitors a benchmark iteration on a background thread: stops the writers at the byte limit, and
- * updates the throughput and latency time series.
+ * Monitors a benchmark iteration on a background thread. It updates the time series of throughput
+ * and latency, and stops the writers when they have written the maximum number of bytes allowed.
  */
 final class IterationWatch {
   /** Each poll takes CPU time from the log, or from another log during its turn. */

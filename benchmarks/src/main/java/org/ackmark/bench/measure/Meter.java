@@ -20,9 +20,10 @@ import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.wal.WalCounters;
 
 /**
- * Collects the writer, log, kernel and JIT compiler counters for each benchmark iteration. An
- * iteration may be paused repeatedly, and pauses are excluded from the time, commits and kernel
- * counters. The writers must be idle during every call. Not thread-safe.
+ * Collects counters from the writers, the log, the kernel and the JIT compiler for each benchmark
+ * iteration. An iteration may be paused any number of times. The elapsed time, the commit count and
+ * the kernel counters do not include the pauses. The methods of this class may be called only while
+ * the writers are idle. Not thread-safe.
  */
 final class Meter {
   private static final ThreadMXBean THREADS =

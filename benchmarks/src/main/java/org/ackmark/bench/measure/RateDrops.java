@@ -8,12 +8,15 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Detects sustained drops in a throughput time series. Has no side effects.
+ * Detects sustained drops in a time series of throughput. Has no side effects.
  *
- * <p>A significance test does not work here: the rate of a shared disk drifts, so successive values
- * are not independent, and a long series always has significant steps. A drop must instead be
- * large, and nearly all values after it must lie below most of those before. A smaller drop counts
- * only if it is far larger than the spread on either side of it.
+ * <p>A drop is reported when two conditions hold. First, nearly all values after the drop are lower
+ * than most values before it. Second, the median throughput falls by at least 30 %, or by at least
+ * 15 % if the throughput is steady both before and after the drop.
+ *
+ * <p>A statistical significance test would not work here. The throughput of a shared disk drifts,
+ * so successive values are not independent, and such a test would find a change in every long
+ * series.
  */
 public final class RateDrops {
   /** The minimum length of a plateau; a shorter dip is a stall. */

@@ -13,17 +13,17 @@ import org.ackmark.wal.WalCounters;
 /**
  * The measurements from one benchmark iteration.
  *
- * @param counters counts of the log; null if a replica did not report them
+ * @param counters the log's counters; null if a replica did not report them
  * @param requests number of requests to replicas; 0 if not counted
- * @param wireBytes bytes between the replicas; 0 if not counted
- * @param perSecond the rate of each whole second
- * @param lostCpuPercent share of the requested CPU time that other processes used; null if not
- *     known
- * @param throttledNs CPU time that a quota withheld
- * @param forecast the prediction for a commit; null if there is none
- * @param outage the fault of a replica; null if there was none
- * @param clientCpuPercent share of the CPU time used by this process if it is only a client; null
- *     otherwise
+ * @param wireBytes the number of bytes sent between the replicas; 0 if not counted
+ * @param perSecond the throughput in each full second of the iteration
+ * @param lostCpuPercent the percentage of the CPU time needed by the benchmark that went to other
+ *     processes instead; null if unknown
+ * @param throttledNs the CPU time that the benchmark was denied because of a CPU quota
+ * @param forecast the predicted latency of a replicated commit; null if there is no prediction
+ * @param outage the fault that was injected into a replica; null if there was none
+ * @param clientCpuPercent this process's share of the total CPU time, if it is only the client of
+ *     separate servers; null otherwise
  */
 public record Sample(
     WorkInterval work,

@@ -9,10 +9,10 @@ import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.bench.subject.OpenedLog;
 
 /**
- * Measures one log under one load, from opening the log to closing it. All benchmark commands use
- * this class. An iteration lasts from {@link #begin} to {@link #finish}, and counts only the time
- * between each {@link #resume} and {@link #pause}. If the log hangs, a {@link Watchdog} terminates
- * the JVM. Not thread-safe.
+ * Measures one log under one workload, from opening the log to closing it. All benchmark commands
+ * use this class. An iteration lasts from {@link #begin} to {@link #finish}. Within an iteration,
+ * only the periods from a call to {@link #resume} to the next call to {@link #pause} are measured.
+ * If the log hangs, a {@link Watchdog} terminates the JVM. Not thread-safe.
  */
 public final class Trial implements AutoCloseable {
   /** A window is extended by at most this time, which gives a p99 for syncs of up to 30 ms. */

@@ -8,12 +8,14 @@ import org.ackmark.results.latency.Quantile;
  * Settings for running a benchmark trial: warm-up, log truncation, minimum sample count and hang
  * timeout. Other Ackmark builds parse this record as JSON, so fields may be added but not changed.
  *
- * @param cleans whether the log's low-water mark advances under load
- * @param minOperations a window is extended until it holds this many timed operations
- * @param compatible whether to measure as older builds do, for a comparison with such a build: JMH
- *     does the whole warm-up, one record is repeated, nothing syncs a log that never syncs, and a
- *     recovery finds its files cached
- * @param stuckAfterNs time without progress after which the log counts as stuck
+ * @param cleans whether the start of the log is truncated while the benchmark runs
+ * @param minOperations the minimum number of timed operations; the measurement is extended until it
+ *     has this many
+ * @param compatible whether to use the measurement method of older Ackmark builds, so that the
+ *     results can be compared with theirs. In that method, JMH performs the whole warm-up and all
+ *     records are identical. The benchmark adds no syncs of its own, and recovery is measured with
+ *     the log files in the page cache
+ * @param stuckAfterNs how long the log may make no progress before it is considered hung
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record TrialRules(

@@ -10,7 +10,7 @@ import org.ackmark.bench.subject.LogSpec;
  *
  * @param automatic whether the warm-up continues until enough commits were made and the JIT
  *     compiler is idle
- * @param ns its exact length; the minimum if it is automatic
+ * @param ns the duration of a fixed warm-up, or the minimum duration of an automatic warm-up
  */
 public record WarmUp(boolean automatic, long ns) {
   public static final WarmUp AUTO = new WarmUp(true, 0);

@@ -4,9 +4,10 @@ import java.io.IOException;
 import org.ackmark.bench.machine.CompilerTime;
 
 /**
- * Runs a load in short rounds until JIT compilation has finished. Rounds are needed because the JVM
- * deoptimises compiled code the first time that the writers stop and restart. The criterion is
- * compiler activity, because disk throughput never stabilises. Not thread-safe.
+ * Warms up a benchmark by running its workload in short rounds until JIT compilation has finished.
+ * The JVM deoptimises compiled code the first time that the writers stop and restart, and using
+ * several rounds makes this happen before the measurement. The warm-up waits for an idle compiler
+ * rather than for stable throughput, because disk throughput never stabilises. Not thread-safe.
  */
 final class WarmUpRounds {
   static final long ROUND_NS = 100_000_000;

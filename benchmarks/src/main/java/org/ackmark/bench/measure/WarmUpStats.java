@@ -7,15 +7,18 @@ import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Quantities;
 
 /**
- * Warm-up statistics that show whether a measurement ran with JIT-compiled code and with its files
- * in the page cache. Immutable.
+ * Statistics that show whether a benchmark was fully warmed up, meaning that its code was
+ * JIT-compiled and its files were in the page cache. Immutable.
  *
- * @param compilerCores cores that the JIT compilers of all JVMs used in the window; null if a
- *     replica did not report
+ * @param compilerCores the average number of CPU cores that the JIT compilers of all JVMs used
+ *     during the measurement; null if a replica did not report its compiler activity
  * @param warmUpNs length of the warm-up
- * @param warmUpCommits operations of this kind that the JVM had completed before the window
- * @param cutShort whether the byte limit made the warm-up idle or end early
- * @param readBytesPerSecond what this JVM read from devices in the window; null if not known
+ * @param warmUpCommits how many times the JVM had executed the benchmarked operation before the
+ *     measurement began
+ * @param cutShort whether the warm-up had to pause or end early because it reached its limit on
+ *     bytes written
+ * @param readBytesPerSecond the rate at which this JVM read from storage devices during the
+ *     measurement; null if unknown
  */
 public record WarmUpStats(
     Double compilerCores,

@@ -11,9 +11,9 @@ import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 
 /**
- * A pool of worker JVMs, reused so that a log's code is JIT-compiled only once. Each unreplicated
- * log variant has its own JVM, because other variants would pollute the JIT profile. Not
- * thread-safe.
+ * A pool of worker JVMs that are reused between measurements, so that a log's code is JIT-compiled
+ * only once. Each unreplicated log variant has its own JVM, because running several variants in one
+ * JVM would distort the profiling data that the JIT compiler uses. Not thread-safe.
  */
 public final class WarmWorkers implements AutoCloseable {
   /** An idle worker takes about a quarter of this. */

@@ -11,15 +11,19 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
 
 /**
- * Opens the log of a benchmark trial and warms up the JIT compiler. The first automatic warm-up for
- * a kind of load in a JVM needs many commits. They are made in small commit groups, on an in-memory
- * {@link ScratchLog} if possible. The real load then runs on the real log until the compiler is
+ * Opens the log under test and runs it until its code is JIT-compiled. Not thread-safe; single use.
+ *
+ * <p>The first time that a JVM runs a given kind of workload, the compiler needs many commits. An
+ * automatic warm-up makes these commits in small batches and, if possible, on a temporary in-memory
+ * log ({@link ScratchLog}). It then runs the real workload on the real log until the compiler is
  * idle.
  *
- * <p>Rounds in memory alternate with rounds on the disk. Otherwise the compiled code would be
- * deoptimised at the first disk wait, and would need thousands of calls again. A third-party log
- * may not allow two open instances, so all its in-memory rounds run first. Not thread-safe; single
- * use.
+ * <p>The first phase alternates between the in-memory log and the log on disk. Otherwise the JVM
+ * would deoptimise the compiled code the first time that it waits for the disk, and would recompile
+ * it only after thousands of further calls.
+ *
+ * <p>Third-party logs do not alternate, because they might not support two open instances. They
+ * finish all in-memory commits before the log on disk is opened.
  */
 final class Warmer {
   /** The share of the warm-up's bytes that is left for its last, metered iteration. */

@@ -17,8 +17,9 @@ import org.ackmark.results.Quantities;
 
 /**
  * Terminates this JVM if the log under test hangs, because a hung thread can't be stopped in any
- * other way. First saves a thread dump and an error message for the parent process. Only a period
- * with no progress at all triggers it, so a slow log does not. Thread-safe.
+ * other way. Before doing so, it saves a thread dump and an error message for the parent process. A
+ * log is considered hung only if it makes no progress at all during the timeout, so a log that is
+ * merely slow keeps running. Thread-safe.
  */
 public final class Watchdog implements AutoCloseable {
   private static final String TIMEOUT_PROPERTY = "ackmark.stuckAfterMs";

@@ -3,13 +3,14 @@ package org.ackmark.bench.measure;
 import java.util.List;
 
 /**
- * The operation counts and active time of a benchmark's writers, from the start of the first
- * operation to the end of the last. A sum of intervals excludes the pauses between them.
+ * The number of operations that a benchmark's writers completed in one period of activity, and the
+ * length of that period. When two periods are added together, the pause between them is not
+ * counted.
  *
- * @param operations operations without a commit
+ * @param operations the number of operations other than commits
  * @param startNs start of the first operation, by {@link System#nanoTime}
- * @param activeNs time from there to the end of the last operation, without pauses; 0 if there was
- *     none
+ * @param activeNs the time from the start of the first operation to the end of the last, excluding
+ *     pauses; 0 if there were no operations
  */
 public record WorkInterval(long commits, long operations, long startNs, long activeNs) {
   static final WorkInterval NONE = new WorkInterval(0, 0, 0, 0);

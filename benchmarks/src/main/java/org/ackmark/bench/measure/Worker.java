@@ -24,10 +24,12 @@ import org.ackmark.bench.replicas.ReusedNodes;
 import org.ackmark.results.Quantities;
 
 /**
- * Controls a child JVM that runs benchmark trials with this JVM's flags. Each request is one line
- * of JSON on the child's standard input, and each response is one line with {@code failure} and
- * {@code result}. Released builds use the same protocol. {@link WorkerLoop} is the child's side.
- * Not thread-safe.
+ * Controls a child JVM that runs benchmarks. The child is started with the same JVM flags as this
+ * process, and runs {@link WorkerLoop}. Not thread-safe.
+ *
+ * <p>Each request is one line of JSON on the child's standard input. Each response is one line of
+ * JSON with the fields {@code failure} and {@code result}. The child may be an earlier release of
+ * Ackmark, which uses the same protocol.
  */
 public final class Worker implements AutoCloseable {
   private static final JsonMapper JSON = new JsonMapper();

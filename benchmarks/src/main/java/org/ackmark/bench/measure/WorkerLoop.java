@@ -12,7 +12,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.ackmark.bench.process.ForkFailure;
 
-/** The main loop of a {@link Worker}'s JVM. */
+/**
+ * The main loop of a child JVM that runs benchmarks. It answers the requests that a {@link Worker}
+ * sends from the parent process.
+ */
 public final class WorkerLoop {
   private static final JsonMapper JSON = new JsonMapper();
 

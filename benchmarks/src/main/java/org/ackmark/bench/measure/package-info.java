@@ -7,13 +7,13 @@
  *   load, tune  Worker ─▶ LoadMain ────────────────────────┼─▶ Trial ─▶ Sample
  *   probe       PairedRun ─────────────────────────────────┘
  *
- *   Trial ─┬─ Warmer ───── WarmUp (how long), WarmUpRounds (the rule), ScratchLog
+ *   Trial ─┬─ Warmer ───── WarmUp, WarmUpRounds, ScratchLog
  *          ├─ LoadedLog ── Load ── WriterGroup, Target ── Cleaner
  *          ├─ Meter ────── UsageMeter, IterationWatch, TimeSeries
  *          └─ Watchdog
  * </pre>
  *
  * <p>To add a way of sending records, implement {@link org.ackmark.bench.measure.Load}. All
- * measured code must also run during the warm-up, or it is JIT-compiled during the measurement.
+ * measured code must also run during the warm-up. Otherwise that code would be JIT-compiled during the measurement.
  */
 package org.ackmark.bench.measure;

@@ -5,8 +5,8 @@ import org.ackmark.results.Limit.Cause;
 import org.ackmark.results.Observation;
 
 /**
- * An external cause of slow commits, such as a process pause. A latency objective missed for such a
- * reason is not attributed to the log configuration.
+ * A cause of slow commits that lies outside the log, such as a pause of the whole process. If such
+ * a cause makes a test miss its latency objective, the miss is not blamed on the log configuration.
  */
 public enum Interference {
   /** The host or a signal paused the whole process. */

@@ -19,13 +19,13 @@ import org.ackmark.quorum.Quorum;
 import org.ackmark.wal.Level;
 
 /**
- * The replication part of a user's requirement: the replica count, write quorum, placement, and
- * which replicas may fail simultaneously. Immutable.
+ * The user's requirements for replication: the number of replicas, the write quorum, where the
+ * replicas run, and how many of them may fail at the same time. Immutable.
  *
- * @param w how many must acknowledge a record; empty for a majority
- * @param failures how many fail at once
- * @param placement where the replicas run while settings are measured
- * @param zones the zones of the replicas; empty for none
+ * @param w the number of replicas that must acknowledge a record; empty for a majority
+ * @param failures which replicas may fail at the same time
+ * @param placement where the replicas run during the measurements
+ * @param zones the availability zones of the replicas; empty if zones are not used
  */
 public record ReplicaTerms(
     int n, OptionalInt w, Failures failures, Placement placement, Optional<ZoneTerms> zones) {
@@ -184,17 +184,13 @@ public record ReplicaTerms(
     boolean synced = replication.quorum().level() == Level.SYNCED;
     if (failures == Failures.ZONE && !synced) {
       notes.add(
-          "A zone that restarts without its unsynced records must catch up before another zone"
-              + " fails.");
+          "A zone that restarts without its unsynced records must catch up before another zone fails.");
     } else if (failures == Failures.ZONE && !leavesACopy()) {
       notes.add(
-          "Replicas must sync before acknowledging. If a zone restarts without its unsynced"
-              + " records, the next leader can lose acknowledged records.");
+          "Replicas must sync before acknowledging. Otherwise a zone could restart without its unsynced records, and the next leader could lose acknowledged records.");
     } else if (failures == Failures.ONE && !synced) {
       notes.add(
-          "Acknowledged records can be lost if a machine restarts without its unsynced records. It"
-              + " must catch up before another machine fails, and before it becomes leader or takes"
-              + " part in a leader's recovery. Use --failures all to require synced replicas.");
+          "Acknowledged records can be lost if a machine restarts without its unsynced records. To avoid this loss, the restarted machine must catch up before another machine fails. Until it has caught up, it must not become leader or take part in a leader's recovery. Use --failures all to require synced replicas.");
     }
     return notes;
   }

@@ -24,11 +24,12 @@ import org.ackmark.wal.WalOptions;
  * A user's requirement for a write-ahead log: response time limits, throughput, and the acceptable
  * data loss for a given type of crash. Immutable.
  *
- * @param ratePerSecond the rate to sustain; empty for the highest that the bounds allow
- * @param maxLoss the tolerated loss of acknowledged writes in such a crash
- * @param crash the worst crash to consider
- * @param replicas the machines on which the log is kept; empty for one
- * @param recoverWithinNs the longest recovery time; empty for no limit
+ * @param ratePerSecond the commit rate to sustain; empty to find the highest rate that meets the
+ *     response time limits
+ * @param maxLoss how much acknowledged data may be lost in a crash
+ * @param crash the most severe type of crash to which the loss limit applies
+ * @param replicas the requirements for replication; empty if the log is not replicated
+ * @param recoverWithinNs the maximum time that crash recovery may take; empty for no limit
  */
 public record Requirement(
     Optional<Slo> slo,

@@ -21,8 +21,8 @@ import org.ackmark.results.json.Redactor;
 
 /**
  * Locates the source checkout and the Git commit from which Ackmark was built. A packaged
- * distribution never has a checkout, wherever it is unpacked, so its commit is read from the jar
- * manifest.
+ * distribution reads the commit from its jar manifest. It is treated as having no checkout, even if
+ * it was unpacked inside one.
  */
 public final class Checkout {
   private static final String VERSION_FILE =

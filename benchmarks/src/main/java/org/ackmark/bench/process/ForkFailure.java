@@ -5,8 +5,9 @@ import java.util.stream.Stream;
 import org.openjdk.jmh.runner.RunnerException;
 
 /**
- * Produces a one-line error message for a failed JMH benchmark JVM. JMH attaches the benchmark's
- * exception to its own as a suppressed exception, so this class unwraps it. Has no side effects.
+ * Produces a one-line error message for a failed JMH benchmark. JMH throws a generic exception and
+ * attaches the real cause as a suppressed exception, so this class extracts that cause. Has no side
+ * effects.
  */
 public final class ForkFailure {
   private ForkFailure() {}

@@ -18,8 +18,7 @@ import org.ackmark.bench.process.ToolException.Reason;
  * Runs an external program, such as git or mkfs, to completion with a timeout. The program's
  * standard input is empty. Not thread-safe.
  *
- * <p>On a timeout, on too much output and on an interrupt, the program is killed with all its
- * descendants. Orphaned processes are no longer descendants, so they are neither killed nor waited
+ * <p>The program and all its descendants are killed if the timeout expires, if the program prints too much output, or if the calling thread is interrupted. Orphaned processes are no longer descendants, so they are neither killed nor waited
  * for.
  */
 public final class Tool {

@@ -8,8 +8,10 @@ import org.ackmark.bench.input.SourceLocation;
 import org.ackmark.bench.input.UsageException;
 
 /**
- * Limits the number of observations in a benchmark profile before they are created. The
- * combinations of a few short parameter lists could otherwise exhaust memory. Has no side effects.
+ * Rejects a benchmark profile that would require too many measurements. A profile measures every
+ * combination of its parameter values, so even a few short lists could produce enough combinations
+ * to exhaust memory. The check therefore runs before the combinations are created. Has no side
+ * effects.
  */
 final class Axes {
   /** More than a day at one second each. */

@@ -7,7 +7,10 @@ import org.ackmark.bench.input.Label;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.results.ThreadKind;
 
-/** The operation that a profile's workload measures. Determines which workload keys apply. */
+/**
+ * The operation, such as a commit, that a workload in a benchmark profile measures. The operation
+ * determines which YAML keys the workload may use.
+ */
 public enum Benchmark implements Label {
   /** Appends a record and waits until it is acknowledged. */
   COMMIT,

@@ -19,9 +19,10 @@ import org.ackmark.wal.WalOptions;
  * Maps a benchmark profile key to a log setting. To add a setting, add an entry to {@link #ALL}.
  * Immutable.
  *
- * @param section section of the profile that contains its key
- * @param setting its name in {@link WalOptions}, which ends with the unit
- * @param readers policies of the variants that read it; for others it has no effect
+ * @param section the section of the profile that contains the key
+ * @param setting the name of the setting in {@link WalOptions}, including its unit suffix
+ * @param readers the sync policies that use this setting; it has no effect on a log with any other
+ *     policy
  */
 record Knob(String section, String key, String setting, Rule<?> rule, Set<Variant.Policy> readers) {
   private static final String NS = "Ns";

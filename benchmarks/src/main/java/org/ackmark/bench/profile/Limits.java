@@ -4,16 +4,16 @@ import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.subject.LogSpec;
 
 /**
- * The time and byte limits of one measurement and of its warm-up. Each phase ends at its time
- * limit, or when the log or the device reaches the byte limit. See {@link
- * org.ackmark.bench.subject.LogFiles#deviceFactor} for cases in which the device may write more.
- * Immutable.
+ * Limits the duration of one measurement and the number of bytes that it writes. The warm-up has
+ * separate limits. Each of the two phases ends when its time is up, or when the bytes written by
+ * the log or by the device reach the limit. For logs that may write their data twice, the device's
+ * limit is multiplied by {@link org.ackmark.bench.subject.LogFiles#deviceFactor}. Immutable.
  *
- * @param bytes largest number of bytes that each replica may write while measured
+ * @param bytes the maximum number of bytes that each replica may write during the measurement
  * @param warmUp how long the log runs before it is measured
  * @param warmUpBytes largest number of bytes that the log may write during the warm-up
- * @param ratisWarmUp how long Apache Ratis runs before it is measured; the compiler needs several
- *     times as long for it as for any other log
+ * @param ratisWarmUp how long Apache Ratis runs before it is measured. JIT compilation takes
+ *     several times as long for Ratis as for any other log
  */
 public record Limits(long timeNs, long bytes, WarmUp warmUp, long warmUpBytes, WarmUp ratisWarmUp) {
   /** The defaults for keys that a profile leaves out. */

@@ -14,8 +14,9 @@ import org.ackmark.bench.input.YamlNode.Scalar;
 import org.ackmark.bench.input.YamlNode.Sequence;
 
 /**
- * Applies {@code -p key=value} options to a profile. A {@code workloads.*} key applies to every
- * workload whose benchmark uses that key. Has no side effects.
+ * Applies the command-line options {@code -p key=value} to a benchmark profile. A key that begins
+ * with {@code workloads.} is set in every workload of the profile that supports that key. Has no
+ * side effects.
  */
 final class Overrides {
   private static final String WORKLOADS = "workloads";

@@ -9,13 +9,16 @@ import org.ackmark.bench.input.Rule;
 import org.ackmark.wal.WalOptions;
 
 /**
- * A numeric workload parameter, such as the record size. To add one, declare it here and use it in
- * the benchmark. Results are identified by all parameters that their benchmark uses, so a new
- * parameter makes earlier runs incomparable and requires new baselines. Immutable.
+ * A numeric workload parameter, such as the record size. Immutable.
  *
- * @param readers tests whether a benchmark reads it; for others it has no effect
- * @param defaultValue the value if a profile gives none
- * @param idPart returns the part of a point's id for a value; empty for none
+ * <p>To add a parameter, declare it here and use it in the benchmark. The identifier of a result
+ * includes every parameter that its benchmark uses. After a parameter is added, new results
+ * therefore no longer match earlier results, and the baselines must be measured again.
+ *
+ * @param readers tests whether a given benchmark uses this parameter
+ * @param defaultValue the value to use if the benchmark profile does not specify one
+ * @param idPart formats a value for use in the identifier of a result; returns an empty string to
+ *     omit the value
  */
 public record Parameter(
     String key,

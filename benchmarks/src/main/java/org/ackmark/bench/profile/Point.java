@@ -7,11 +7,11 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.ThreadKind;
 
 /**
- * A benchmark configuration: one log with one set of workload parameters. Each observation measures
- * one point. A parameter that the benchmark doesn't read keeps its default and is not part of the
- * id. Immutable.
+ * A benchmark configuration: one log with one set of workload parameters. Every measurement runs
+ * exactly one such configuration. A parameter that the benchmark does not use keeps its default
+ * value, and is omitted from the configuration's identifier. Immutable.
  *
- * @param values the parameters; one that is missing has its default
+ * @param values the parameter values; a missing parameter has its default value
  */
 public record Point(
     LogSpec log, Benchmark benchmark, ThreadKind threadKind, Map<Parameter, Long> values) {

@@ -19,24 +19,29 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * A benchmark profile with all defaults resolved: the log variants and workloads to measure, and
- * the number of repetitions (blocks). Immutable. {@link ProfileReader} reads profiles.
+ * A benchmark profile, which defines the log variants and workloads to measure and how often to
+ * repeat the measurements. {@link ProfileReader} reads it from YAML and fills in all defaults.
+ * Immutable.
  *
- * @param name name of an embedded profile, or of a file without its extension
- * @param showsResults whether its results are valid measurements; false if it only shows that each
- *     variant works
- * @param blocks number of rounds in which every point runs once
- * @param seed seed for the order of points; empty if each run chooses its own
- * @param keptWarmUpNs minimum warm-up of the JVMs that replicated logs reuse for all observations;
- *     0 for fresh ones each time
- * @param powerCutsNs time for simulated power cuts of each variant; 0 for none
- * @param finalists how many of the third-party logs, in all their tunings, are measured again under
- *     a load after the first block; 0 to measure each log in every block, without tunings
- * @param openLoadPercent rate of an open load after the blocks, in percent of the highest rate of a
- *     third-party log; 0 for none
- * @param variants the single logs; an engine is only named by the workloads that use it
- * @param leftOut variants and benchmarks that can't run with these options, each with the reason as
- *     the end of a sentence
+ * @param name the name of a built-in profile, or the name of the profile's file without the
+ *     extension
+ * @param showsResults whether the results are valid measurements; false for a profile that only
+ *     checks that each log variant works
+ * @param blocks the number of rounds; each round measures every configuration once
+ * @param seed the random seed for the order of the measurements; empty if each run chooses its own
+ *     seed
+ * @param keptWarmUpNs the minimum warm-up time of the JVMs that are reused for all measurements of
+ *     replicated logs; 0 to start new JVMs for each measurement
+ * @param powerCutsNs how long to simulate power cuts for each log variant; 0 to skip the simulation
+ * @param finalists if positive, the first round measures every configuration of every third-party
+ *     log, and later rounds measure only this number of the fastest configurations for each
+ *     workload. If 0, all rounds measure every third-party log in its default configuration
+ * @param openLoadPercent the rate of an open-loop load test that follows the last round, as a
+ *     percentage of the highest throughput of any third-party log; 0 to skip that test
+ * @param variants the log variants. Replication engines such as Apache Ratis are not listed here,
+ *     but in the workloads that use them
+ * @param leftOut the log variants and benchmarks that can't run with the given options, each with a
+ *     clause that gives the reason
  */
 public record Profile(
     String name,

@@ -6,9 +6,10 @@ import org.ackmark.results.Metric;
 /**
  * An entry in a benchmark profile's list of log variants. Immutable.
  *
- * @param log the log, named after its variant unless the profile sets a label; a variant listed
- *     twice requires a label
- * @param primaryMetric the metric that a regression gate checks, declared before the run
+ * @param log the log. Its name is the name of its variant, unless the profile gives it a label. A
+ *     label is required if the same variant is listed twice
+ * @param primaryMetric the metric that is checked for performance regressions, which is chosen
+ *     before the run starts
  */
 record ProfileEntry(LogSpec log, Metric primaryMetric) {
   static final Metric DEFAULT_METRIC = Metric.COMMITS_PER_SECOND;

@@ -16,7 +16,7 @@ import org.ackmark.bench.input.YamlReader;
 /**
  * The location of a benchmark profile's YAML: a built-in resource or a file. Immutable.
  *
- * @param file null for an embedded profile
+ * @param file the path of the file; null for a built-in profile
  */
 record ProfileSource(String name, Path file) {
   private static final String PROFILE = "profile";

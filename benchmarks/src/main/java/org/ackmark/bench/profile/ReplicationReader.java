@@ -94,7 +94,7 @@ record ReplicationReader(Fields fields) {
         && replications.stream().noneMatch(each -> each.orElseThrow().canHedge())) {
       throw new UsageException(
           fields.placeOf("hedging"),
-          "'hedging' has no effect without protocol 'abd' or 'lww', and an R below N");
+          "'hedging' has no effect unless the protocol is 'abd' or 'lww' and R < N");
     }
     return replications;
   }

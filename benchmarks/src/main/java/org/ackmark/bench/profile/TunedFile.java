@@ -17,9 +17,10 @@ import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneWords;
 
 /**
- * Reads and writes {@code tuned.yaml}, the log settings recommended by {@code ackmark tune}. The
- * file has the format of {@link org.ackmark.wal.WalOptions#read}, with the reasons as comments. An
- * inconclusive run writes {@code unverified.yaml} instead, so that no script uses those settings by
+ * Reads and writes {@code tuned.yaml}, which holds the log settings that {@code ackmark tune}
+ * recommends. An application can load the file with {@link org.ackmark.wal.WalOptions#read}.
+ * Comments in the file explain why the settings were chosen. If the tuning result is inconclusive,
+ * the file is named {@code unverified.yaml} instead, so that no script uses those settings by
  * mistake.
  */
 public final class TunedFile {

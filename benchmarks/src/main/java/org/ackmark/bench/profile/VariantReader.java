@@ -21,8 +21,9 @@ import org.ackmark.wal.WalOptions;
  * Reads the list of log variants in a benchmark profile. Settings take precedence in this order:
  * command line, the variant's own entry, the profile, the log's defaults. Immutable.
  *
- * @param profile the profile with the overrides applied
- * @param overrides the overrides alone, because they also replace values in a variant's own entry
+ * @param profile the profile with the command-line overrides applied
+ * @param overrides the command-line overrides alone, which must also be applied to each variant's
+ *     own entry
  */
 record VariantReader(Mapping profile, Mapping overrides) {
   private static final String ALL = "all";

@@ -17,9 +17,10 @@ import org.ackmark.results.watch.SyncMethod;
 import org.ackmark.results.watch.WatchResult;
 
 /**
- * Derives a workload from the I/O trace of {@code ackmark watch}. The group of similarly named
- * files (family) with the most syncs is assumed to be the program's log. Other families on the same
- * disk are included if their I/O is significant. Has no side effects.
+ * Derives a workload description from a program's I/O trace, as recorded by {@code ackmark watch}.
+ * Files with similar names are grouped, and the group with the most syncs is assumed to be the
+ * program's log. Other groups on the same disk are included if they receive a significant amount of
+ * I/O. Has no side effects.
  */
 final class WatchSummary {
   private static final int MAX_ENTRIES = 6;

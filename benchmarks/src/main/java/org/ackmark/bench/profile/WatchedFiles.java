@@ -7,15 +7,16 @@ import org.ackmark.results.watch.SyncMethod;
  * One entry of a {@link WatchedWorkload}: a program's write and sync pattern for one group of
  * similarly named files. Immutable.
  *
- * @param sync how they are made durable; null if they never are
+ * @param sync the method by which the files are synced; null if they are never synced
  * @param direct whether the writes bypass the page cache
- * @param bytesPerWrite the mean
- * @param syncsPerSecond the mean; 0 if they are never synced
- * @param peakSyncsPerSecond the most syncs within one second; 0 if that is not known
- * @param bytesPerSync the median of what was written since the last sync
+ * @param bytesPerWrite the mean size of a write
+ * @param syncsPerSecond the mean sync rate; 0 if the files are never synced
+ * @param peakSyncsPerSecond the number of syncs in the busiest second; 0 if unknown
+ * @param bytesPerSync the median number of bytes written between two syncs
  * @param concurrentSyncs the number of threads that sync at the same time
- * @param watchedP50Ns the median time of a sync where it was watched; null if it is not known
- * @param watchedP99Ns its 99th percentile; null if it is not known
+ * @param watchedP50Ns the median sync latency on the machine where the program was traced; null if
+ *     unknown
+ * @param watchedP99Ns the 99th percentile of that sync latency; null if unknown
  */
 public record WatchedFiles(
     String name,

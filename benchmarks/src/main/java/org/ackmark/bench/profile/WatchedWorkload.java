@@ -8,12 +8,16 @@ import org.ackmark.results.watch.WatchResult;
 
 /**
  * The contents of {@code workload.yaml}, which describes a program's writes and syncs on one disk.
- * {@code watch} writes it, and {@code check}, {@code load} and {@code tune} read it. Immutable.
+ * The command {@code ackmark watch} writes this file after tracing the program. The commands {@code
+ * check}, {@code load} and {@code tune} read it. Immutable.
  *
- * @param oneSyncAtATime whether the syncs of all entries wait for each other, as in one thread
- * @param files at least one entry; the first is the program's log
- * @param leftOut descriptions of traced I/O that the entries omit
- * @param leftOutPercent the share of the program's load on this disk that the entries lack
+ * @param oneSyncAtATime whether only one sync runs at a time across all files, as in a
+ *     single-threaded program
+ * @param files one entry for each group of similarly named files. The first entry is required, and
+ *     describes the program's log
+ * @param leftOut descriptions of I/O that was traced but is not included in {@code files}
+ * @param leftOutPercent the percentage of the program's I/O on this disk that is not included in
+ *     {@code files}
  * @param unseen descriptions of I/O that could not be traced, whose volume is unknown
  */
 public record WatchedWorkload(

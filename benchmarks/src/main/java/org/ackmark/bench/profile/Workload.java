@@ -17,7 +17,7 @@ import org.ackmark.results.ThreadKind;
  * use has only its default value. Immutable.
  *
  * @param variants labels of the variants to measure, in the order of the profile
- * @param replications replications of the log or store; an empty one stands for a single log
+ * @param replications the replication settings to measure; an empty element means no replication
  */
 record Workload(
     Benchmark benchmark,

@@ -19,7 +19,7 @@ import org.ackmark.wal.Variant;
  * Reads the workloads of a benchmark profile, and determines which log variants can run each
  * workload. Not thread-safe.
  *
- * @param leftOut receives the variants that can't run a workload, and why
+ * @param leftOut collects the log variants that can't run a workload, each with the reason
  */
 record WorkloadReader(List<ProfileEntry> variants, Map<String, String> leftOut) {
   Workload read(YamlNode item) {
@@ -60,7 +60,7 @@ record WorkloadReader(List<ProfileEntry> variants, Map<String, String> leftOut) 
     if (beyond.isEmpty() || unable.isEmpty()) {
       return run;
     }
-    String why = "has no files and never reaches level '" + Label.of(beyond.get()) + "'";
+    String why = "has no files, so it can't acknowledge at level '" + Label.of(beyond.get()) + "'";
     if (unable.size() == run.size()) {
       throw new UsageException(
           fields.placeOf("quorum"),
@@ -87,7 +87,7 @@ record WorkloadReader(List<ProfileEntry> variants, Map<String, String> leftOut) 
     if (benchmark.needsFiles() && run.stream().anyMatch(this::isWithoutFiles)) {
       throw new UsageException(
           fields.place(),
-          "benchmark '%s' needs files and variant '%s' has none; list only the other variants under 'variants'"
+          "benchmark '%s' needs files, but variant '%s' writes none; list only the other variants under 'variants'"
               .formatted(benchmark.label(), Variant.MEMORY.label()));
     }
     return run;

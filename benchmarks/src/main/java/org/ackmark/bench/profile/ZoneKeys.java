@@ -13,8 +13,8 @@ import org.ackmark.bench.replicas.spec.Zones;
 /**
  * The workload keys in a benchmark profile that assign replicas to availability zones. Immutable.
  *
- * @param leader the only zone to try for the leader; empty for each
- * @param outages whether to measure while a zone is down, too
+ * @param leader the zone in which to place the leader; empty to try every zone
+ * @param outages whether to take additional measurements while one zone is down
  */
 record ZoneKeys(Optional<Zones> zones, Optional<String> leader, boolean outages) {
   private static final Rule<Boolean> FAILURES =

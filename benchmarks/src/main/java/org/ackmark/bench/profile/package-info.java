@@ -2,19 +2,19 @@
  * Benchmark profiles: YAML files that define the log variants and workloads of a run.
  *
  * <pre>
- *   file.yaml ── extends ──▶ quick.yaml      text with line and column   YamlReader
- *        └──────── merged ───────┘           mapping over mapping        ProfileReader
- *                    │ ◀── -p key=value                                  Overrides
+ *   file.yaml ── extends ──▶ quick.yaml      YamlReader parses each file
+ *        └──────── merged ───────┘           ProfileReader merges their keys
+ *                    │ ◀── -p key=value      Overrides applies the command line
  *                    ▼
- *   Profile: variants × workloads            strict keys, units, ranges  ProfileReader
+ *   Profile: variants × workloads            ProfileReader validates keys and values
  *                    │
  *                    ▼
- *   Points
+ *   Points                                   the configurations to measure
  * </pre>
  *
- * <p>A profile is built in, such as {@code quick}, or is a file, named by a path that contains a slash or
+ * <p>A profile is either built in, such as {@code quick}, or read from a file. A profile name is treated as a file path if it contains a slash or
  * ends in {@code .yaml} or {@code .yml}.
  *
- * <p>{@code benchmarks/docs/profiles.md} describes each key; a test compares it with the readers.
+ * <p>{@code benchmarks/docs/profiles.md} describes each key. A test checks that page against the keys that this package accepts.
  */
 package org.ackmark.bench.profile;

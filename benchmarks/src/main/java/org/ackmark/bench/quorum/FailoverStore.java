@@ -42,10 +42,11 @@ import org.ackmark.wal.store.StoreOptions;
 import org.ackmark.wal.store.Versioned;
 
 /**
- * A key-value store on an in-process replicated log that forces repeated leader failovers. In each
- * failover, the leader is disconnected while writes are in flight, the next replica takes over, and
- * the old leader returns as a follower. Reads and new writes wait meanwhile, like a client that
- * looks for the leader. Thread-safe.
+ * A key-value store for testing leader failover. It runs on a replicated log within this process,
+ * and repeatedly forces a change of leader. In each failover, the leader is disconnected while
+ * writes are in flight, the next replica takes over, and the old leader returns as a follower.
+ * Reads and new writes wait until the failover is complete, as they would while a client searches
+ * for the new leader. Thread-safe.
  */
 public final class FailoverStore implements KeyValue {
   /** Small, because each opening prepares a segment. */

@@ -6,8 +6,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = RunCommand.NAME,
     description =
-        "Compare the cost and data loss of replica counts (N), write quorums (W) and"
-            + " acknowledgement levels. Same as ackmark run, but the default profile is quorum.",
+        "Compare performance and data loss across replica counts (N), write quorums (W) and acknowledgement levels. Same as ackmark run, but the default profile is quorum.",
     exitCodeList = {
       "0:measured",
       "4:the environment checks (ackmark doctor) blocked the run",

@@ -26,7 +26,7 @@ import org.ackmark.wal.store.KeyValue;
  * determine which write a read has seen. Immutable.
  *
  * @param clients number of clients, each of which is a virtual thread
- * @param keys number of registers that they share
+ * @param keys the number of keys that the clients share
  */
 public record RecordedClients(int clients, int keys, long operations, int getPercent, long seed) {
   private static final int CLIENT_SHIFT = 40;

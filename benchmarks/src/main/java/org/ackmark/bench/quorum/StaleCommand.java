@@ -32,9 +32,7 @@ import picocli.CommandLine.Option;
     name = "stale",
     description = {
       "Measure how often reads miss an acknowledged write.",
-      "A client writes to replicated registers and reads them a given time after the"
-          + " acknowledgement. The table shows how many reads miss the write, predicted and"
-          + " measured. If R + W > N, no read may miss the write."
+      "A client writes to replicated registers and reads them a given time after the acknowledgement. The table shows the predicted and measured share of stale reads. If R + W > N, no read may miss the write."
     },
     exitCodeList = {
       "0:measured",
@@ -48,11 +46,7 @@ import picocli.CommandLine.Option;
       "         ackmark quorum stale --lag 2ms --json",
       "         ackmark quorum stale --hosts hosts.yaml",
       "",
-      "The client is not a replica. Registers use last writer wins with a single writer, and no"
-          + " read repair. \"Predicted\" is computed from the replica timings measured at the next"
-          + " shorter and longer --after delays. \"Independent\" is the probabilistically bounded"
-          + " staleness (PBS) model, which assumes independent message delays. Both predictions use"
-          + " each replica's own clock to determine when a value became readable."
+      "The client is not a replica. Registers use last writer wins with a single writer, and no read repair. \"Predicted\" is computed from the replica timings measured at the next shorter and longer --after delays. \"Independent\" is the probabilistically bounded staleness (PBS) model, which assumes independent message delays. Both predictions use each replica's own clock to determine when a value became readable."
     })
 final class StaleCommand extends ResultCommand {
   private static final int DEFAULT_REPLICAS = 3;
@@ -66,8 +60,7 @@ final class StaleCommand extends ResultCommand {
       names = "--quorum",
       paramLabel = "N/R/W",
       description =
-          "Number of replicas, read quorum and write quorum (default: N/1/1, with N from"
-              + " --processes, --namespaces or --hosts, else 3).")
+          "Number of replicas, read quorum and write quorum (default: N/1/1, with N from --processes, --namespaces or --hosts, else 3).")
   private String quorum;
 
   @Option(
@@ -75,8 +68,7 @@ final class StaleCommand extends ResultCommand {
       paramLabel = "LEVEL",
       defaultValue = "synced",
       description =
-          "Level at which a replica acknowledges a write and makes it visible to reads: received,"
-              + " written or synced (default: ${DEFAULT-VALUE}).")
+          "Level at which a replica acknowledges a write and makes it visible to reads: received, written or synced (default: ${DEFAULT-VALUE}).")
   private Level level;
 
   @Option(
@@ -97,8 +89,7 @@ final class StaleCommand extends ResultCommand {
       split = ",",
       defaultValue = "0us,100us,300us,1ms,3ms,10ms",
       description =
-          "Begin reads this long after the acknowledgement; repeatable (default:"
-              + " ${DEFAULT-VALUE}).")
+          "Begin reads this long after the acknowledgement; repeatable (default: ${DEFAULT-VALUE}).")
   @Within(min = "0ns", max = "1s")
   private List<Long> afters = new ArrayList<>();
 
@@ -166,7 +157,7 @@ final class StaleCommand extends ResultCommand {
   private Variant variant() {
     if (level != Level.RECEIVED && variant.fileMethod() == null) {
       throw new UsageException(
-          "variant '%s' has no files and never reaches level '%s'"
+          "variant '%s' has no files, so it can't acknowledge at level '%s'"
               .formatted(variant.label(), level.name().toLowerCase(Locale.ROOT)));
     }
     return variant;

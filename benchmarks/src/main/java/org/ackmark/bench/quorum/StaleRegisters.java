@@ -44,10 +44,12 @@ import org.ackmark.wal.store.Bytes;
 
 /**
  * Measures stale reads on last-writer-wins registers with N replicas. A single client writes a
- * value, waits for W acknowledgements, and then reads from R replicas without read repair. The
- * client is not a replica, because its own replica would always answer first. It writes again only
- * when every replica has answered both the write and the read, so that writes never overlap. Not
+ * value, waits for W acknowledgements, and then reads from R replicas without read repair. Not
  * thread-safe.
+ *
+ * <p>The client does not host a replica, because a local replica would always answer first. The
+ * client starts the next write only when every replica has answered both the previous write and the
+ * read, so writes never overlap.
  */
 final class StaleRegisters implements AutoCloseable {
   private static final Bytes KEY = Bytes.utf8("k");

@@ -19,9 +19,10 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * The result of a measurement of stale reads. Immutable.
+ * The result of measuring how often reads from replicas return stale values. Immutable.
  *
- * @param steps one for each time between acknowledgement and read, ascending
+ * @param steps one result for each tested delay between a write's acknowledgement and the following
+ *     read, from the shortest delay to the longest
  */
 public record StaleReport(Setting setting, List<StaleStep> steps) {
   private static final double CONFIDENCE = 0.95;

@@ -16,9 +16,11 @@ import org.ackmark.results.stats.BinomialShare;
  *
  * @param afterNs the requested delay
  * @param beganAfterP50Ns median of the actual delay
- * @param independent the predicted share if all message delays were independent of each other
- * @param predicted the share predicted from the trials with the next shorter and longer delay,
- *     without any read that is counted here; empty if there is only one delay
+ * @param independent the fraction of stale reads predicted by a model in which all message delays
+ *     are independent
+ * @param predicted the fraction of stale reads predicted from the timings measured at the next
+ *     shorter and the next longer delay. The reads at this delay are not used for their own
+ *     prediction. Empty if only one delay was tested
  */
 record StaleStep(
     long afterNs,

@@ -3,10 +3,10 @@ package org.ackmark.bench.quorum;
 /**
  * The timestamps of one request to a replica and its reply. Immutable.
  *
- * @param sentNs time of the request, by the clock of this machine
- * @param atNs time at which the replica had carried out the request, by its own clock or by the
- *     local clock
- * @param backNs time of the answer, by the clock of this machine
+ * @param sentNs when the request was sent, by the local clock
+ * @param atNs when the replica finished executing the request. This time is by the replica's clock,
+ *     unless it has been converted to the local clock
+ * @param backNs when the reply arrived, by the local clock
  */
 record TimedExchange(long sentNs, long atNs, long backNs) {
   long roundTripNs() {

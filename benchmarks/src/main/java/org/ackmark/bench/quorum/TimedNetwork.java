@@ -12,8 +12,9 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.register.RegisterMessage;
 
 /**
- * A network wrapper that records when each register request is sent, executed by the replica, and
- * answered. The timings therefore come from the measured traffic itself. Thread-safe.
+ * A network wrapper that times the read and write requests to replicated registers. It records when
+ * each request is sent, when the replica executes it, and when the reply arrives. The timings
+ * therefore come from the benchmark's real requests rather than from separate probes. Thread-safe.
  */
 final class TimedNetwork implements Network {
   private final Network network;

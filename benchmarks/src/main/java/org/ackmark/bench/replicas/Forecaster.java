@@ -21,7 +21,7 @@ import org.ackmark.quorum.predict.OrderStatistic;
 import org.ackmark.quorum.predict.Times;
 
 /**
- * Predicts the latency of a replicated commit. All replicas concurrently write and sync a payload
+ * Predicts the latency of a replicated commit. To collect the data for the prediction, all replicas concurrently write and sync a payload
  * to a scratch file, bypassing their logs, and each replica's latency is recorded. Not thread-safe.
  */
 final class Forecaster {

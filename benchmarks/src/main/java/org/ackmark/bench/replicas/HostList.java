@@ -27,8 +27,9 @@ import org.ackmark.quorum.tcp.TcpOptions;
 import org.ackmark.quorum.tcp.Tls;
 
 /**
- * Manages the replica nodes listed in a hosts file. It starts nodes by ssh where configured,
- * fetches each node's description, and stops the started nodes on close. Not thread-safe.
+ * Manages the replica servers that are listed in a hosts file. It starts a server over ssh if the
+ * file requests this, and fetches each server's description of itself. Closing this object stops
+ * the servers that it started. Not thread-safe.
  */
 final class HostList implements AutoCloseable {
   /** Never asks for a password, and gives up on unreachable hosts. */

@@ -18,10 +18,12 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * The measured round trip, jitter and bandwidth from the measuring machine to each replica host in
- * an availability zone. Stored in the run's {@code routes.json}. Immutable.
+ * The round-trip time, jitter and bandwidth measured from this machine to each replica host. They
+ * are measured when the hosts are assigned to availability zones, and are saved in the run's {@code
+ * routes.json}. Immutable.
  *
- * @param routes one for each host, in the order of their numbers; none if the hosts have no zones
+ * @param routes one entry for each host, ordered by replica number; empty if the hosts are not
+ *     assigned to zones
  */
 public record MeasuredRoutes(List<ToHost> routes) {
   static final MeasuredRoutes NONE = new MeasuredRoutes(List.of());

@@ -16,9 +16,10 @@ import org.ackmark.results.ProbePoint;
 import org.ackmark.results.latency.LatencyHistogram;
 
 /**
- * Measures network latency and bandwidth to a replica node using {@link EchoMessage}. A round trip
- * includes framing, checksums, both kernels and the wire, but no thread handoff, because replies
- * use callbacks. Blocks while it measures. Not thread-safe.
+ * Measures the network latency and bandwidth to a replica node by sending it {@link EchoMessage}s.
+ * The measured round trip includes message framing, checksums, both kernels and the network itself.
+ * It includes no handoff between threads, because each reply is handled in a callback. The calling
+ * thread blocks during the measurement. Not thread-safe.
  */
 public final class NicProbe {
   /** The method's name in results. */

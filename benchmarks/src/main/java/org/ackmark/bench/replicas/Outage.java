@@ -7,9 +7,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * Injects a fault during a measurement: slows down or kills the highest-numbered replica, and later
- * restores it. A single thread must call {@link #begin} and {@link #end}; a background thread
- * injects the fault.
+ * Injects a fault during a measurement by slowing down or killing the highest-numbered replica.
+ * Depending on the type of fault, the replica is restored later in the measurement. The same thread
+ * must call {@link #begin} and {@link #end}. A background thread injects the fault.
  */
 public final class Outage {
   /** A slow disk, about like a rotating one under load. */

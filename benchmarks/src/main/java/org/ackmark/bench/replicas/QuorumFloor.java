@@ -10,10 +10,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Measures a lower bound on the latency of replicating and syncing a batch of records on all
- * replicas. The bound is F + T. F is the mean local write-and-sync latency while the other replicas
- * also sync. T is the round-trip time for a message of the same size to an idle replica. Not
- * thread-safe.
+ * Measures a lower bound on the time needed to send a batch of records to all replicas and sync it
+ * there. The bound is the sum of two times. The first is the mean latency of writing and syncing
+ * the batch locally while the other replicas are also syncing. The second is the round-trip time of
+ * a message of the same size to an idle replica. Not thread-safe.
  */
 public final class QuorumFloor implements AutoCloseable {
   private static final int SHARES = 4; // of a slice; the last one measures the network

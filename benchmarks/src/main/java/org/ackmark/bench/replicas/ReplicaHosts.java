@@ -23,12 +23,13 @@ import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * The replica nodes of a multi-host run, with the version, clock and environment that each node
- * reports. Not thread-safe.
+ * The replica nodes of a benchmark run on several hosts. Each node reports its Ackmark version, its
+ * current time and a description of its machine. Not thread-safe.
  *
- * @param list null if all replicas are on this machine
- * @param findings findings about the nodes, such as two that share a disk
- * @param routes the network to the nodes, if they have zones
+ * @param list the nodes from the hosts file; null if all replicas run on this machine
+ * @param findings warnings about the nodes, for example that two nodes share a disk
+ * @param routes the measured network latency and bandwidth to the nodes, if they are assigned to
+ *     availability zones
  */
 public record ReplicaHosts(
     HostList list, List<Described> nodes, List<Finding> findings, MeasuredRoutes routes)

@@ -14,13 +14,16 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.WireOut;
 
 /**
- * Emulates the latency and bandwidth between a leader and its followers in the availability zones
- * of a {@link Layout}. As with TCP, messages stay in order and queue behind earlier bytes.
+ * Emulates the network latency and bandwidth between a leader and its followers, which a {@link
+ * Layout} places in availability zones. As with TCP, messages stay in order, and each message waits
+ * until the earlier messages have been transmitted. Thread-safe.
  *
- * <p>The whole round-trip delay is applied to the request, and none to the reply. Followers only
- * respond to the leader, so replies arrive at the same time as with two half delays. A single delay
- * avoids a second timer error and thread handoff. Replies are acknowledgements, so their bytes are
- * not counted. Thread-safe.
+ * <p>Each request is delayed by the whole round-trip time, and its reply is not delayed. Followers
+ * send nothing but replies, so the leader sees the same timing as if each direction had half of the
+ * delay. Delaying only once avoids the inaccuracy of a second timer and a second handoff between
+ * threads.
+ *
+ * <p>Replies are only short acknowledgements, so they do not count towards the bandwidth limit.
  */
 final class ZonedNetwork implements Network {
   /** The header of a frame, which a codec does not count. */

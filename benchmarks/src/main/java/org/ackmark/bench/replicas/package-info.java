@@ -6,13 +6,13 @@
  *   Replication (Protocol, Placement, Link, Fault, Hedge), Hosts      what to start, and where
  *   Replicas ── Nodes ─┬─ LocalNodes ─────────────────────────────┬── RunningReplica
  *                      └─ RemoteNodes ══ TCP ══ NodeServer ── NodeSession
- *   NicProbe, QuorumFloor                 measure the network, and a round trip with syncs
+ *   NicProbe, QuorumFloor                 measure raw network and sync latency
  * </pre>
  *
- * <p>The subpackage {@code spec} describes a setup, {@code node} hosts one replica, and {@code etcd} runs a cluster of etcd.
+ * <p>The subpackage {@code spec} describes the replication settings, {@code node} hosts one replica, and {@code etcd} runs a cluster of etcd.
  *
  * <p>A node is the process {@code ackmark quorum node}. A node serves any number of sessions, one
- * per measured log or store. It has no log settings of its own; the measuring process sends them in
+ * per measured log or store. The node does not configure its logs itself. The benchmark process sends it the log settings in
  * a {@code ControlMessage}.
  */
 package org.ackmark.bench.replicas;

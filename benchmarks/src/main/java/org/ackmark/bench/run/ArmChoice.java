@@ -8,11 +8,12 @@ import org.ackmark.bench.subject.Handicap;
 import org.ackmark.results.Arm;
 
 /**
- * The user's selection of builds and configurations (arms) to compare within one benchmark run.
- * Immutable.
+ * The builds of Ackmark that the user wants to compare within one benchmark run. Immutable.
  *
- * @param against another build, as a jar or a git reference, which becomes the base; empty for none
- * @param handicaps slowed copies of this build, each {@code name:handicap}
+ * @param against the build to use as the baseline, given as a jar or a Git reference; empty if no
+ *     other build is compared
+ * @param handicaps deliberately slowed copies of the current build, each given as {@code
+ *     name:handicap}
  * @param again whether to measure this build twice, to estimate measurement noise
  */
 record ArmChoice(Optional<String> against, List<String> handicaps, boolean again) {

@@ -4,10 +4,11 @@ import java.util.List;
 import org.ackmark.bench.measure.Worker;
 
 /**
- * The worker JVM in which JMH runs one measurement, and whether JMH forks a new JVM from there.
+ * The worker JVM that runs JMH for one measurement. JMH either measures inside this worker or forks
+ * a new JVM from it.
  *
- * @param jvmArguments what the arm adds to the arguments of the measuring JVM
- * @param forks whether JMH starts a fresh JVM, or measures in this one
+ * @param jvmArguments additional JVM arguments for the build that is being measured
+ * @param forks true if JMH forks a new JVM, false if it measures inside the worker
  */
 record ArmHost(Worker worker, List<String> jvmArguments, boolean forks) {
   /** Returns whether the next observation is the first in its JVM. */

@@ -22,8 +22,9 @@ import org.ackmark.results.Arm;
 import org.ackmark.results.Run;
 
 /**
- * Manages the worker JVMs of a benchmark run. Each compared build (arm) has a worker that starts
- * its JMH forks. A separate pool holds the JVMs that are reused across measurements.
+ * Manages the worker JVMs of a benchmark run. Each build of Ackmark that the run compares has its
+ * own worker, from which JMH forks the JVMs that measure that build. A separate pool holds the JVMs
+ * that are reused for several measurements.
  */
 final class ArmHosts implements AutoCloseable {
   private final Map<String, ArmHost> hosts = new HashMap<>(); // by arm; null for the only one

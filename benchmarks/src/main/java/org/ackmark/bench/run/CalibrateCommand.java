@@ -38,9 +38,7 @@ import picocli.CommandLine.Parameters;
     name = "calibrate",
     description = {
       "Measure how noisy this machine is, by comparing this build with itself.",
-      "The result is the tolerance margin and the number of measurement blocks needed for"
-          + " comparisons on this machine. A calibration that could not detect a 20 %% slowdown is"
-          + " not saved."
+      "The result is the tolerance margin and the number of measurement blocks needed for comparisons on this machine. A calibration that could not detect a 20 %% slowdown is not saved."
     },
     exitCodeList = {
       "0:calibrated, or checked",
@@ -72,24 +70,21 @@ public final class CalibrateCommand extends ResultCommand {
   @Option(
       names = "--blocks",
       defaultValue = "24",
-      description = "Number of blocks to measure (default: ${DEFAULT-VALUE}).")
+      description = "Number of measurement rounds (default: ${DEFAULT-VALUE}).")
   private int blocks;
 
   @Option(
       names = "--from",
       paramLabel = "RUN",
       description =
-          "Calibrate from a stored run that measured its base build twice, instead of measuring"
-              + " now.")
+          "Calibrate from a stored run that measured its base build twice, instead of measuring now.")
   private Path from;
 
   @Option(
       names = "--check",
       paramLabel = "RUN",
       description =
-          "Test how often comparisons on this machine give the correct verdict, by applying the"
-              + " calibration to many subsets of this run. It must be a long run that measured its"
-              + " base build twice, plus builds slowed by --handicap.")
+          "Test how often the calibration gives the correct verdict on subsets of this run. The run must be long, must have measured its base build twice, and must include builds slowed by --handicap.")
   private Path check;
 
   @Option(
@@ -108,8 +103,7 @@ public final class CalibrateCommand extends ResultCommand {
   @Option(
       names = "--dry-run",
       description =
-          "Only show what would run, how long it takes and how much it writes. With --from, show"
-              + " the calibration, but do not save it.")
+          "Only show what would run, how long it takes and how much it writes. With --from, show the calibration, but do not save it.")
   private boolean dryRun;
 
   @Override
@@ -170,11 +164,10 @@ public final class CalibrateCommand extends ResultCommand {
                 new UsageException(
                     "no calibration of this machine and profile in "
                         + target()
-                        + ": the margin must be known beforehand; run ackmark calibrate first"));
+                        + "; run ackmark calibrate first"));
     if (calibration.run().equals(run.run().id())) {
       throw new UsageException(
-          "the calibration was made from this run, so this run can't validate it; specify another"
-              + " run");
+          "the calibration was made from this run, so this run can't validate it; specify another run");
     }
     List<Checked> checked;
     try {
@@ -209,8 +202,7 @@ public final class CalibrateCommand extends ResultCommand {
     }
     if (!calibration.usable()) {
       terminal.error(
-          "calibration not saved: its margin is too wide to detect a 20 % slowdown. Stop all other"
-              + " work on this machine, and calibrate with 24 blocks.");
+          "calibration not saved: its tolerance margin is too wide to detect a 20 % slowdown. Stop all other work on this machine, and calibrate again with --blocks 24.");
       return ExitCode.INCONCLUSIVE;
     }
     if (dryRun) {
@@ -237,9 +229,9 @@ public final class CalibrateCommand extends ResultCommand {
     String command =
         "ackmark run %s -p blocks=%s --against REF"
             .formatted(Wrapping.oneLine(calibration.profileName()), needed);
-    print("Comparisons on this machine should have %s blocks: %s%n".formatted(needed, command));
+    print("Comparisons on this machine should use %s measurement blocks: %s%n".formatted(needed, command));
     if (calibration.entries().stream().anyMatch(e -> e.powerOf20Percent() < Calibrator.ENOUGH)) {
-      String advice = "stop all other work on it, and on its host, and calibrate again.";
+      String advice = "stop all other work on this machine (and on its host, if it is virtual), then calibrate again.";
       terminal
           .out()
           .println("This machine is too noisy to detect a 20 % change reliably: " + advice);

@@ -19,12 +19,12 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * Identifies the bottleneck of a closed-loop measurement from its counters and the disk probes. It
- * does not time each call or run a pause detector, because either would slow the fastest logs.
- * Immutable.
+ * Identifies the bottleneck of a closed-loop benchmark, using only the benchmark's counters and
+ * separate measurements of the disk's raw speed. It does not time individual I/O calls or watch for
+ * process pauses, because doing so would slow down the fastest logs. Immutable.
  *
- * @param cpuQuota processors that the control group allows; null if it sets no limit
- * @param remoteHosts whether replicas run on hosts beyond loopback
+ * @param cpuQuota the cgroup's CPU quota, as a number of CPUs; null if there is no quota
+ * @param remoteHosts whether any replica is reached over a network other than loopback
  */
 record ClosedLoopBottleneck(
     int cpus, Double cpuQuota, WriteCaps caps, boolean copiesOnWrite, boolean remoteHosts) {

@@ -12,7 +12,7 @@ import org.ackmark.results.Observation;
 
 /**
  * Runs the two phases of {@code ackmark run}: performance measurements, then simulated power cuts.
- * This order keeps the simulation's JIT compilation and garbage from disturbing the measurements.
+ * The simulation runs last so that the JIT compilation and garbage collection that it causes can't disturb the measurements.
  * Not thread-safe; single use.
  */
 final class CostAndLoss implements Experiment {

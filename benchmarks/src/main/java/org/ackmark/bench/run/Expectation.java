@@ -13,8 +13,9 @@ import org.ackmark.results.compare.Rules;
 import org.ackmark.results.environment.Environment;
 
 /**
- * Predicts, from the machine's noise calibration, the smallest performance change that a comparison
- * of builds can detect.
+ * Predicts the smallest performance difference that a comparison of two builds can detect. The
+ * prediction is based on the measurement noise that {@code ackmark calibrate} found on this
+ * machine.
  */
 final class Expectation {
   private Expectation() {}
@@ -28,9 +29,7 @@ final class Expectation {
         .orElseGet(() ->
             String.format(
                 Locale.ROOT,
-                "not calibrated for this machine, profile and method: changes within %.0f %% are"
-                    + " treated as no change; ackmark calibrate measures the smallest detectable"
-                    + " change",
+                "measurement noise is not calibrated for this machine, profile and method, so changes of up to %.0f %% are treated as no change; ackmark calibrate measures the smallest detectable change",
                 Margin.DEFAULT.percent()));
   }
 
@@ -40,13 +39,13 @@ final class Expectation {
             .map(e ->
                 String.format(
                     Locale.ROOT,
-                    "%s from %.0f %%",
+                    "%s %.0f %%",
                     e.point().variant(),
                     calibration.detectablePercent(e, blocks)))
             .collect(Collectors.joining(", "));
     return String.format(
         Locale.ROOT,
-        "calibrated on %s: %d blocks detect these changes with %.0f %% probability: %s",
+        "calibrated on %s: with %d measurement blocks, the smallest change that is detected with %.0f %% probability is: %s",
         calibration.takenAt().atZone(ZoneOffset.UTC).toLocalDate(),
         blocks,
         100 * Rules.STANDARD.power(),

@@ -9,10 +9,12 @@ import org.ackmark.results.Quantities;
 /**
  * The result of one JMH run in a benchmark JVM.
  *
- * @param metrics the meter's metrics; empty if the fork failed, or if its work has no meter
- * @param score JMH's score; for a single shot its time
- * @param failure why there are no metrics; null if there are
- * @param remark what disturbed the measurement inside the JVM; null if nothing did
+ * @param metrics the metrics that Ackmark collected; empty if the run failed, or if this benchmark
+ *     collects none
+ * @param score JMH's primary score, which is the elapsed time for a single-shot benchmark
+ * @param failure the reason why the run failed; null if it succeeded
+ * @param remark a description of a problem inside the JVM that disturbed the measurement; null if
+ *     there was none
  */
 record ForkResult(Map<ForkMetric, Double> metrics, double score, String failure, String remark) {
   /** A shorter window sees a burst, not the device. */

@@ -11,9 +11,10 @@ import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 
 /**
- * Main class of the worker JVM that runs JMH once per request. JMH forks inherit its class path and
- * flags, so each compared build needs its own worker. Other Ackmark builds start this class by
- * name.
+ * Main class of a worker JVM, which runs JMH once for each request from its parent process. The
+ * JVMs that JMH forks inherit the worker's class path and flags, so a comparison of several Ackmark
+ * builds needs one worker for each build. This class must not be renamed, because other builds
+ * start it by name.
  */
 final class HostMain {
   private HostMain() {}

@@ -28,10 +28,12 @@ import org.ackmark.results.ThreadKind;
 import org.ackmark.results.jmh.JmhResults;
 
 /**
- * One run of JMH with one warm-up and one measured iteration, in a fork or in a reused JVM. Writes
- * its result and its output to two files. Blocks until it has ended.
+ * Runs JMH once, with one warm-up iteration and one measured iteration, in either a newly forked
+ * JVM or a reused JVM. JMH's result and its console output are written to separate files. The
+ * caller blocks until JMH has finished.
  *
- * @param likelyBytes bytes of records for which a third-party log should prepare
+ * @param likelyBytes the expected total size of the records, so that a third-party log can prepare
+ *     enough space
  */
 record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes) {
   /** JMH would interrupt a long warm-up. The watchdog and the worker end a trial that is stuck. */

@@ -12,9 +12,10 @@ import org.ackmark.bench.replicas.spec.Replication;
  * several times as long as a measurement. Each measurement still opens a new log and warms up until
  * the JIT compiler is idle.
  *
- * @param singleLogs whether the points of a single log share a JVM
- * @param replicatedWarmUpNs minimum warm-up of the JVMs that replicated logs share; 0 if they don't
- * @param acrossBlocks whether the JVMs outlive a block
+ * @param singleLogs whether the measurements of one unreplicated log share a JVM
+ * @param replicatedWarmUpNs the minimum warm-up time of the JVMs that are reused for replicated
+ *     logs; 0 if those JVMs are not reused
+ * @param acrossBlocks whether the JVMs are also reused from one round of measurements to the next
  */
 record JvmReuse(boolean singleLogs, long replicatedWarmUpNs, boolean acrossBlocks) {
   /** More blocks yield confidence intervals, which assume independent blocks. */

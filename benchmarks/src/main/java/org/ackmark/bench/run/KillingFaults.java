@@ -8,9 +8,10 @@ import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.replicas.spec.Fault;
 
 /**
- * Adjusts a built-in profile for faults that kill a replica process, by using one longer
- * measurement block instead of many short blocks. Such faults prevent JVM reuse, so each
- * measurement needs a new warm-up, plus time for the replica to restart.
+ * Adjusts a built-in benchmark profile when the user injects a fault that kills a replica process.
+ * Such a fault makes every measurement expensive: the JVMs can't be reused and must be warmed up
+ * again, and the replica needs time to restart. The adjusted profile therefore takes one longer
+ * measurement of each configuration instead of many short measurements.
  */
 final class KillingFaults {
   private static final long LEAST_NS = 1_000_000_000;

@@ -16,7 +16,8 @@ import org.ackmark.wal.Preallocation;
  * Computes the peak disk space that a log needs during one measurement. For a log that is truncated
  * as it runs, the space is independent of throughput and duration.
  *
- * @param compatible whether a log that never syncs is left uncleaned, as older builds leave it
+ * @param compatible whether to follow older Ackmark builds, which do not truncate a log that never
+ *     syncs
  */
 record LogSpace(Point point, Limits limits, boolean compatible) {
   /** Log bytes of a record beside its value: key, headers of record and entry, padding. */

@@ -23,15 +23,15 @@ import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Quantities;
 
 /**
- * The raw result of one measurement, as reported by the benchmark JVM, before it is checked for
- * interference at the end of its measurement block. Immutable.
+ * The raw result of one measurement, as reported by the benchmark JVM. The result is checked for
+ * outside interference later, when the current round of measurements has ended. Immutable.
  *
- * @param prepared the log with the options that took effect
- * @param skipped why it was not started; null if it was
- * @param result the JVM's result; null if skipped
- * @param latency service times; none if it failed
- * @param conditions the state of the machine before and after it
- * @param limit identifies the bottleneck; null if skipped
+ * @param prepared the log under test, with its effective options
+ * @param skipped the reason why the measurement was skipped; null if it ran
+ * @param result the result from the benchmark JVM; null if the measurement was skipped
+ * @param latency the latencies of the operations; empty if the measurement failed
+ * @param conditions the state of the machine before and after the measurement
+ * @param limit identifies the bottleneck; null if the measurement was skipped
  */
 record ObservationAttempt(
     PlannedObservation subject,

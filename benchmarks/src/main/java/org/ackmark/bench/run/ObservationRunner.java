@@ -41,9 +41,10 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * Runs individual measurements in a work directory: prepares the log files, starts a JVM, reads its
- * result, and waits for the disk to become idle. Compared builds have separate directories and
- * JVMs, and alternate in time slices. Calls block. Not thread-safe.
+ * Runs individual measurements in a work directory. For each measurement, it prepares the log
+ * files, starts a benchmark JVM, reads the result, and waits for the disk to become idle. When
+ * several Ackmark builds are compared, each has its own directory and JVM, and the JVMs take turns
+ * in short time slices. The methods block until their work is done. Not thread-safe.
  *
  * @param replicaHosts the hosts of the replicas; null if all run on this machine
  */

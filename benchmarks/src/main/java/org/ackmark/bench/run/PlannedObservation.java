@@ -21,9 +21,9 @@ import org.ackmark.wal.io.FileMethod;
  * One scheduled measurement of a benchmark run: its configuration, its build, and its position in
  * the {@link Schedule}. Immutable.
  *
- * @param block the block, counted from 0
- * @param position its place in that block, counted from 0
- * @param arm name of the build or configuration; null if the run has only one
+ * @param block the round of measurements to which this measurement belongs, counted from 0
+ * @param position the position within that round, counted from 0
+ * @param arm the name of the build to measure; null if the run does not compare builds
  */
 record PlannedObservation(int block, int position, Point point, String arm) {
   private static final long MAX_PROBED_BYTES = 16L << 20;

@@ -19,10 +19,12 @@ import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.LogInRun;
 
 /**
- * Simulates power cuts for the log variants of a run, so that data loss can be shown next to
- * performance. Skips logs that already have a conclusive simulation result. Reports use the newest
- * result, and a short simulation must not replace a long one or hide a guarantee violation. Not
- * thread-safe.
+ * Simulates power cuts for the log variants of a benchmark run, so that the report can show their
+ * data loss as well as their performance. Not thread-safe.
+ *
+ * <p>A log is skipped if an earlier simulation already gave a conclusive result for it. The reason
+ * is that reports show only the newest result. This short simulation could otherwise supersede a
+ * more thorough one, or hide a durability violation that was found earlier.
  */
 final class PowerCuts {
   /** The directory, in a run, of the states in which a log broke its guarantee. */

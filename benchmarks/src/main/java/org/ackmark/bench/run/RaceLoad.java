@@ -13,8 +13,8 @@ import org.ackmark.results.answer.ThirdPartyComparison;
 import org.ackmark.results.json.Redactor;
 
 /**
- * Plans the open-loop load test that follows a comparison with third-party logs (a race). The load
- * test is stored as a separate run.
+ * Plans the open-loop load test that runs after Ackmark's logs have been compared with third-party
+ * logs. The results of the load test are saved as a separate run.
  */
 final class RaceLoad {
   /** The subdirectory of the comparison run that holds the load test's results. */

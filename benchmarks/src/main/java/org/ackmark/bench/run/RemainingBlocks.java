@@ -9,15 +9,18 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.answer.Finalists;
 
 /**
- * The measurement blocks that a new or resumed run still has to execute. An interrupted block is
- * repeated in full under a new number, because its two parts could otherwise be hours apart. Its
- * earlier observations are kept and marked as disturbed. Immutable.
+ * The rounds of measurements, called blocks, that a new or resumed benchmark run still has to
+ * execute. Immutable.
  *
- * @param past the observations of earlier attempts
- * @param blocks the subjects to observe, block by block and in order
+ * <p>The measurements of one round must be taken close together, but a run may be resumed hours
+ * later. An interrupted round is therefore repeated in full, under a new number. The results from
+ * the interrupted round are kept, but are marked as disturbed.
+ *
+ * @param past the measurements that were taken before the run was resumed
+ * @param blocks the measurements still to be taken, grouped by round and in execution order
  */
 record RemainingBlocks(List<Observation> past, List<List<PlannedObservation>> blocks) {
-  static final String STOPPED = "the run was stopped in this block";
+  static final String STOPPED = "the run was interrupted during this round of measurements";
 
   /**
    * Returns the blocks that an earlier attempt has left. The device was probed before the blocks

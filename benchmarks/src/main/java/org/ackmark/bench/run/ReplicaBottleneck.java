@@ -12,9 +12,9 @@ import org.ackmark.results.Zoning;
 import org.ackmark.wal.Level;
 
 /**
- * Identifies the bottleneck of a replicated log that saturates neither CPU nor disk. Its writers
- * wait for each commit, so the bottleneck is the larger part of commit latency: network round trip
- * or sync.
+ * Identifies the bottleneck of a replicated log that saturates neither the CPU nor the disk. The
+ * writers wait for each commit, so commit latency limits the throughput. The bottleneck is either
+ * the network round trip or the sync, whichever contributes more to that latency.
  */
 final class ReplicaBottleneck {
   /** A commit may wait for the step of the group before it, for its own, and for the processors. */

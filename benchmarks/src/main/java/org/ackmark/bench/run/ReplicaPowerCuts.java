@@ -20,7 +20,8 @@ import org.ackmark.results.crash.ReplicaLosses;
 /**
  * Plans and simulates power cuts for the replicated logs in a benchmark run. Immutable.
  *
- * @param timeNs the time for all cases: the profile's time for each of their variants
+ * @param timeNs the total time for the simulation: the time that the benchmark profile allows per
+ *     log variant, multiplied by the number of variants
  */
 record ReplicaPowerCuts(List<Case> cases, long timeNs) {
   /** The worst single replica to lose: no other one is sure to have every record. */

@@ -5,9 +5,11 @@ import org.ackmark.bench.subject.Handicap;
 import org.ackmark.results.Arm;
 
 /**
- * One of the builds or configurations (arms) that a benchmark run compares. Immutable.
+ * One of the Ackmark builds that a benchmark run compares, optionally with a deliberate slowdown.
+ * Immutable.
  *
- * @param against the build, as a jar or a git reference; null for this one
+ * @param against the build, given as a jar or a Git reference; null for the build that is currently
+ *     running
  * @param handicap a deliberate slowdown; empty for none
  */
 record RunArm(String name, Arm.Role role, String against, Optional<Handicap> handicap) {}

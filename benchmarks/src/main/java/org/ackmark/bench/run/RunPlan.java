@@ -25,11 +25,12 @@ import org.ackmark.results.summary.Groups;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * The plan of a benchmark run: its profile, measurement order and compared builds. Built before any
- * file is written. Immutable.
+ * The plan of a benchmark run: which configurations to measure, in which order, and which Ackmark
+ * builds to compare. The plan is created before any file is written. Immutable.
  *
- * @param profile the profile with the overrides, the chosen variants and the third-party logs
- * @param arms the builds to measure side by side; empty if this is the only one
+ * @param profile the benchmark profile, adjusted for the overrides, log variants and third-party
+ *     logs given on the command line
+ * @param arms the builds to compare; empty if only the current build is measured
  */
 record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<RunArm> arms) {
 
@@ -135,7 +136,7 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
         .distinct()
         .forEach(why -> notes.add("skipped: " + why));
     if (profile.openLoadPercent() > 0 && rivals().isEmpty()) {
-      notes.add("the open-loop test is skipped: it needs a third-party log to set its rate");
+      notes.add("the open-loop test is skipped: its rate is derived from a third-party log, and this run has none");
     }
     return notes;
   }

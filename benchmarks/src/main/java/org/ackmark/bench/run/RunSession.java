@@ -29,8 +29,8 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.Finalists;
 
 /**
- * Measures every configuration in a benchmark profile, once per measurement block. Not thread-safe;
- * single use.
+ * Executes a benchmark run in several rounds. Each round measures every configuration in the
+ * benchmark profile once. Not thread-safe; single use.
  */
 final class RunSession implements Experiment {
   private static final int METHOD_VERSION = 5;
@@ -87,7 +87,7 @@ final class RunSession implements Experiment {
     if (hosts.compatible()) {
       console
           .notes()
-          .println("to match an older build, all builds use a fixed warm-up and identical records");
+          .println("for a fair comparison with an older build, all builds are measured with a fixed warm-up and identical records");
     }
     return hosts.arms();
   }

@@ -9,17 +9,21 @@ import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 
 /**
- * The order of the measurements in a run. Each block measures every configuration (point) once.
- * Every second block reverses the previous block, so that linear drift in disk speed affects all
- * points equally. The first order is random, and each later pair of blocks rotates it, so that no
- * point always runs at a block boundary.
+ * The order of the measurements in a benchmark run. A run consists of rounds, called blocks, each
+ * of which measures every configuration once. Immutable.
  *
- * <p>All compared builds measure a point before the next point begins. Their order is also reversed
- * and rotated, because the first build has an advantage on a disk that slows down under load. The
- * same seed and points give the same order on every machine. Immutable.
+ * <p>The first round has a random order. Every second round runs in the reverse order of the round
+ * before it, so that a linear drift in disk speed affects all configurations equally. After each
+ * pair of rounds the order is rotated, so that no configuration is always first or last. The same
+ * seed and configurations give the same order on every machine.
  *
- * @param blocks the points of each block in order, each repeated for every arm
- * @param arms the builds or configurations; empty if there is only one
+ * <p>When several Ackmark builds are compared, a configuration is measured with every build before
+ * the next configuration begins. The order of the builds is also reversed and rotated, because the
+ * build that runs first has an advantage on a disk that slows down under load.
+ *
+ * @param blocks the configurations of each round in execution order, each listed once for every
+ *     build
+ * @param arms the builds to compare; empty if only one build is measured
  */
 record Schedule(long seed, List<List<Point>> blocks, List<String> arms) {
 

@@ -11,9 +11,10 @@ import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.results.jmh.JmhResults;
 
 /**
- * Corrects JMH's throughput score for idle time. JMH divides by the full iteration time, even if
- * the writers were idle after reaching the byte limit or during other builds' time slices. The
- * correction factor is stored as a secondary metric.
+ * Corrects JMH's throughput score for the time in which the benchmark's writers were idle. JMH
+ * divides the number of operations by the full duration of the iteration. However, the writers stop
+ * early if they reach the limit on bytes written, and they pause while another benchmark JVM takes
+ * its turn. The correction factor is saved as a secondary metric.
  */
 final class ScoreCorrection {
   private static final JsonMapper JSON = new JsonMapper();

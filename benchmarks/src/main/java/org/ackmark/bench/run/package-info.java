@@ -1,30 +1,33 @@
 /**
- * The {@code ackmark run} command, from the environment checks to the result table. Also contains
- * {@code calibrate} and {@code doctor}, which use the same run planning.
+ * Implements the {@code ackmark run} command, which checks the machine, runs benchmarks and prints
+ * a table of results. A run consists of rounds, called blocks, each of which measures every
+ * configuration once. The commands {@code calibrate} and {@code doctor} are also here, because they
+ * share the code that plans a run.
  *
  * <pre>
  *   RunSession (an Experiment) ── RunPlan (profile, schedule, estimate, third-party logs)
- *      ├── BlockProbe (device floors before and after each block)
+ *      ├── BlockProbe (measures raw disk latency before and after each round)
  *      ├── ObservationRunner ── LogFiles, JmhFork (one JVM)
- *      ├── BlockRecord ── ObservationLog (appended as they end, checked when their block ends)
+ *      ├── BlockRecord ── ObservationLog (save each result, check it after the round)
  *      └── ProgressLine
  * </pre>
  *
  * <p>A value in the table is produced in these steps:
  *
  * <pre>
- *   in its JVM    WriterOperation, CallbackLoad   time each commit
- *                 Meter                           adds up an iteration
- *                 MeterProfiler                   gives the sums to JMH, writes the times to .hlog
- *   out of it     JmhFork                         reads JMH's result
- *                 ObservationRunner               takes the percentiles from .hlog, not from JMH
- *                 ObservationAttempt              makes an observation of both
- *                 BlockRecord                     completes it at the end of its block
- *                 Summary                         takes the medians over the blocks
- *                 Section, Cells, Grid            print the row
+ *   In the benchmark JVM:
+ *     WriterOperation, CallbackLoad   time each commit
+ *     Meter                           computes the totals of an iteration
+ *     MeterProfiler                   passes the totals to JMH, writes latency histograms
+ *   Outside the benchmark JVM:
+ *     JmhFork                         reads JMH's result
+ *     ObservationRunner               reads percentiles from the histograms, not from JMH
+ *     ObservationAttempt              combines JMH's result with the percentiles
+ *     BlockRecord                     completes the result when the round ends
+ *     Summary                         computes the medians over all rounds
+ *     Section, Cells, Grid            print the row of the table
  * </pre>
  *
- * <p>One observation is one JMH run, in a fork or in a reused JVM ({@code JvmReuse}). The forks of
- * compared builds exist concurrently and alternate in time slices.
+ * <p>Each measurement, called an observation, is one run of JMH in a newly forked or a reused JVM ({@code JvmReuse}). When several Ackmark builds are compared, their JVMs are alive at the same time and take turns in short time slices.
  */
 package org.ackmark.bench.run;

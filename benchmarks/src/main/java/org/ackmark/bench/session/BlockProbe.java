@@ -16,9 +16,10 @@ import org.ackmark.bench.machine.probe.Setting;
 import org.ackmark.results.ProbePoint;
 
 /**
- * Measures the disk's raw write-and-sync latency before the first measurement block and after every
- * block. Covers two reference writes, plus each commit group size and sync method that the run
- * uses. Calls block during I/O. Not thread-safe.
+ * Measures the disk's raw write-and-sync latency at the start of a benchmark run and after every
+ * round of measurements. It always measures 4 KiB writes, both with {@code fdatasync} and with
+ * direct synchronous I/O. It also measures each combination of write size and sync method that the
+ * logs in the run use. The methods block during I/O. Not thread-safe.
  */
 public final class BlockProbe {
   /** The write used to detect a change in disk speed between two probes. */

@@ -6,9 +6,10 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.files.ObservationLog;
 
 /**
- * Collects and stores the observations of a run, including the current measurement block. After
- * each block, all observations are checked again for interference, because the run's typical
- * conditions emerge only over time. Not thread-safe.
+ * Collects and saves the measurements of a benchmark run, which are taken in rounds. After each
+ * round, all measurements so far are checked for outside interference, by comparing their disk and
+ * CPU conditions with those of the whole run. Earlier measurements are checked again because each
+ * round adds data about which conditions are normal. Not thread-safe.
  */
 public final class BlockRecord {
   /** A completed observation. The state of the device after its block may not be known yet. */

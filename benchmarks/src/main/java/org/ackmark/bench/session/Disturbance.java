@@ -4,10 +4,11 @@ import java.util.Locale;
 import org.ackmark.results.Quantities;
 
 /**
- * The change in disk latency during a measurement block. If it exceeds the limit, the block's
- * observations are kept but marked as disturbed.
+ * The change in the disk's raw latency between the start and the end of one round of measurements.
+ * If the change exceeds {@code limitPercent}, the results of that round are kept but are marked as
+ * disturbed.
  *
- * @param percent change of the reference write's median time; 0 if not known
+ * @param percent the change in the median latency of a 4 KiB write and sync; 0 if unknown
  */
 public record Disturbance(double percent, int limitPercent) {
   /** The limit for observations that run one after another; recorded with each run. */
@@ -34,7 +35,7 @@ public record Disturbance(double percent, int limitPercent) {
   }
 
   public String reason() {
-    return "the device became %s during the block (limit %s %%)".formatted(change(), limitPercent);
+    return "the device became %s during this round of measurements (limit %s %%)".formatted(change(), limitPercent);
   }
 
   /** Returns {@code 50 % slower} or {@code 23 times as fast}. */

@@ -7,8 +7,9 @@ import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
 
 /**
- * The command-specific part of a recorded run. {@link RecordedSession} does the work common to all
- * runs, and calls these methods in declaration order. Not thread-safe; single use.
+ * The steps of a benchmark run that differ from one command to another. {@link RecordedSession}
+ * performs the steps that are common to all runs, and calls the methods of this interface in the
+ * order in which they are declared. Not thread-safe; single use.
  */
 public interface Experiment {
   /**

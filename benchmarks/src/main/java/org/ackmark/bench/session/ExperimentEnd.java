@@ -7,9 +7,9 @@ import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 
 /**
- * The final status of an {@link Experiment} that was not interrupted.
+ * The final status of a benchmark run (an {@link Experiment}) that was not interrupted.
  *
- * @param reason why it failed; null if it did not
+ * @param reason the reason why the run failed; null if it succeeded
  */
 public record ExperimentEnd(RunStatus status, String reason, List<Objective> objectives) {
   public static final ExperimentEnd COMPLETE =

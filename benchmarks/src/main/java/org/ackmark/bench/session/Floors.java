@@ -8,7 +8,10 @@ import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.wal.io.FileMethod;
 
-/** The disk's raw write-and-sync latencies (floors), as measured by one probe during a run. */
+/**
+ * The disk's raw write-and-sync latencies, measured at one moment during a benchmark run. They are
+ * called floors because they are lower bounds on the latency of a durable commit.
+ */
 public record Floors(List<ProbePoint> points) {
   public Floors {
     points = List.copyOf(points);

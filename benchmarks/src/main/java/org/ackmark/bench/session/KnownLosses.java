@@ -22,8 +22,9 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 
 /**
- * Looks up the data loss that stored crash tests and simulated power cuts measured for the logs in
- * a run. Copies those results into the run, so that its report is self-contained.
+ * Looks up how much data the logs in a benchmark run lost in earlier crash tests and simulated
+ * power cuts. It copies those results into the run's directory, so that the run's report is
+ * self-contained.
  *
  * @param folders the directories of the stored runs to look in
  */

@@ -3,9 +3,9 @@ package org.ackmark.bench.session;
 import java.util.Locale;
 
 /**
- * Shows the progress of a run: one line that is overwritten on a terminal, else a line for each
- * observation. The remaining time is estimated from the plan at first, then from the observations
- * so far.
+ * Shows the progress of a benchmark run. On a terminal, it updates a single line in place.
+ * Otherwise it prints a new line for each measurement. The remaining time is estimated from the
+ * planned durations at first, and later from the actual durations of the completed measurements.
  */
 public final class ProgressLine {
   private final RunConsole console;

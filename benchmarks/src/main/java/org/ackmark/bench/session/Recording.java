@@ -15,10 +15,11 @@ import org.ackmark.results.environment.Environment;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * The directory, files and console that an {@link Experiment} works with.
+ * The work directory, result files and console that are available to a running benchmark (an {@link
+ * Experiment}).
  *
- * @param work the measured directory, claimed for this run
- * @param run the run as it was started
+ * @param work the directory on the disk under test, which is locked for this run
+ * @param run the run's metadata, as recorded at its start
  */
 public record Recording(
     WorkDirectory work,

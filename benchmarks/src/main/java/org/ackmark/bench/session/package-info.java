@@ -1,9 +1,9 @@
 /**
- * The life cycle shared by all recorded runs: locking the work directory, environment checks,
- * result files, Ctrl-C and resuming.
+ * The steps that all benchmark runs share: locking the work directory, checking the environment,
+ * writing the result files, handling Ctrl-C, and resuming after an interruption.
  *
  * <pre>
- *   RecordedSession ── SessionOptions (where, on which terms)
+ *   RecordedSession ── SessionOptions (directories, strictness of the checks)
  *      ├── WorkDirectory, Doctor, ReplicaHosts, RunDirectory (new, or reopened)
  *      └── Experiment.measure(Recording) ── BlockProbe, BlockRecord
  * </pre>

@@ -17,8 +17,8 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 
 /**
- * The log that Apache Ratis or etcd keeps on each replica of a store. It opens its own files.
- * Immutable.
+ * Describes the log that Apache Ratis or etcd keeps on each replica of a key-value store. Ratis and
+ * etcd access the log files directly, rather than through Ackmark's disk layer. Immutable.
  */
 record EngineLog(Replication group) implements LogSpec {
   EngineLog {

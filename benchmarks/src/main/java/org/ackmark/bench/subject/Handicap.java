@@ -14,13 +14,13 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * A deliberate slowdown of known size, used to verify that the regression gate detects it. Passed
- * to the benchmark JVM as a system property. Immutable.
+ * A deliberate slowdown of known size, used to verify that the check for performance regressions
+ * detects it. It is passed to the benchmark JVM as a system property. Immutable.
  *
  * @param text the handicap as the user gave it, such as {@code syncDelay=40us} or {@code
  *     appendCopy=4KiB}
  * @param syncDelayNs how long to spin after each sync
- * @param appendCopyBytes number of bytes to copy in addition for each record
+ * @param appendCopyBytes the number of extra bytes to copy for each appended record
  */
 public record Handicap(String text, long syncDelayNs, int appendCopyBytes) {
   private static final String PROPERTY = "ackmark.handicap";

@@ -13,17 +13,17 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * Describes to a benchmark JVM which log to open and where to write the latency histograms. Other
- * Ackmark builds parse this record as JSON, so its fields must not change. Use {@link #spec} for
- * the log's properties. Immutable.
+ * Specifies which log a benchmark JVM must open, and where it must write the latency histograms.
+ * Other Ackmark builds read this record as JSON, so its fields must not change. To query the
+ * properties of the log, use {@link #spec} rather than the fields. Immutable.
  *
- * @param options the log's variant and settings; {@link #storedOptions} for other logs
- * @param foreignLog name of the provider of a third-party log; null for a variant
- * @param directory location of the files, which must exist; the log is in its subdirectory {@code
- *     log}
- * @param recordBytes size of a record's payload, or of a key's value
- * @param replication replication of the log or store; null for a single one
- * @param hosts hosts of its replicas; null if they run on this machine
+ * @param options the variant and settings of a built-in log; for any other log, the placeholder
+ *     that {@link #storedOptions} returns
+ * @param foreignLog the provider name of a third-party log; null for a built-in log
+ * @param directory an existing directory, whose subdirectory {@code log} holds the log's files
+ * @param recordBytes the payload size of a log record, or the size of a value in a key-value store
+ * @param replication the replication settings; null if the log is not replicated
+ * @param hosts the hosts of the replicas; null if all replicas run on this machine
  * @param runDirectory directory for histogram files; null for none
  * @param histogram base name of the histogram files
  */

@@ -15,10 +15,11 @@ import org.ackmark.wal.store.StoreOptions;
  * An open log or key-value store under test, with its replicas if it is replicated. Not
  * thread-safe.
  *
- * @param log null under a store
- * @param store null without one
- * @param replicas null without replication
- * @param counters returns the counters of all replicas together; blocks while it asks them
+ * @param log the log; null if a key-value store is being tested
+ * @param store the key-value store; null if a log is being tested
+ * @param replicas the replicas; null if there is no replication
+ * @param counters returns the counters summed over all replicas, and blocks until the replicas have
+ *     answered
  */
 public record OpenedLog(Wal log, KeyValue store, Replicas replicas, Supplier<WalCounters> counters)
     implements AutoCloseable {

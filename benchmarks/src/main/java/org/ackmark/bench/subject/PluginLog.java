@@ -18,7 +18,10 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.spi.ForeignWal;
 import org.ackmark.wal.spi.LogProvider;
 
-/** A third-party log, which a plugin provides. It opens its own files. Immutable. */
+/**
+ * Describes a third-party log that a plugin provides. Such a log accesses its files directly,
+ * rather than through Ackmark's disk layer. Immutable.
+ */
 record PluginLog(LogProvider plugin) implements LogSpec {
   @Override
   public String name() {

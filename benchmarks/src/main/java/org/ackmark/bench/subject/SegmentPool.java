@@ -14,10 +14,13 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.format.SegmentName;
 
 /**
- * A pool of preallocated segment files that successive benchmark logs recycle. Before each
- * measurement, all segments become spares, and enough are created for the log's peak size. No file
- * is therefore zero-filled during the measurement. The files are never read, so they are cached
- * only as a result of writing, as in production.
+ * A pool of preallocated segment files that are reused from one measurement of a log to the next.
+ * Before each measurement, all existing segments are made available for reuse, and more are created
+ * if the log will need them. The log therefore never has to fill a new file with zeros while it is
+ * being measured.
+ *
+ * <p>The pool never reads the files. As in production, their contents enter the page cache only by
+ * being written.
  */
 final class SegmentPool {
   /** The segment in use, the prepared one, one that is being recycled, and one in reserve. */

@@ -8,8 +8,8 @@ import org.ackmark.results.Limit.Cause;
 import org.ackmark.results.Observation;
 
 /**
- * Writes notes for a tuning result about the best configuration's bottleneck and about machine
- * stalls during other load tests.
+ * Writes explanatory notes for the result of {@code ackmark tune}. The notes name the bottleneck of
+ * the best log configuration, and report whether the machine stalled during other load tests.
  */
 final class BottleneckNotes {
   private BottleneckNotes() {}

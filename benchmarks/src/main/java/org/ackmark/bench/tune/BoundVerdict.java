@@ -6,11 +6,13 @@ import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Objective.Outcome;
 
 /**
- * Checks one latency limit, such as {@code p99<2ms}, against repeated load tests. The limit must
- * hold both for the typical test, with statistical confidence, and for all records combined.
+ * Checks one latency limit, such as {@code p99<2ms}, against repeated load tests of a log
+ * configuration. The limit is met if two conditions hold. First, the percentile is computed for
+ * each test separately, and the median of these values must be below the limit with 95 % confidence, according to a signed-rank test. Second, the percentile computed over the records of all tests together must also be
+ * within the limit.
  *
- * @param blocks the loads that show the typical block
- * @param loads the loads whose records count, which include the blocks
+ * @param blocks the load tests that are used for the first condition
+ * @param loads the load tests that are used for the second condition; a superset of {@code blocks}
  */
 record BoundVerdict(Slo.Term term, List<LoadTestResult> blocks, List<LoadTestResult> loads) {
   /** A result counts as clear if it is at least this factor away from the limit. */

@@ -21,9 +21,9 @@ import org.ackmark.wal.spi.LogProvider;
 /**
  * A log configuration that {@code ackmark tune} may recommend. Immutable.
  *
- * @param log a third-party log, or a built-in one whose name shows its knobs, such as {@code
- *     async-interval-5ms-maxlag-10ms}
- * @param inUse whether it is the setting in use today
+ * @param log a third-party or built-in log. The name of a built-in log includes its tuned
+ *     parameters, as in {@code async-interval-5ms-maxlag-10ms}
+ * @param inUse whether this is the configuration that the user currently runs
  */
 record Candidate(LogSpec log, boolean inUse) {
   static Candidate of(WalOptions options, boolean inUse, Optional<Replication> replication) {

@@ -18,13 +18,16 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * The initial log configurations for a tuning search. Also lists the configurations ruled out in
- * advance by their durability guarantee or by the disk's capabilities. Immutable.
+ * The log configurations from which {@code ackmark tune} starts its search. Also lists the
+ * configurations that are rejected without a test, because their durability guarantee is too weak
+ * or the disk can't support them. Immutable.
  *
- * @param tried third-party logs and the setting in use, then the variants, the likeliest first
- * @param ruledOut each with its reason
- * @param looser a setting that a looser requirement would allow; empty if there is none
- * @param space the values that their knobs can take
+ * @param tried the configurations to test. Third-party logs and the user's current configuration
+ *     come first, followed by the built-in variants from most to least promising
+ * @param ruledOut the rejected configurations, each with the reason
+ * @param looser a configuration that would qualify if the user accepted more data loss; empty if
+ *     there is none
+ * @param space the parameter values that the search may try
  */
 record Candidates(
     List<Candidate> tried, List<RuledOut> ruledOut, Optional<Candidate> looser, SearchSpace space) {

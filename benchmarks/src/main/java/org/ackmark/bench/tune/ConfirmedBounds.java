@@ -10,8 +10,10 @@ import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Objective.Outcome;
 
 /**
- * Suggests relaxed latency objectives that a log configuration's existing measurements already
- * meet, using the normal verification rules.
+ * Suggests less strict latency objectives when the tuner could not confirm the objective that the
+ * user requested. A suggestion has either higher limits or lower percentiles. It is offered only if
+ * the load tests that have already run confirm it, by the same rules as for the requested
+ * objective.
  */
 final class ConfirmedBounds {
   private static final MathContext TWO_DIGITS_UP = new MathContext(2, RoundingMode.UP);

@@ -9,8 +9,8 @@ import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.tune.KnobCurve;
 
 /**
- * Converts tuning trials into curves of response time against parameter value, for the result file
- * and the report.
+ * Converts the tuner's load test results into curves that show how response time depends on each
+ * log parameter. The curves are saved in the result file and plotted in the report.
  */
 record CurveRecords(TrialTable table, Candidate chosen) {
   /** Two values show a direction, three a curve. */

@@ -5,8 +5,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Enforces a timeout by interrupting the working thread. As with Ctrl-C, an interrupted load test
- * stops its JVM and leaves its files complete.
+ * Enforces a timeout by interrupting the thread that runs the tuner's load tests. The interrupt has
+ * the same effect on a load test as Ctrl-C: the benchmark JVM is stopped, and the result files
+ * remain valid.
  */
 final class Deadline {
   private final Thread worker = Thread.currentThread();

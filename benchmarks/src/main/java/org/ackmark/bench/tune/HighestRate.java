@@ -9,8 +9,9 @@ import org.ackmark.results.Objective.Outcome;
 
 /**
  * Finds the highest commit rate at which the best log configuration meets the latency objective.
- * Used when {@code --rate} is omitted. Raises the rate after a pass and lowers it otherwise, within
- * the time budget. Not thread-safe; single use.
+ * {@code ackmark tune} uses this class when {@code --rate} is omitted. While time remains, it
+ * raises the rate after a test that meets the objective, and lowers the rate after any other test.
+ * Not thread-safe; single use.
  */
 final class HighestRate {
   private static final double UP = 1.2;

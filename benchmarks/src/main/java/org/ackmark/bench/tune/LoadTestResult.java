@@ -13,12 +13,16 @@ import org.ackmark.results.latency.LatencyHistogram;
 /**
  * The result of one load test of a log configuration, run in a separate process. Immutable.
  *
- * @param number its place among the observations of the run, counted from 0; -1 if it was stopped
- * @param response times from when a record was due to its acknowledgement; none if the load failed
- * @param problem why it did not hold the rate, or failed; null if it held it
- * @param disturbed whether conditions were unusual meanwhile
- * @param interference what limited it from outside the log; null if nothing is known to
- * @param histogram all response times, not to be changed; null if they were not read
+ * @param number the position of this test in the run, counted from 0; -1 if the test was
+ *     interrupted
+ * @param response the latencies from each record's scheduled send time to its acknowledgement;
+ *     empty if the test failed
+ * @param problem the reason why the test failed or did not reach the target rate; null if the log
+ *     sustained the rate
+ * @param disturbed whether the disk or CPU conditions were unusual during the test
+ * @param interference a cause outside the log that slowed the commits; null if none was detected
+ * @param histogram the histogram of all response times, which callers must not modify; null if it
+ *     was not loaded
  */
 record LoadTestResult(
     int number,

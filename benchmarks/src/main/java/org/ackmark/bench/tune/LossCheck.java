@@ -22,8 +22,9 @@ import org.ackmark.results.crash.LogInRun;
 import org.ackmark.results.crash.Losses;
 
 /**
- * Checks that log configurations meet their durability guarantees. Uses the latest matching crash
- * test result, or simulates crashes if no result exists. Not thread-safe.
+ * Checks that log configurations meet their durability guarantees. For each configuration, it uses
+ * the latest saved crash test result, or simulates crashes if there is no such result. Not
+ * thread-safe.
  */
 final class LossCheck {
   /** The time for simulating each setting that no earlier run has crashed. */

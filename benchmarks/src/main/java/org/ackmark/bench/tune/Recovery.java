@@ -10,14 +10,16 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Estimates crash recovery time from this machine's log replay throughput. Replay starts at the
- * last snapshot, so its length depends on how often the application takes snapshots. The log
- * configuration only sets the segment size, which is the unit of truncation. Immutable.
+ * Estimates crash recovery time from the speed at which this machine replays a log. Replay starts
+ * at the last snapshot, so recovery time depends mainly on how often the application takes
+ * snapshots. The only log setting that matters is the segment size, because the log is truncated in
+ * whole segments. Immutable.
  *
- * @param withinNs the longest allowed recovery
+ * @param withinNs the maximum time that recovery may take
  * @param bytesPerSecond the replay rate of this machine
  * @param recordBytes size of a record in the log
- * @param cold whether the replayed files were out of the page cache
+ * @param cold whether the log files were evicted from the page cache before the replay speed was
+ *     measured
  */
 record Recovery(long withinNs, double bytesPerSecond, int recordBytes, boolean cold) {
   private static final long SAMPLE_BYTES = 64L << 20;
@@ -70,9 +72,8 @@ record Recovery(long withinNs, double bytesPerSecond, int recordBytes, boolean c
             .formatted(Quantities.size((long) bytes), Quantities.exactTime(withinNs))
         + (cold
             ? " (measured with a cold page cache)"
-            : ", if the disk is as fast as cached reads (the log could not be evicted from the page"
-                + " cache)")
-        + ". At %s/s that much is written in %s: take a snapshot at least that often."
+            : ", if the disk is as fast as cached reads (the log could not be evicted from the page cache)")
+        + ". At %s/s the log grows by that amount in %s, so take a snapshot at least that often."
             .formatted(Quantities.number(ratePerSecond), Quantities.time(seconds * 1e9));
   }
 }

@@ -11,9 +11,10 @@ import org.ackmark.results.Quantities;
 import org.ackmark.wal.Variant;
 
 /**
- * Selects the two best log configurations when {@code --rate} is omitted. Each configuration starts
- * at a low commit rate, which rises as long as the latency objective is met. Each round eliminates
- * the slower half. Not thread-safe; single use.
+ * Selects the two best log configurations when {@code ackmark tune} runs without {@code --rate}.
+ * Each configuration is first tested at a low commit rate, and the rate is raised as long as the
+ * latency objective is met. After each round of tests, the slower half of the configurations is
+ * eliminated. Not thread-safe; single use.
  */
 final class RisingSearch {
   /** The largest number of rates that are tried of each finalist. */

@@ -7,9 +7,12 @@ import org.ackmark.wal.Variant.Policy;
 import org.ackmark.wal.WalOptions;
 
 /**
- * A log parameter that the tuner varies, such as the group commit delay. Distances are counted in
- * steps between adjacent values in {@link SearchSpace}. For durations, five steps are a factor of
- * about 3. {@code LAG} is tuned first because it limits {@code INTERVAL}.
+ * A log parameter that the tuner varies, such as the group commit delay. {@link SearchSpace} lists
+ * the values that each parameter may take, and the search moves through that list in steps. For a
+ * duration, moving five steps changes the value by a factor of about 3.
+ *
+ * <p>The maximum time that a record may remain unsynced ({@code LAG}) is tuned before the sync
+ * interval ({@code INTERVAL}), because the interval must not exceed that time.
  */
 enum SearchKnob {
   DELAY("maxDelay", 5, 1),

@@ -153,12 +153,12 @@ record SearchSpace(Requirement requirement, Candidates.Facts facts, List<Candida
     int siblings = WalOptions.of(Variant.GROUP).groupSiblings();
     if (knob == SearchKnob.DELAY && facts.writers() < siblings) {
       return Optional.of(
-          "the delay needs at least %s concurrent commits, but the writer limit is %s"
+          "the group delay needs at least %s concurrent commits, but the writer limit is %s"
               .formatted(siblings, facts.writers()));
     }
     if ((knob == SearchKnob.DELAY || knob == SearchKnob.IN_FLIGHT) && isSparse()) {
       return Optional.of(
-          "commits rarely overlap at this rate, with syncs of " + Quantities.time(facts.syncNs()));
+          "commits rarely overlap at this rate, because a sync takes only " + Quantities.time(facts.syncNs()));
     }
     return knob == SearchKnob.PREALLOCATION && facts.overwritesInPlace()
         ? Optional.of("recycled segments need no metadata writes on this file system")

@@ -5,9 +5,10 @@ import java.util.stream.Stream;
 import org.ackmark.bench.objective.Interference;
 
 /**
- * Counts a stall that exceeded the maximum-latency limit against every log configuration it could
- * equally have affected. Otherwise the tuner would recommend a configuration or rate that avoided
- * the stall by chance.
+ * Prevents the tuner from recommending a log configuration only because it happened to avoid a
+ * stall. A stall is a commit that took longer than the user's limit on maximum latency. If a stall
+ * in one load test could equally have occurred with another configuration or commit rate, it also
+ * counts against that configuration or rate.
  */
 final class SharedStalls {
   private SharedStalls() {}

@@ -10,8 +10,8 @@ import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Quantities;
 
 /**
- * Writes notes for a tuning result about the load tests in which a log configuration missed its
- * objective.
+ * Writes explanatory notes for the result of {@code ackmark tune}. The notes describe the load
+ * tests in which a log configuration missed the user's objective.
  */
 record StallNotes(VerifiedSetting setting) {
   /** Returns a sentence for each kind of miss that the figures of the answer do not show. */
@@ -42,8 +42,7 @@ record StallNotes(VerifiedSetting setting) {
     return interference()
         .or(() ->
             Optional.of(
-                    "More load tests cannot cancel out a stall. Try again when the machine is"
-                        + " idle.")
+                    "A stall has already occurred, so more load tests could not confirm the objective. Try again when the machine is idle.")
                 .filter(_ -> setting.isBroken()))
         .map(why -> why + " " + confirmed());
   }
@@ -71,7 +70,7 @@ record StallNotes(VerifiedSetting setting) {
     List<Slo> confirmed = ConfirmedBounds.of(setting);
     String rate = Quantities.number(setting.finalist().ratePerSecond());
     return confirmed.isEmpty()
-        ? "Too few undisturbed load tests sustained %s/s to confirm a relaxed objective."
+        ? "No less strict objective can be suggested, because too few undisturbed load tests sustained %s/s."
             .formatted(rate)
         : confirmed.stream()
             .map(slo -> "--slo '" + slo + "'")

@@ -12,8 +12,8 @@ import org.ackmark.wal.Level;
  * A lower bound on durable commit latency, derived from the disk's raw write-and-sync latency.
  * Immutable.
  *
- * @param syncNs time of the smallest write and its sync
- * @param serial whether a sync waits for the one in progress
+ * @param syncNs the time needed for a write of the smallest size, followed by a sync
+ * @param serial whether a new sync has to wait until a running sync has finished
  */
 record SyncFloor(double syncNs, boolean serial) {
   /** A floor within this factor of a limit may be noise, so the loads decide. */

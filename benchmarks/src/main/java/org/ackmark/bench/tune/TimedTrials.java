@@ -12,8 +12,9 @@ import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.results.Quartiles;
 
 /**
- * Enforces the tuner's time limit. Uses the duration of recent load tests to predict whether
- * another test fits, and interrupts work that overruns. Not thread-safe.
+ * Enforces the time limit of {@code ackmark tune}. It uses the durations of recent load tests to
+ * predict whether there is time for another test, and interrupts any work that runs past the limit.
+ * Not thread-safe.
  */
 final class TimedTrials implements SettingTrials {
   /** Loads of the verification also create new files. */

@@ -12,9 +12,13 @@ import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Quartiles;
 
 /**
- * Stores the tuner's short trials at one commit rate, and scores each log configuration. The score
- * is the logarithm of p99 latency plus penalties. Lower is better, and a difference of 0.1 is about
- * 10 %. Not thread-safe.
+ * Stores the results of the tuner's short load tests at one commit rate, and computes a score for
+ * each log configuration. A lower score is better. Not thread-safe.
+ *
+ * <p>The score is based on the natural logarithm of the p99 latency, so a difference of 0.1
+ * corresponds to about 10 % in latency. Penalties are added if the configuration missed the target
+ * rate or another latency limit, if it departs from the default settings, or if it has been tested
+ * only a few times.
  */
 final class TrialTable {
   /** Puts a setting that misses its rate, or a bound other than p99, behind those that don't. */

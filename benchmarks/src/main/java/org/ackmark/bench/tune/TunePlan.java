@@ -24,8 +24,9 @@ import org.ackmark.wal.spi.LogProvider;
  * Immutable.
  *
  * @param writers largest number of records in flight
- * @param inUse the setting in use today; empty if it was not named
- * @param seed seed of the arrivals
+ * @param inUse the log configuration that the user currently runs; empty if the user did not
+ *     specify it
+ * @param seed the random seed for the send times of the records
  */
 record TunePlan(
     SessionOptions session,

@@ -9,15 +9,17 @@ import org.ackmark.results.Objective.Outcome;
  * The tuner's in-memory result: the best log configuration and the alternatives considered.
  * Immutable.
  *
- * @param best the recommended setting; the nearest one if none is verified to meet the requirement
- * @param runnerUp the one that was verified beside it; empty if there was no other
- * @param ruledOut every other setting, with its reason
- * @param looser a setting that a looser requirement would allow, loaded once at the same rate;
- *     empty for none
- * @param unverifiedRate a higher rate at which the best setting could not be verified; empty for
- *     none
- * @param recovery the speed of recovery; empty if the requirement does not limit it
- * @param trials the short trials at one rate
+ * @param best the recommended configuration or, if none was shown to meet the requirement, the
+ *     configuration that came closest
+ * @param runnerUp the second-best configuration in the final tests; empty if only one was tested
+ * @param ruledOut all other configurations, each with the reason why it was rejected
+ * @param looser a configuration that would qualify if the user accepted more data loss, with the
+ *     result of one load test at the same rate as {@code best}; empty if there is none
+ * @param unverifiedRate a higher rate at which the best configuration was tested but was not shown
+ *     to meet the requirement; empty if there is none
+ * @param recovery the measured speed of crash recovery; empty if the user set no limit on recovery
+ *     time
+ * @param trials the results of the short load tests of the search, all at the same rate
  */
 record TuningResult(
     VerifiedSetting best,

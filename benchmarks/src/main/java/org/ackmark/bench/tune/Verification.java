@@ -14,10 +14,14 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.stats.SignedRank;
 
 /**
- * Retests the tuner's best log configurations in rounds, on new files and in alternating order.
- * Only these tests determine the verdict, because a short trial can be won by chance. Once the
- * ranking is known, only the best configuration is tested, until its result is conclusive or time
- * runs out. Not thread-safe; single use.
+ * Retests the best log configurations that the tuner's search has found. The tests run in rounds,
+ * on new files, and the order of the configurations alternates between rounds. Only these tests
+ * decide whether the objective is met, because a configuration can do well by chance in the short
+ * tests of the search.
+ *
+ * <p>As soon as it is clear which configuration is best, the others are dropped. The best
+ * configuration is then tested until the result is conclusive or time runs out. Not thread-safe;
+ * single use.
  */
 final class Verification {
   private static final int MAX_BLOCKS = 60;

@@ -10,15 +10,18 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.stats.Interval;
 
 /**
- * The final load tests of one log configuration during tuning, and whether they meet the objective.
- * Immutable.
+ * The final load tests of one log configuration during tuning. Determines from these tests whether
+ * the configuration meets the user's objective. Immutable.
  *
- * @param slo the bounds; empty if only the rate must be held
- * @param blocks the loads that count
- * @param leftOut the loads of disturbed blocks; they can't refute the setting, but a stall in one
- *     can keep it from being confirmed
- * @param sharedStalls loads of other settings or rates that count against this one, too
- * @param brokenPromise how it broke its guarantee in a crash; null if it is not known to
+ * @param slo the latency limits; empty if the only objective is to sustain the rate
+ * @param blocks the load tests that ran under normal conditions
+ * @param leftOut the load tests that ran under unusual disk or CPU conditions. They can't prove
+ *     that the configuration misses the objective, but a stall in one of them can make the result
+ *     inconclusive
+ * @param sharedStalls load tests of other configurations or rates in which a stall occurred that
+ *     could equally have affected this configuration
+ * @param brokenPromise a description of how the configuration violated its durability guarantee in
+ *     a crash test; null if no violation is known
  */
 record VerifiedSetting(
     Finalist finalist,

@@ -16,9 +16,10 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Zoning;
 
 /**
- * Load-tests the recommended log configuration with other leader locations and zone outages. Tuning
- * itself uses only the zone layout in which the objective must be met, so each other layout is
- * tested once here. Not thread-safe.
+ * Shows how the recommended configuration of a replicated log performs when the leader is in a
+ * different availability zone, or when a zone is down. The tuner's search measures only the one
+ * scenario in which the objective must be met. This class then runs a single load test for each of
+ * the other scenarios. Not thread-safe.
  */
 record ZoneLoads(Requirement requirement, SettingTrials trials) {
 

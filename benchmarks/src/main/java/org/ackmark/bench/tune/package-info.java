@@ -3,21 +3,23 @@
  * throughput and durability objective.
  *
  * <pre>
- *   Requirement (Slo, rate, LossBound, CrashKind, ReplicaTerms) ── Candidates: worth a trial, or ruled out
- *     ├── SearchSpace: the values of each SearchKnob that can matter here
- *     └── Recovery: recovery times
- *   FloorCheck ── SyncFloor, by SyncProbe: ends at once if the device is too slow
- *   Tuner ── TimedTrials: enforces the TimeBudget
- *     ├── KnobSearch, with its TrialTable; after RisingSearch if no rate is given
- *     ├── LossJudge: finds settings that break their guarantee
- *     ├── Verification ── VerifiedSetting ── BoundVerdict, SharedStalls
- *     └── HighestRate: the best setting at other rates, if no rate is given
- *   ZoneLoads: the best setting with the leader elsewhere, and while a zone is down
- *   TuneSession: all of that on this machine, with LoadTrials and LossCheck, as a recorded run
+ *   Requirement               the user's objective (Slo, LossBound, CrashKind, ReplicaTerms)
+ *     ├── Candidates          selects the configurations that are worth testing
+ *     ├── SearchSpace         lists the values to try for each parameter (SearchKnob)
+ *     └── Recovery            estimates the crash recovery time
+ *   FloorCheck                stops early if the disk is too slow (SyncFloor, SyncProbe)
+ *   Tuner                     runs the search within the time limit (TimedTrials, TimeBudget)
+ *     ├── RisingSearch        selects the two best configurations, if no rate is given
+ *     ├── KnobSearch          tunes the parameters at a fixed rate (TrialTable)
+ *     ├── LossJudge           rejects configurations that violate their durability guarantee
+ *     ├── Verification        retests the best configurations (VerifiedSetting, BoundVerdict)
+ *     └── HighestRate         tests the best configuration at other rates, if no rate is given
+ *   ZoneLoads                 tests other leader locations and availability zone outages
+ *   TuneSession               runs these steps and saves the results (LoadTrials, LossCheck)
  * </pre>
  *
- * <p>A configuration can win short trials by chance (see TUNA, EuroSys 2025). The verdict therefore
- * comes only from a separate verification, with new files and alternating order. The
+ * <p>A configuration can do well in short tests by chance (see TUNA, EuroSys 2025). The verdict therefore
+ * comes only from a separate verification, which retests the best configurations on new files and in alternating order. The
  * tuner does not access logs, disks or clocks directly, so tests can simulate them.
  */
 package org.ackmark.bench.tune;

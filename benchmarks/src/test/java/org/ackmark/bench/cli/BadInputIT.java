@@ -86,7 +86,7 @@ class BadInputIT {
         "load --protocol abd --quorum 3/2/2 | can't be 'abd'",
         "load --level synced              | has no effect without a 'quorum'",
         "load --quorum 3/1/2              | has r=1",
-        "load --quorum 3/2/2 --variant memory | never reaches level 'synced'",
+        "load --quorum 3/2/2 --variant memory | acknowledge at level 'synced'",
         "load --processes 3 --namespaces 3 | specify only one",
         "load quick                       | unexpected argument 'quick'",
         "dump /dev/null                   | /dev/null is not a file",

@@ -80,19 +80,19 @@ class BadReplicationTest {
         Refusals.of(
             "hedged reads of a log",
             "variants: [sync]\nworkloads: [{benchmark: store-get, quorum: 3/2/2, hedging: 2ms}]\n",
-            "2:51: 'hedging' has no effect without protocol 'abd' or 'lww', and an R below N"),
+            "2:51: 'hedging' has no effect unless the protocol is 'abd' or 'lww' and R < N"),
         Refusals.of(
             "hedged reads of Ratis'",
             "variants: [sync]\n"
                 + "workloads: [{benchmark: store-get, quorum: 3/2/2, hedging: p95, protocol:"
                 + " ratis}]\n",
-            "2:51: 'hedging' has no effect without protocol 'abd' or 'lww', and an R below N"),
+            "2:51: 'hedging' has no effect unless the protocol is 'abd' or 'lww' and R < N"),
         Refusals.of(
             "hedged reads that all must answer",
             "variants: [sync]\n"
                 + "workloads: [{benchmark: store-get, quorum: 3/3/1, hedging: p95, protocol:"
                 + " lww}]\n",
-            "2:51: 'hedging' has no effect without protocol 'abd' or 'lww', and an R below N"),
+            "2:51: 'hedging' has no effect unless the protocol is 'abd' or 'lww' and R < N"),
         Refusals.of(
             "hedging where nothing is read",
             "variants: [sync]\n"
@@ -124,7 +124,7 @@ class BadReplicationTest {
         Refusals.of(
             "a level that memory never gets to",
             "variants: [memory]\nworkloads: [{benchmark: commit, quorum: 3/2/2}]\n",
-            "2:33: variant 'memory' has no files and never reaches level 'synced'; choose another"
+            "2:33: variant 'memory' has no files, so it can't acknowledge at level 'synced'; choose another"
                 + " variant or level"),
         Refusals.of(
             "a quorum under a benchmark that reads none",

@@ -120,7 +120,7 @@ class QuorumCommandIT {
     words[6] = "memory";
     run = Invocation.of(words);
     assertEquals(2, run.code(), run.out());
-    assertTrue(run.err().contains("never reaches level 'synced'"), run.err());
+    assertTrue(run.err().contains("acknowledge at level 'synced'"), run.err());
   }
 
   @Test
@@ -193,7 +193,7 @@ class QuorumCommandIT {
     "stale --delay 1ms, '--delay works only between processes: add --processes 3'",
     "stale --after 3, needs a unit",
     "stale --samples 0, --samples is 0",
-    "stale --variant memory, never reaches level 'synced'",
+    "stale --variant memory, acknowledge at level 'synced'",
     "run --level synced --protocol paxos, can't be 'paxos'",
     "run --engine raft, --engine is 'raft'",
     "run --engine ratis --protocol abd, use one",

@@ -54,7 +54,7 @@ class PeersTest {
             OptionalLong.empty());
 
     assertEquals(
-        List.of("the open-loop test is skipped: it needs a third-party log to set its rate"),
+        List.of("the open-loop test is skipped: its rate is derived from a third-party log, and this run has none"),
         plan.notes());
   }
 

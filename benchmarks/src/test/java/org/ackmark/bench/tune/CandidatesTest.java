@@ -152,7 +152,7 @@ class CandidatesTest {
   void shouldSkipDelaysIfTooFewCommitsWait() {
     Candidates few = of("p99<2ms,9k/s", new Candidates.Facts(SYNC_NS, null, 4), Optional.empty());
     assertEquals(
-        Optional.of("the delay needs at least 5 concurrent commits, but the writer limit is 4"),
+        Optional.of("the group delay needs at least 5 concurrent commits, but the writer limit is 4"),
         few.space().objection(SearchKnob.DELAY));
     assertFalse(few.space().knobs(few.likeliest()).contains(SearchKnob.DELAY));
   }

@@ -10,9 +10,9 @@ import java.nio.charset.StandardCharsets;
 /**
  * The metrics that an etcd member reports at {@code /metrics}. Immutable.
  *
- * @param leads whether it is the leader
- * @param committed entries of the Raft log that it knows to be committed
- * @param syncs syncs of its log and of its database
+ * @param leads whether the member is the leader
+ * @param committed the number of Raft log entries that the member considers committed
+ * @param syncs the total number of syncs of the member's log and database
  */
 record EtcdMetrics(boolean leads, long committed, long syncs) {
   private static final int TIMEOUT_MS = 10_000;

@@ -7,7 +7,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Closes several resources, even if some of them fail. */
+/**
+ * Closes several resources, and continues with the remaining resources if one of them fails to
+ * close.
+ */
 public final class Closing {
   private Closing() {}
 

@@ -11,8 +11,9 @@ import org.ackmark.quorum.net.WireIn;
 import org.ackmark.quorum.net.WireOut;
 
 /**
- * Encodes the control messages between the measuring process and replica nodes. Most are rare and
- * use JSON. Latency probes are binary, because their size affects the measurement.
+ * Encodes the control messages between the benchmark process and the replica nodes. Most message
+ * types are sent only occasionally, and are encoded as JSON. The messages that measure latency have
+ * a binary encoding, because their size affects the measurement.
  */
 final class ControlCodec implements Codec {
   private static final int PROTOCOL = 3;

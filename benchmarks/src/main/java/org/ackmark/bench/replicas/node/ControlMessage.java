@@ -8,8 +8,9 @@ import org.ackmark.quorum.net.Message;
 import org.ackmark.wal.WalCounters;
 
 /**
- * Management requests from the measuring process to a replica node (such as open, read counters and
- * close), and their replies. They are separate from the replication protocol. Immutable.
+ * A management request from the benchmark process to a replica node, or the node's reply. Examples
+ * are the requests to open a replica, to read its counters and to close it. These messages are not
+ * part of the replication protocol. Immutable.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 @JsonSubTypes({

@@ -31,9 +31,10 @@ import org.ackmark.results.json.Redactor;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * The replica server behind {@code ackmark quorum node}. It locks its data directory and serves one
- * session per measured log or store. A session and its files are deleted after a grace period once
- * its last connection has closed. Thread-safe.
+ * The replica server that {@code ackmark quorum node} runs. It locks its data directory, and
+ * creates a separate session for each log or key-value store that is measured. When the last
+ * connection to a session closes, the server waits for a grace period and then deletes the session
+ * and its files. Thread-safe.
  */
 public final class NodeServer implements AutoCloseable {
   /** The name of all clusters of this program. */

@@ -27,9 +27,10 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * Hosts one replica of a measured log or store on a node, in its own directory. Replication
- * requests are handled on the network's threads. Control requests run one after another on the
- * session's thread, because they wait for the disk. Thread-safe.
+ * Hosts one replica of a log or key-value store under test, in a separate directory on a replica
+ * server. Replication requests are handled on the network threads. Management requests, such as
+ * opening the replica, have to wait for the disk, so they run one at a time on a dedicated thread.
+ * Thread-safe.
  */
 final class NodeSession implements Service, AutoCloseable {
   private static final String PART = "part.json";

@@ -17,10 +17,10 @@ import org.ackmark.wal.WalCounters;
 /**
  * The options that all replicas of one Apache Ratis group must share. The replicas communicate by
  * gRPC over loopback even within one process, because Ratis has no in-process transport.
- * Commit-index log entries are disabled, because they would cost syncs without making writes safer.
+ * Ratis is configured not to record its commit index in the log, because those extra entries would cost syncs without making writes safer.
  * Immutable.
  *
- * @param addresses addresses of all replicas as host:port, in the order of their numbers
+ * @param addresses the addresses of all replicas as host:port, ordered by replica number
  */
 public record RatisGroupConfig(RatisSync sync, String group, List<String> addresses) {
   /**

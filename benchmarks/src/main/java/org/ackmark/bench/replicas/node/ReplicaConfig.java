@@ -22,11 +22,11 @@ import org.ackmark.wal.store.StoreOptions;
 /**
  * The configuration for opening a replica: its role in the protocol and its log options. Immutable.
  *
- * @param level level at which a replica of registers acknowledges; the leader of a log sends it
- *     with each request
- * @param snapshots whether there is a store on the replicated log, which has snapshots
- * @param ratis further options for a replica of Ratis, which ignores the others; null for other
- *     roles
+ * @param level whether a register replica acknowledges a write once it is received, written or
+ *     synced. A log replica gets this level from its leader with each request instead
+ * @param snapshots whether the replicated log backs a key-value store, which takes snapshots
+ * @param ratis the options for an Apache Ratis replica, which uses them instead of the other
+ *     options; null for any other kind of replica
  */
 public record ReplicaConfig(Role role, WalOptions options, Level level, boolean snapshots, RatisGroupConfig ratis) {
 

@@ -8,8 +8,9 @@ import org.ackmark.quorum.net.WireOut;
 import org.ackmark.quorum.register.RegisterCodec;
 
 /**
- * Encodes timestamped register messages: a type byte, the timestamp (replies only) and the wrapped
- * message.
+ * Encodes a {@link StampMessage}, which wraps a message to or from a replicated register. A request
+ * consists of a type byte and the wrapped message. A reply also has a timestamp after the type
+ * byte.
  */
 final class StampCodec implements Codec {
   private static final Codec STAMPED = new RegisterCodec();

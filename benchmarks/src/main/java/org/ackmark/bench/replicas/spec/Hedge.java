@@ -12,7 +12,8 @@ import org.ackmark.quorum.register.Hedging;
  * The setting for hedged reads. A hedged read first queries only a read quorum, and queries the
  * remaining replicas after a delay. Immutable.
  *
- * @param percent percentage of recent answers that arrive within the delay; 0 for a fixed delay
+ * @param percent the percentile of recent response times to use as the delay; 0 to use a fixed
+ *     delay
  * @param delayNs the fixed delay, or the initial delay until there are enough latency samples
  */
 public record Hedge(int percent, long delayNs) {

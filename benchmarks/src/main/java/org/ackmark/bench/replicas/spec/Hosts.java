@@ -12,12 +12,14 @@ import java.util.stream.Stream;
  * that serve replicas. Replica 0 is not listed, because it runs in the measuring process.
  * Immutable.
  *
- * @param hosts the nodes in the order of their numbers
- * @param secretFile file with the secret that all nodes share, at the same path on each host; null
- *     if the environment holds the secret
- * @param tls keys of the replica in this process; null for unencrypted connections
- * @param patienceNs the connection timeout; the name is part of the JSON that other builds read
- * @param zone zone of the measuring machine; null if the hosts have no zones
+ * @param hosts the nodes, ordered by replica number
+ * @param secretFile the file that contains the nodes' shared secret, which must have the same path
+ *     on every host; null if the secret comes from an environment variable
+ * @param tls the TLS keys of replica 0; null for unencrypted connections
+ * @param patienceNs the connection timeout. This field must not be renamed, because other Ackmark
+ *     builds read it from JSON
+ * @param zone the availability zone of the machine that runs the benchmark; null if zones are not
+ *     used
  */
 public record Hosts(List<Host> hosts, String secretFile, Keys tls, long patienceNs, String zone) {
   private static final Pattern LOOPBACK =

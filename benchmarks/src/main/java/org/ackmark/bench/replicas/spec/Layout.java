@@ -15,10 +15,11 @@ import org.ackmark.results.Zoning;
  * to another JVM on the command line. Immutable.
  *
  * @param zones the names of the zones
- * @param seats the replicas in the order of their numbers, the leader first
- * @param down the zone whose replicas get no messages once the log is open; null for none
+ * @param seats the location of each replica, ordered by replica number, starting with the leader
+ * @param down the failed zone, whose replicas receive no messages after the log has been opened;
+ *     null if no zone fails
  * @param emulated whether the network between the zones is emulated
- * @param alike the other zones that are equivalent locations for the leader
+ * @param alike the other zones in which the leader could be placed with the same result
  */
 public record Layout(
     List<String> zones, List<Seat> seats, Integer down, boolean emulated, List<Integer> alike) {

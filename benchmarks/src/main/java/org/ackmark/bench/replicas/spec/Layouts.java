@@ -9,9 +9,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Selects the leader locations and zone outages to measure for a replicated log with write quorum
- * W. Layouts are ranked by the round trip to the W-th nearest replica, because a commit waits for
- * that replica. Has no side effects.
+ * Selects the scenarios to measure for a log that is replicated across availability zones. A
+ * scenario (a {@link Layout}) specifies the leader's zone and, optionally, a zone that is down.
+ * With a write quorum of W, a commit waits for the W-th nearest replica. The scenarios are
+ * therefore ranked by the round-trip time from the leader to that replica. Has no side effects.
  */
 public final class Layouts {
   private final Zones zones;

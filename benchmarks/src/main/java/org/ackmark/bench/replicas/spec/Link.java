@@ -11,7 +11,8 @@ import org.ackmark.bench.input.Quantity;
  * @param bandwidthBytesPerSecond limit for each direction, enforced by the kernel; 0 for none
  * @param delayNs how long this program holds each message before sending it (emulated); 0 for none
  * @param lossPercent percentage of messages that this program drops (emulated)
- * @param layout the zones of the replicas; null for none, which leaves it out of the JSON
+ * @param layout the availability zones of the replicas; null if zones are not used, in which case
+ *     the field is omitted from the JSON form of this record
  */
 public record Link(long bandwidthBytesPerSecond, long delayNs, int lossPercent, Layout layout) {
   public static final Link PLAIN = new Link(0, 0, 0);

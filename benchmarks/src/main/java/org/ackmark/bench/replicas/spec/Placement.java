@@ -2,7 +2,10 @@ package org.ackmark.bench.replicas.spec;
 
 import org.ackmark.bench.input.Label;
 
-/** The deployment of replicas: one process, separate processes, network namespaces or hosts. */
+/**
+ * Specifies where replicas run: all in one process, in separate processes, in separate network
+ * namespaces, or on separate hosts.
+ */
 public enum Placement implements Label {
   /** All in the writing process, connected by queues. */
   ONE_PROCESS,

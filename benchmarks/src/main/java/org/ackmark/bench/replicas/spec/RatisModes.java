@@ -9,8 +9,9 @@ import org.ackmark.wal.Level;
 /**
  * The sync mode and the read mode of Apache Ratis. Immutable.
  *
- * @param sync when its log syncs, which determines the level at which it acknowledges
- * @param reads whether the leader asks the other replicas before it answers
+ * @param sync when Ratis syncs its log, which determines how durable an acknowledged write is
+ * @param reads whether the leader confirms its leadership with the other replicas before it answers
+ *     a read
  */
 public record RatisModes(RatisSync sync, RatisReads reads) {
 

@@ -21,9 +21,11 @@ import org.ackmark.wal.Variant;
  * conditions and injected fault. Results depend on these settings and on the replicas' log variant.
  * Immutable.
  *
- * @param quorum N, R, W and the level at which each of the W acknowledges
+ * @param quorum the replica count N, the read quorum R, the write quorum W, and whether a replica
+ *     acknowledges a write once it is received, written or synced
  * @param ratis how Ratis syncs and reads; null unless the protocol is {@link Protocol#RATIS}
- * @param hedge when reads of registers ask more replicas than R; null for at once
+ * @param hedge how long a register read waits for the first R replicas before it queries the
+ *     others; null to query all replicas immediately
  */
 public record Replication(
     Protocol protocol,

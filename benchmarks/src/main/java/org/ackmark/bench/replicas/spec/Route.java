@@ -6,8 +6,8 @@ import org.ackmark.bench.input.Quantity;
  * The latency and bandwidth of the network between two availability zones, or within one zone.
  * Immutable.
  *
- * @param roundTripNs the median time to the other end and back
- * @param jitterNs by how much a round trip may be shorter or longer than that
+ * @param roundTripNs the median round-trip time
+ * @param jitterNs how far a round-trip time may deviate from the median in either direction
  * @param bytesPerSecond the bandwidth in each direction; 0 for no limit
  */
 public record Route(long roundTripNs, long jitterNs, long bytesPerSecond) {

@@ -12,10 +12,12 @@ import org.ackmark.bench.input.YamlNode;
  * The zone of each replica, and the network between the zones. A zone is a failure domain: a rack,
  * a data centre or a region. Immutable.
  *
- * @param ofReplicas the name of each replica's zone; with real hosts the first is this machine's
- * @param routes the routes, keyed by their endpoint zones (a single zone for an internal route);
- *     with real hosts, only the measured routes
- * @param emulated whether the routes are emulated; otherwise the replicas are real hosts
+ * @param ofReplicas the name of each replica's zone. If the replicas run on real hosts, the first
+ *     entry is the zone of this machine
+ * @param routes the network latency and bandwidth, keyed by a pair of zones, or by a single zone
+ *     for the network within that zone. For real hosts, only the routes that were measured are
+ *     present
+ * @param emulated true if the network is emulated, false if the replicas run on real hosts
  */
 public record Zones(List<String> ofReplicas, Map<Set<String>, Route> routes, boolean emulated) {
   public Zones {

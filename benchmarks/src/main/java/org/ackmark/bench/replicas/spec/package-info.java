@@ -1,2 +1,2 @@
-/** Describes a replicated setup: protocol, quorum sizes, placement, hosts, zones and injected faults. These values are validated when created, and start no process. */
+/** Describes a replicated setup: protocol, quorum sizes, placement, hosts, zones and injected faults. The classes only hold and validate these settings. They do not start any replicas. */
 package org.ackmark.bench.replicas.spec;
