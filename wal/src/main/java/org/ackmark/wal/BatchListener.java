@@ -1,9 +1,7 @@
 package org.ackmark.wal;
 
 /**
- * A non-blocking listener for the last record of a batch that the caller has already assembled, as
- * a replication leader does. The {@code group} log variant then syncs without waiting for more
- * writers, unless a group delay is set. Its committer thread also does not spin for the next batch.
+ * A non-blocking acknowledgement listener that marks its record as the last record of a batch. It is meant for callers that batch records themselves, such as a replication leader. When such a listener is added, the {@code group} log variant syncs without waiting for more writers, unless a group delay is configured. After the sync, the log's committer thread sleeps instead of spinning while it waits for the next batch.
  */
 @FunctionalInterface
 public interface BatchListener extends AckListener.Brief {}

@@ -79,7 +79,7 @@ final class SettingsFile {
     }
     if (colon < 1) {
       String shown = line.substring(0, Math.min(line.length(), MAX_SHOWN));
-      throw wrong(number, "'" + shown + "' is not of the form 'variant: group'", null);
+      throw wrong(number, "'" + shown + "' is not of the form 'key: value'", null);
     }
     String key = unquoted(line.substring(0, colon));
     if (given.put(key, unquoted(line.substring(colon + 1))) != null) {

@@ -4,10 +4,10 @@ package org.ackmark.wal;
  * An immutable snapshot of a log's operation counts since the log was opened.
  *
  * @param appends records appended
- * @param writes write calls, or stores into a mapping, for records and marks
+ * @param writes writes of records and of the log's control entries, by system call or through a memory mapping
  * @param writtenBytes bytes of those writes, including headers and padding
- * @param syncs sync calls for records and marks; with O_DSYNC each write counts as one
- * @param rolls switches to a new segment
+ * @param syncs sync calls for records and control entries; with O_DSYNC, each write also counts as a sync
+ * @param rolls number of times that the log switched to a new segment file
  */
 public record WalCounters(long appends, long writes, long writtenBytes, long syncs, long rolls) {
   /** All counters at 0. */

@@ -24,10 +24,7 @@ import java.util.regex.Pattern;
  * A path on the simulated file system, with Linux syntax. The empty path has one empty name
  * element.
  *
- * <p>On the file system copy created by a simulated power loss, real paths and paths derived from
- * them have a unique, redundant prefix (the detour), as in {@code /power-loss-7/../index}. The
- * prefix appears only in the string form. It is needed because libraries keep the real paths of
- * open files in a static set, which an actual power loss would have cleared.
+ * <p>A simulated power loss creates a copy of the file system. Some libraries keep the real paths of their open files in a static set. An actual power loss would clear that set, but a simulated power loss does not, so the files on the copy would appear to be open already. To avoid this, {@code toRealPath} on the copy adds a unique prefix that does not change the path's meaning, as in {@code /power-loss-7/../index}. This prefix, called the detour, is inherited by derived paths and appears only in a path's string form.
  */
 final class DiskPath implements Path {
   private static final Pattern DETOUR = Pattern.compile("/power-loss-\\d+/\\.\\.(?=/|$)");

@@ -11,7 +11,7 @@ import java.util.Set;
 /**
  * The permissions, timestamps and symbolic link target of a simulated file or directory.
  *
- * @param linkTarget where a symbolic link points; null for all others
+ * @param linkTarget where a symbolic link points; null if the file is not a symbolic link
  */
 record Metadata(
     Set<PosixFilePermission> permissions,

@@ -7,12 +7,9 @@ import java.io.IOException;
  * alone does not identify a record. A waiting thread saves the epoch in which its wait began, and
  * uses it to verify that the record still exists before reporting success.
  *
- * <p>The epoch must be read before the LSN is compared with the appended one. The truncating thread
- * calls {@link #cutAfter} before any watermark moves, and publishes {@link #next} when new records
- * can be appended. So a thread that reads an epoch either sees the log as it is after the
- * truncation, or learns of the truncation from the epoch.
+ * <p>A waiting thread must read the current epoch before it compares its LSN with the log's last appended LSN. The truncating thread calls {@link #cutAfter} before it changes any of the log's positions, and publishes the {@link #next} epoch when new records can be appended. The waiting thread therefore either sees the log as it is after the truncation, or finds the truncation recorded in its epoch.
  *
- * <p>Any number of threads may check; only one at a time may truncate. A check reads two fields
+ * <p>Any number of threads may check whether a record still exists, but only one thread at a time may truncate the log. A check reads two fields
  * that only a truncation writes.
  */
 public final class Epoch {

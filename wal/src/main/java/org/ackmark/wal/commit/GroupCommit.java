@@ -8,17 +8,16 @@ import org.ackmark.wal.Level;
  * The group commit policy: one sync covers all waiting commits. {@link LogCore#write(long, long)}
  * selects the records.
  *
- * <p>The thread that writes and syncs a group is its leader. A single waiting caller leads its own
- * group and wakes no other thread. If {@link Linger} measures a benefit, the log waits until the
- * previous group's threads have submitted their next records. The last of these threads leads the
- * next group; it is already running, so only the acknowledged threads need waking between two
- * syncs. If listeners append the next records, the completion thread leads after calling all
- * listeners, so no wake-up is needed. In all other cases, or when these threads are late, the
- * committer thread leads.
+ * <p>The thread that writes and syncs a group is its leader. The leader is chosen so that few threads have to be woken:
  *
- * <p>In LevelDB and PostgreSQL callers lead too; there the first caller of a group does, and it
- * must be woken before its sync can start. Threads that take turns at leading, so that no event is
- * passed from one thread to another, are the Leader/Followers pattern (Schmidt et al., POSA 2).
+ * <ul>
+ *   <li>If only one caller is waiting, that caller is the leader, and no other thread is woken.
+ *   <li>With several blocking callers, the log waits for the callers of the previous group to submit their next records, provided that {@link Linger} has measured a benefit from waiting. The last caller to submit a record becomes the leader, because it is already running.
+ *   <li>If acknowledgement listeners append the next records, the thread that runs the listeners becomes the leader after it has called them all.
+ *   <li>In all other cases, or if the expected records do not arrive in time, the background committer thread becomes the leader.
+ * </ul>
+ *
+ * <p>LevelDB and PostgreSQL also use a calling thread as the leader. However, they choose the first caller of a group, which must be woken before the sync can start. Letting threads take turns as leader, to avoid handing work from one thread to another, is known as the Leader/Followers pattern (Schmidt et al., POSA 2).
  */
 final class GroupCommit implements CommitPolicy {
   /** How long an idle committer spins before it sleeps. */

@@ -8,11 +8,9 @@ import org.ackmark.wal.io.Joining;
  * The commit policy that acknowledges records once written, like {@link NeverSync}, and syncs
  * periodically in the background. Acknowledged but unsynced data is bounded by age and by size:
  * while either limit is exceeded, no further record is acknowledged. (Cassandra's periodic commit
- * log also blocks writers, but only by age.)
+ * log also blocks writers, but has only an age limit.)
  *
- * <p>The limits are checked after a write, immediately before the acknowledgement, so a thread that
- * the kernel delayed in the write can't exceed them. The syncer starts at half of either limit, so
- * the device works on one half while writers fill the other.
+ * <p>The limits are checked after a write, immediately before the acknowledgement, so they hold even if the kernel delays the write. A background sync starts as soon as the unsynced data reaches half of either limit. Writers can therefore continue while the sync runs.
  */
 final class IntervalSync extends NeverSync {
   private static final long POLL_INTERVAL_MS = 1000;

@@ -5,12 +5,9 @@ package org.ackmark.wal.commit;
  * their next records. For a {@link PipelinedGroup}, decides whether to wait for the previous
  * group's write to complete.
  *
- * <p>Without waiting, a closed loop of w writers splits into two halves that alternate: the log
- * syncs w / 2 records at a time, and each writer waits almost two syncs. Waiting helps when writers
- * resubmit quickly, as with listeners, virtual threads or few threads. It does not help when
- * writers arrive at random, or when a wake-up takes as long as a sync, because one half then wakes
- * up while the other half is synced. This class periodically tries the opposite strategy for some
- * groups, and keeps it if latency was lower. Not thread-safe.
+ * <p>Suppose that each writer submits its next record as soon as its previous record is acknowledged. If the log does not wait, the writers split into two alternating groups. Each sync then covers only half of the writers, and each commit takes almost as long as two syncs.
+ *
+ * <p>Waiting helps if writers resubmit quickly, as they do with listeners, virtual threads or a small number of platform threads. It does not help if records arrive at random times. Nor does it help if waking the writers takes as long as a sync, because one group can then wake up while the other group is being synced. This class therefore periodically tries the strategy that is not in use, and switches to that strategy if it gives lower latency. Not thread-safe.
  */
 final class Linger {
   /** Rounds after a change of method before measuring starts. */

@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 
 /**
  * A spin-then-park wait for one of the log's background threads. The thread spins briefly first,
- * because being woken takes longer. If spinning repeatedly finds no work, the thread spins only
+ * because waking a parked thread takes longer than a brief spin. If spinning repeatedly finds no work, the thread spins only
  * occasionally, leaving the CPU to the producers.
  */
 final class Parking {

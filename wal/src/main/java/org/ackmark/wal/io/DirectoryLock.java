@@ -16,10 +16,7 @@ import java.util.Optional;
 /**
  * Locks a log directory exclusively by means of a lock file. Thread-safe.
  *
- * <p>The JDK's file locks are record locks, and a process loses those as soon as it closes any
- * descriptor of the file, for example after it has copied the file (fcntl(2)). So on Linux this is
- * an <em>open file description lock</em>, which belongs to one descriptor. The two kinds exclude
- * each other. Elsewhere it is a record lock, as in earlier versions of the log.
+ * <p>The JDK's file locks are POSIX record locks. A process loses such a lock as soon as it closes any descriptor of the file, for example after copying the file (see fcntl(2)). On Linux, this class therefore uses an <em>open file description lock</em>, which is not affected when other descriptors are closed. On other systems it uses a record lock, as earlier versions of this library did. A lock of either kind prevents another process from taking a lock of the other kind.
  */
 final class DirectoryLock {
   /**

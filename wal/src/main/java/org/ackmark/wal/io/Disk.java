@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The file operations on one log's directory, implemented by both the real and the simulated disk.
- * Names are plain file names. Created, renamed and deleted names are durable only after {@link
+ * Names are plain file names. The creation, renaming or deletion of a file is durable only after {@link
  * #sync}.
  */
 public interface Disk {

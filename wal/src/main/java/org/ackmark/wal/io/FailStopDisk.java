@@ -6,7 +6,7 @@ import java.io.IOException;
  * A fail-stop wrapper for a directory shared by several writers, such as a log and a key-value
  * store's snapshots. Once a sync of the directory has failed, every later sync fails too, and no
  * file can be created. The kernel reports an error only once, so a later sync that succeeds would
- * not prove that the earlier names are durable. Thread-safe.
+ * not prove that the earlier changes to the directory are durable. Thread-safe.
  */
 public final class FailStopDisk extends ForwardingDisk {
   private IOException failure; // null while every sync has succeeded; guarded by this

@@ -31,7 +31,7 @@ import static org.ackmark.wal.io.LibC.link;
 import static org.ackmark.wal.io.LibC.linkWithoutErrno;
 import static org.ackmark.wal.io.LibC.rethrown;
 
-/** The Linux system calls that open, read, write, allocate and sync a file. They block for the device; {@link LibC} describes errors and thread safety. */
+/** The Linux system calls that open, read, write, allocate and sync a file. The calls block on disk I/O. {@link LibC} describes errors and thread safety. */
 final class FileCalls {
   /** {@code O_DIRECT}: bypass the page cache. */
   static final int O_DIRECT = directFlag(System.getProperty("os.arch"));

@@ -10,10 +10,9 @@ import java.lang.ref.Reference;
 
 /**
  * A Linux futex on which platform threads sleep until one system call wakes them all. {@link
- * java.util.concurrent.locks.LockSupport} makes a call for each thread, which for many threads
- * takes longer than a sync. Thread-safe.
+ * java.util.concurrent.locks.LockSupport} needs one system call per thread, so using it to wake many threads takes longer than a disk sync. Thread-safe.
  *
- * <p>To the JVM a thread that sleeps here runs native code: its state is {@code RUNNABLE}, and an
+ * <p>The JVM treats a thread that sleeps on the futex as running native code. The thread's state is {@code RUNNABLE}, and an
  * interrupt does not wake it.
  */
 public final class Futex {

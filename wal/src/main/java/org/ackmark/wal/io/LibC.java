@@ -21,8 +21,8 @@ import java.util.OptionalInt;
  * Links functions of the C library, and converts {@code errno} to exceptions. The system calls themselves are in {@code FileCalls}, {@code LockCalls}, {@code MemoryCalls} and {@code FutexCalls}.
  *
  * <p>{@link java.nio.channels.FileChannel} closes itself when the calling thread is interrupted.
- * These calls do not, so a log may do its I/O on its callers' threads. Each call blocks on disk I/O
- * and may be made from any thread. When the kernel reports an error, it throws an {@link
+ * Direct system calls are not affected by interrupts, so a log may do its I/O on its callers' threads. Each call blocks on disk I/O
+ * and may be made from any thread. When the kernel reports an error, the call throws an {@link
  * IOException} with the name of the call, the file and the error; every return code is checked. For
  * semantics see section 2 of the man pages.
  */

@@ -13,12 +13,9 @@ import net.openhft.chronicle.core.UnsafeMemory;
 /**
  * A log file written through a memory mapping of the whole file, using the chronicle-bytes library.
  *
- * <p>If the file system can't accept a store into a page, the CPU raises a fault instead of
- * returning an error code. On a full file system this happens for a store into a hole and, if it
- * copies on write, for any store. This class turns the fault into an {@link IOException}.
+ * <p>If the file system can't accept a write to a mapped page, the write raises a memory fault instead of returning an error code. On a full file system, this happens when writing to an unallocated part of the file. On a full copy-on-write file system, it can happen for any write. This class turns the fault into an {@link IOException}.
  *
- * <p>A sync calls {@code msync} itself, over the pages changed since the last one, because the
- * library's own sync only logs errors. Thread-safe.
+ * <p>To sync, this class calls {@code msync} directly on the pages changed since the previous sync. It avoids the library's sync method, which logs errors instead of throwing them. Thread-safe.
  */
 final class MappedLogFile implements LogFile {
   /** Bytes copied at a time; writes are hardly ever larger. */
@@ -139,7 +136,7 @@ final class MappedLogFile implements LogFile {
                 + file
                 + ": offset="
                 + offset
-                + ": No space left on device for the mapped page (a retry succeeded)");
+                + ": No space left on device for the mapped page (space has become available since)");
     full.initCause(fault);
     return full;
   }

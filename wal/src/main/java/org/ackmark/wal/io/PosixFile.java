@@ -68,7 +68,7 @@ final class PosixFile implements LogFile {
 
   private static void requireNative(MemorySegment segment) {
     if (!segment.isNative()) {
-      throw new IllegalArgumentException("segment=" + segment + ": not native memory");
+      throw new IllegalArgumentException("segment=" + segment + ": file I/O requires native memory");
     }
   }
 

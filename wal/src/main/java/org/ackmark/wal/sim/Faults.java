@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /**
- * Fault injection for a {@link SimDisk}. A scheduled failure counts operations from the moment it
- * is scheduled, and is cleared by a crash. Device properties (capacity, ignored flushes, unreadable
+ * Fault injection for a {@link SimDisk}. A failure can be scheduled for the n-th operation, counted from the moment of scheduling. A crash cancels all scheduled failures. Device properties (capacity, ignored flushes, unreadable
  * bytes) persist across crashes. Thread-safe.
  */
 public final class Faults {

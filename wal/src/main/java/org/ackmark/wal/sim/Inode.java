@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * A simulated inode: a file's contents, size and allocated blocks. For a directory these are empty.
+ * A simulated inode: a file's contents, size and allocated blocks. A directory's inode has no contents and no blocks.
  * Guarded by the {@link Volume} lock.
  */
 final class Inode {

@@ -9,11 +9,10 @@ import org.ackmark.wal.Wal;
  * Queues key-value writes that have been appended to the log, and applies them to the visible state
  * once they are acknowledged.
  *
- * <p>No lock is held while the log appends: the log may wait there for a thread that wants to write
- * too. So a write enters the queue first and gets its LSN afterwards, and the queue is only nearly
+ * <p>No lock is held during an append to the log, because the append may wait for another thread that is also writing to the store. So a write enters the queue first and gets its LSN afterwards, and the queue is only nearly
  * in LSN order. A thread that learns that a record is acknowledged applies every write up to that
  * record, under a lock. Records are acknowledged in LSN order, so all earlier writes are
- * acknowledged too, and most threads of a group find their write already applied. Readers take no
+ * acknowledged too, and most threads in a group commit find their write already applied. Readers take no
  * lock.
  */
 final class ApplyQueue {

@@ -12,7 +12,7 @@ import org.ackmark.wal.io.LogFile;
 
 /**
  * Reads a snapshot file and verifies each chunk's CRC before using its data. Not thread-safe.
- * Allocates no more than the longest chunk and the file's contents.
+ * It allocates memory only for the loaded entries and for a buffer that fits the longest chunk.
  */
 final class SnapshotReader implements AutoCloseable {
   private final Arena arena = Arena.ofConfined();

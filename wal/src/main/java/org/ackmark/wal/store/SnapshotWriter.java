@@ -12,9 +12,7 @@ import org.ackmark.wal.io.LogFile;
  * Writes the key-value store's state to a new snapshot file, chunk by chunk. Not thread-safe.
  * Blocks on disk I/O.
  *
- * <p>Writing takes no lock that a write to the store needs. But both use the same device, and a
- * commit of the log waits while the snapshot is synced. So the file is synced in slices, and this
- * wait does not grow with the size of the store.
+ * <p>Writing a snapshot takes no lock that the store's writers need. However, the snapshot and the log share a device, so log commits are delayed while the snapshot file is being synced. The file is therefore synced in small portions, which keeps each delay independent of the size of the store.
  */
 final class SnapshotWriter implements AutoCloseable {
   /** A device of 100 MB/s writes this in 40 ms; a sync for each slice costs little more. */
