@@ -24,7 +24,7 @@ import org.ackmark.wal.store.LogOpener;
 import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 
-/** Demonstrates a write-ahead log, a key-value store and a store with three replicas. Fails if any of them loses data. */
+/** Demonstrates a write-ahead log, a key-value store and a store with three replicas. The program fails if any of the three loses data. */
 public final class Example {
   private static final Bytes KEY = Bytes.utf8("cost");
 

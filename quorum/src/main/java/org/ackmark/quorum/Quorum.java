@@ -3,14 +3,12 @@ package org.ackmark.quorum;
 import org.ackmark.wal.Level;
 
 /**
- * A quorum configuration: the number of replicas, the read and write quorum sizes, and the
- * acknowledgement level. Replication results depend on this configuration and on the replicas' log
- * variant. Immutable.
+ * A quorum configuration: the number of replicas, the read and write quorum sizes, and the durability level at which a replica acknowledges a write. The results of a replication experiment depend on this configuration and on the log variant that the replicas use. Immutable.
  *
  * @param n number of replicas
  * @param r number of replicas that must answer a read
  * @param w number of replicas that must acknowledge a write
- * @param level the level that each of those W copies must have reached
+ * @param level the durability level that a write must reach on each of the W replicas
  */
 public record Quorum(int n, int r, int w, Level level) {
   /** The largest number of replicas. */

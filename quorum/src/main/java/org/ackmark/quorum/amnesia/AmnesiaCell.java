@@ -4,14 +4,13 @@ import java.util.Optional;
 import org.ackmark.quorum.Quorum;
 
 /**
- * The predicted and observed loss of an acknowledged write for one quorum configuration, after k
- * replicas crash and lose their unsynced data. Immutable.
+ * One result of {@link AmnesiaTable}: whether a quorum configuration loses an acknowledged write when k replicas crash and lose their unsynced data. It holds both the prediction and the observed outcome. Immutable.
  *
  * @param quorum N, R, W and the level of the acknowledgements
- * @param forgetful number of replicas that restarted at once: k
- * @param tried number of cases, which differ in the replicas that restarted and the R that answered
+ * @param forgetful k, the number of replicas that crashed and restarted simultaneously
+ * @param tried number of cases tested; each case is one choice of the k replicas that restart and the R replicas that answer the read
  * @param missed number of these cases in which the read missed the acknowledged write
- * @param loss one of the cases that missed it; empty when none did
+ * @param loss an example case in which the read missed the write; empty if there is no such case
  */
 public record AmnesiaCell(
     Quorum quorum, int forgetful, int tried, int missed, Optional<Loss> loss) {

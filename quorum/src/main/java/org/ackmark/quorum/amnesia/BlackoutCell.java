@@ -1,15 +1,14 @@
 package org.ackmark.quorum.amnesia;
 
 /**
- * The predicted and observed loss of an acknowledged write for one quorum configuration, after all
- * replicas lose power simultaneously. Immutable.
+ * One result of {@link BlackoutTable}: whether a quorum configuration loses an acknowledged write when all replicas lose power simultaneously. It holds both the prediction and the observed outcome. Immutable.
  *
  * @param n number of replicas
  * @param r number of replicas that answer the read
  * @param w number of replicas that acknowledged the write
- * @param synced number of these that had synced it: D; the others had only written it
- * @param tried number of sets of R replicas
- * @param missed number of these sets that missed the write
+ * @param synced D, the number of acknowledging replicas that had synced the write; the other acknowledging replicas had written it without a sync
+ * @param tried number of read quorums (sets of R replicas) that were tested
+ * @param missed number of tested read quorums that missed the write
  */
 public record BlackoutCell(int n, int r, int w, int synced, int tried, int missed) {
 

@@ -6,9 +6,7 @@ import java.util.stream.IntStream;
 import org.ackmark.wal.Level;
 
 /**
- * Tests whether an acknowledged write survives a simultaneous power loss on all replicas. It covers
- * every N up to a limit, every R and W, and every number D of synced copies among the W. Dynamo's
- * durable write, "memory on W, disk on one", is D = 1.
+ * Tests whether an acknowledged write survives a simultaneous power loss on all replicas. It covers every replica count N up to a limit, every read quorum R and every write quorum W. It also varies D, the number of acknowledging replicas that have synced the write. For example, D = 1 describes the durable write of Amazon's Dynamo, which W replicas hold in memory and one replica also holds on disk.
  */
 public final class BlackoutTable {
   private BlackoutTable() {}

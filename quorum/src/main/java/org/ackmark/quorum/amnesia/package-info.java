@@ -2,18 +2,14 @@
  * Tests whether an acknowledged write survives when replicas crash and lose their unsynced data
  * (amnesia).
  *
- * <p>A rule predicts the outcome (R + W − k &gt; N, {@link
- * org.ackmark.quorum.Quorum#meetsAfterAmnesia}), and an experiment with real logs on simulated
- * disks checks the prediction: write once, cut the power of some of the replicas that acknowledged,
- * start them again, and read with every possible set of R replicas. A cell of the table is safe
- * when no choice of replicas misses the write.
+ * <p>With N replicas, a read quorum R, a write quorum W and k crashed replicas, the write is predicted to survive if R + W − k &gt; N (see {@link org.ackmark.quorum.Quorum#meetsAfterAmnesia}). An experiment with real logs on simulated disks checks this prediction. It writes one value, simulates a power loss on some of the replicas that acknowledged the write, and restarts them. It then reads from every possible set of R replicas. A configuration is safe if all of these reads return the write.
  *
  * <pre>
- *   AmnesiaTable   k of the W that acknowledged lose data   for each N, R, W, level, k
- *   BlackoutTable  the power of all N fails at once         for each N, R, W, synced copies
- *        `---- OneWrite: one acknowledged write, and what is left of it
+ *   AmnesiaTable   tests a power loss on k of the W acknowledging replicas
+ *   BlackoutTable  tests a simultaneous power loss on all N replicas
+ *   OneWrite       is the simulated cluster that both tests use
  * </pre>
  *
- * <p>Uses {@code register} to read and write, and {@code sim} for disks and power loss.
+ * <p>This package uses the {@code register} package to read and write, and the {@code sim} package to simulate disks and power loss.
  */
 package org.ackmark.quorum.amnesia;

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * Columnar storage for an operation history, in primitive arrays with 34 bytes per operation. Not
- * thread-safe. {@link HistoryRecorder} publishes a row by its {@code state}; {@link History} never
+ * thread-safe. {@link HistoryRecorder} makes a row visible to other threads by writing its {@code state} column last. {@link History} never
  * changes the columns.
  */
 final class Columns {

@@ -14,14 +14,12 @@ import java.util.function.LongUnaryOperator;
 /**
  * Records client reads and writes as a {@link History} for consistency checking. Each operation
  * costs two clock readings and one atomic increment, without locks or allocation. Thread-safe; one
- * thread may invoke an operation and another complete it. The chunks of memory double in size, so a
- * short history is small, and a long one (at most 2^30 operations) wastes at most half of its
- * memory.
+ * thread may invoke an operation and another complete it. Memory is allocated in chunks, each twice as large as the previous chunk. A short history therefore needs little memory, and a long history leaves at most half of its memory unused. A history can hold at most 2^30 operations.
  *
  * <pre>
- *   long ticket = recorder.invoke(alice, "x", Kind.WRITE, 17);   // just before the call
- *   store.put(x, 17);                                            // the call
- *   recorder.ok(ticket);                                         // just after it; or fail, or info
+ *   long id = recorder.invoke(alice, "x", Kind.WRITE, 17); // record the start of the operation
+ *   store.put(x, 17);                                      // run the operation
+ *   recorder.ok(id);                                       // record its outcome: ok, fail or info
  * </pre>
  */
 public final class HistoryRecorder {
@@ -93,7 +91,7 @@ public final class HistoryRecorder {
   /** Records that a write has succeeded. */
   public void ok(long ticket) {
     if (!chunkOf(ticket).write[rowOf(ticket)]) {
-      throw new IllegalArgumentException("ticket=" + ticket + " is a read and returned no value");
+      throw new IllegalArgumentException("ticket=" + ticket + ": the operation is a read, so ok() needs the value that was read");
     }
     complete(ticket, Outcome.OK, chunkOf(ticket).value[rowOf(ticket)]);
   }
@@ -103,7 +101,7 @@ public final class HistoryRecorder {
    */
   public void ok(long ticket, long value) {
     if (chunkOf(ticket).write[rowOf(ticket)]) {
-      throw new IllegalArgumentException("value=" + value + " returned by a write");
+      throw new IllegalArgumentException("value=" + value + ": the operation is a write, which returns no value");
     }
     complete(ticket, Outcome.OK, value);
   }

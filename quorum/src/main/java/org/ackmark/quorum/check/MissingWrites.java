@@ -8,14 +8,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * The acknowledged writes that are missing after a crash. A write has survived if its key holds the
- * written value, or a value that is not provably older. An acknowledged write therefore counts as
- * lost exactly when it began after the surviving value was known to be stored. For keys that were
- * written once, this means that every acknowledged value must be found. Immutable.
+ * The acknowledged writes that are missing after a crash. A write counts as lost only if the value found under its key after the crash is provably older than the write. That is the case if the value found had already been stored before the write began. If a key was written only once and the write was acknowledged, its value must therefore be found. Immutable.
  *
  * @param acknowledged number of writes that had been acknowledged
  * @param lost the acknowledged writes that are missing, in the order of their completion
- * @param strangers for each key the value that was found although no operation wrote it
+ * @param strangers the values that were found although no operation wrote them, by key
  */
 public record MissingWrites(long acknowledged, List<Operation> lost, Map<String, Long> strangers) {
   /** Copies the collections. */

@@ -11,8 +11,7 @@ import java.util.Locale;
  *     a read that found nothing or did not succeed
  * @param invokedNs a time not later than the actual beginning, on a clock that all clients share
  * @param completedNs a time not earlier than the actual end, or the time when the client gave up;
- *     {@link #NEVER} when it still waits. For an indeterminate operation this does not limit when
- *     it may take effect
+ *     {@link #NEVER} if the client is still waiting. An operation with an unknown outcome may take effect even after this time
  */
 public record Operation(
     int client,

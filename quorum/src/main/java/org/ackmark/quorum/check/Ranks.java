@@ -1,5 +1,6 @@
 package org.ackmark.quorum.check;
 
+/** Counts the numbers below a bound in a sorted array, by binary search. */
 final class Ranks {
   private Ranks() {}
 

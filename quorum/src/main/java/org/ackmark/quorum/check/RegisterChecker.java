@@ -11,18 +11,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Checks whether every register of a history is linearizable, in O(n log n): millions of operations
- * in seconds. Linearizability is local (Herlihy and Wing, 1990): the store is linearizable iff
- * every key is, so each key is checked separately. The values must be unique among the writes of a
+ * Checks whether every register of a history is linearizable. The check takes O(n log n) time, which is seconds for millions of operations. Linearizability is local (Herlihy and Wing, 1990): the store is linearizable if and only if every key is linearizable, so each key is checked separately. The values must be unique among the writes of a
  * key.
  *
- * <p>This class uses the zones of Gibbons and Korach ("Testing shared memories", SIAM J. Comput.
- * 26(4), 1997). The operations on one value are a cluster; f is its earliest end, s its latest
- * start. One value must be older than another iff f₁ &lt; s₂. If no read ends before its write
- * begins, the values can be put in an order iff no two are each older than the other, f₁ &lt; s₂
- * and f₂ &lt; s₁; longer cycles of intervals contain such a pair. With the zone [min(f, s), max(f,
- * s)], <em>forward</em> when f &lt; s and else <em>backward</em>, there are two ways to be such a
- * pair:
+ * <p>This class uses the zone algorithm of Gibbons and Korach ("Testing shared memories", SIAM J. Comput.
+ * 26(4), 1997). For each value, take its write and the reads that returned it. Let f be the earliest finish time and s the latest start time of these operations. Value 1 must be older than value 2 exactly when f₁ &lt; s₂. Two values conflict if each must be older than the other. The history is linearizable if no read ends before its write begins and no two values conflict. Checking pairs is sufficient, because every longer cycle of values contains a conflicting pair.
+ *
+ * <p>The zone of a value is the time interval between f and s. A zone is called <em>forward</em> if f &lt; s, and <em>backward</em> otherwise. Two values conflict in exactly these two cases:
  *
  * <pre>
  *   two forward zones overlap               a backward zone lies inside a forward one
@@ -30,9 +25,7 @@ import java.util.stream.Stream;
  *            f2=========s2                          s2-----f2
  * </pre>
  *
- * <p>An indeterminate write may have happened. It ends at +∞, and if its value was never read, it
- * has no influence on the order. A failed write has not happened. The initial value was written at
- * −∞. Failed and indeterminate reads are ignored.
+ * <p>An indeterminate write (a write with an unknown outcome) is treated as ending at time +∞. If its value was never read, it has no influence on the order. A failed write has not taken effect. The initial value is treated as written at time −∞. Failed and indeterminate reads are ignored.
  *
  * <p>Immutable and thread-safe.
  */
@@ -221,7 +214,7 @@ public final class RegisterChecker {
     private static String step(List<Operation> older, List<Operation> newer) {
       Operation start = startsLast(newer).orElseThrow();
       if (isInitial(older)) {
-        return "nothing, the initial value, is older than " + start.value();
+        return "the initial value (nothing) is older than " + start.value();
       }
       Operation end = endsFirst(older);
       return "%s ended before %s began, so %s is older than %s"

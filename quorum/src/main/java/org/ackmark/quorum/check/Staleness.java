@@ -8,20 +8,14 @@ import java.util.stream.LongStream;
 
 /**
  * Measures the staleness of the reads in an operation history. Quorums with R + W ≤ N guarantee no
- * bound on staleness. It uses the two measures of "Probabilistically bounded staleness" (Bailis et
- * al., VLDB 2012), takes O(n log n), and counts only provable staleness:
+ * bound on staleness. This class counts only provable staleness, and takes O(n log n) time. It uses the two measures defined in "Probabilistically bounded staleness" (Bailis et al., VLDB 2012):
  *
  * <ul>
- *   <li>k: a read is k versions behind when k acknowledged writes certainly came after the value
- *       that it returned and had completed before it began;
- *   <li>t: the time between the completion of the newest acknowledged write and the beginning of
- *       the read. The fraction of reads at t that are not behind shows how visible writes are after
- *       t.
+ *   <li>Versions: a read is k versions behind if it missed k acknowledged writes. A write counts as missed if it completed before the read began and is provably newer than the value returned.
+ *   <li>Time: t is the time from the completion of the newest acknowledged write to the start of the read. The fraction of up-to-date reads at a given t estimates the probability that a write is visible after that time.
  * </ul>
  *
- * <p>A value was certainly present once its write or a read of it had ended. So concurrent writes
- * never make a read stale, and a read that is behind is never linearizable; the converse does not
- * hold. Immutable and thread-safe.
+ * <p>A write is provably newer than a value if it began after an operation that wrote or read that value had ended. Concurrent writes therefore never make a read stale. A stale read always violates linearizability, but a history without stale reads may violate it too. Immutable and thread-safe.
  */
 public final class Staleness {
   private final long reads;

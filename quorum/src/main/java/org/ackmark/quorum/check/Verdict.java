@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
  *
  * @param operations number of operations that were checked
  * @param keys number of registers
- * @param violations at most one for each register: the first one that was found
+ * @param violations the first violation found in each register that is not linearizable
  */
 public record Verdict(long operations, int keys, List<Violation> violations) {
   /** Copies the list. */

@@ -6,7 +6,7 @@ import java.util.List;
  * A linearizability violation on one key. Immutable.
  *
  * @param operations operations that have no legal order; the set is minimal, so removing any read
- *     makes it linearizable
+ *     makes the remaining operations linearizable
  * @param explanation a readable explanation with one line for each step of the contradiction
  */
 public record Violation(String key, Rule rule, List<Operation> operations, String explanation) {

@@ -3,13 +3,14 @@
  * third-party checkers.
  *
  * <pre>
- *   clients --&gt; HistoryRecorder --&gt; History --+--&gt; RegisterChecker    linearizable per key? O(n log n), says why not
- *                                               +--&gt; ExhaustiveChecker  the same by search: the oracle, short histories
- *                                               +--&gt; SequentialChecker  at least in each client's own order? short ones
- *                                               +--&gt; Staleness          R + W &lt;= N: how old were the values
- *                                               +--&gt; MissingWrites      which acknowledged writes a crash lost
- *                                               +--&gt; HistoryJson        for Porcupine, and back
- *                                               `--&gt; HistoryEdn         for Knossos
+ *   HistoryRecorder    records the clients' operations as a History, which the other classes read
+ *   RegisterChecker    checks linearizability per key in O(n log n) and explains violations
+ *   ExhaustiveChecker  checks linearizability of short histories by brute force, as a reference
+ *   SequentialChecker  checks sequential consistency of short histories
+ *   Staleness          measures how stale the reads were, for R + W &lt;= N
+ *   MissingWrites      finds the acknowledged writes that were lost in a crash
+ *   HistoryJson        writes and reads JSON for the Porcupine checker
+ *   HistoryEdn         writes EDN for the Knossos checker
  * </pre>
  *
  * <p>Every write of a key must have a unique value. A write that timed out may still have happened,

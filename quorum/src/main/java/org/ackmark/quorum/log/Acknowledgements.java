@@ -18,7 +18,7 @@ import org.ackmark.wal.commit.Watermarks;
 
 /**
  * Tracks the threads and listeners that wait for a replicated log to acknowledge records, and
- * enforces their timeout. The completion worker calls the listeners, in LSN order per level.
+ * enforces their timeout. Listeners run on an executor provided by {@link Workers}. Listeners that wait for the same durability level are called in LSN order.
  * Thread-safe.
  */
 final class Acknowledgements {

@@ -3,8 +3,7 @@ package org.ackmark.quorum.log;
 import java.util.concurrent.Executor;
 
 /**
- * A {@link Workers} implementation backed by two supplied executors; {@code mayBlock} is the same
- * for every thread.
+ * A {@link Workers} implementation backed by two supplied executors. Its {@code mayBlock} method returns a fixed value, regardless of the calling thread.
  */
 record ExecutorWorkers(Executor completions, Executor background, boolean mayBlock, Runnable closing)
     implements Workers {

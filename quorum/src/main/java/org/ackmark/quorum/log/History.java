@@ -8,9 +8,9 @@ import java.util.OptionalLong;
  * The term history of a replica's log: the leader term of each LSN range, and the last LSN. An LSN
  * and its term identify one record and everything before it. So two logs agree up to the highest
  * LSN at which both have the same term (the log matching property of Ongaro and Ousterhout). The
- * terms of records below a low-water mark may be unknown. Immutable.
+ * terms of records that were discarded from the start of the log may be unknown. Immutable.
  *
- * @param runs ascending in term and LSN; runs that would begin after the end are removed
+ * @param runs the LSN range of each term, in ascending order; ranges that would begin after the end of the log are removed
  * @param lastLsn LSN of the last record
  */
 record History(List<TermRun> runs, long lastLsn) {

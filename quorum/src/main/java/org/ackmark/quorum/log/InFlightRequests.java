@@ -8,11 +8,7 @@ import java.util.Iterator;
  * Flow control for replication to one follower. Tracks the requests in flight, oldest first, and
  * decides when another request may be sent.
  *
- * <p>The first few requests are sent immediately. On a high-latency link, a fixed request limit
- * would delay records by up to a whole round trip. Further requests are therefore paced, at
- * intervals of a small fraction of the oldest request's age. A record then waits for about that
- * fraction of a round trip. For an unresponsive follower, the number of requests grows only
- * logarithmically with time.
+ * <p>While only a few requests are in flight, a new request is sent immediately. Further requests are paced: the interval between two requests is a small fraction of the time for which the oldest request has been in flight. A record therefore waits for only a small fraction of a round trip. A fixed limit on requests would instead delay records by up to a whole round trip on a high-latency link. If the follower stops answering, the intervals lengthen, so the number of requests in flight grows only logarithmically with time.
  *
  * <p>Not thread-safe.
  */

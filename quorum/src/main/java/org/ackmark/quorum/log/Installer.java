@@ -12,8 +12,7 @@ import org.ackmark.wal.store.SnapshotCopies;
 
 /**
  * Reads and installs the snapshots that bring a replica up to date when the required log records
- * have been deleted. A log without a key-value store has no snapshots, so the replica just skips
- * those records. Used by one thread at a time, except for {@link #snapshotLsn}.
+ * have been deleted. Snapshots exist only if the log backs a key-value store. For any other log, the replica simply skips the deleted records. Used by one thread at a time, except for {@link #snapshotLsn}.
  */
 final class Installer {
   /** The result of {@link #replacedLsn} without a store: every record may be deleted. */

@@ -100,7 +100,7 @@ final class Reads {
         if (visitedLsn + 1 >= own.firstLsn()) {
           throw e;
         }
-        throw new IOException("lsn=" + (visitedLsn + 1) + " was removed before it was visited", e);
+        throw new IOException("lsn=" + (visitedLsn + 1) + " was removed from the log before it was read", e);
       }
     }
 

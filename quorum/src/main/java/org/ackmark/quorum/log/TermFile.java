@@ -17,8 +17,8 @@ import org.ackmark.wal.io.WholeFile;
 
 /**
  * Persists a replica's {@link TermState} in its log directory. The file is always synced,
- * regardless of the log variant, because a replica that lost its promised term could accept an
- * older leader again. Each change replaces the file with a new {@link WholeFile}. Not thread-safe;
+ * regardless of the log variant, because a replica that lost the record of its highest accepted term could accept an
+ * older leader again. Each change replaces the file atomically, using {@link WholeFile}. Not thread-safe;
  * the caller holds the log's lock.
  *
  * <pre>
@@ -31,7 +31,7 @@ import org.ackmark.wal.io.WholeFile;
  *   40         48               56                          56 + 20 * runs
  * </pre>
  *
- * Little-endian; a term is its count (8 bytes) and its leader (4).
+ * All fields are little-endian. A run is the range of LSNs written in one term. A term is stored as its counter (8 bytes) followed by its leader's node number (4 bytes).
  */
 record TermFile(Disk disk) {
   static final String NAME = "terms";
@@ -66,7 +66,7 @@ record TermFile(Disk disk) {
     check(content.getInt(crcAt) == crc(content, crcAt), crcAt, "the checksum does not match");
     check(content.getLong() == MAGIC, 0, "the magic number is missing");
     int version = content.getInt();
-    check(version == VERSION, 8, "format version=" + version + ", this code reads " + VERSION);
+    check(version == VERSION, 8, "unsupported format version=" + version + ", expected " + VERSION);
     int count = content.getInt();
     check(crcAt == FIXED_BYTES + RUN_BYTES * (long) count, 12, "runs=" + count);
     Term promised = term(content);
@@ -93,7 +93,7 @@ record TermFile(Disk disk) {
   void store(TermState state) throws IOException {
     if (state.runs().size() > MAX_RUNS) {
       throw new IOException(
-          "runs=" + state.runs().size() + " in " + NAME + ": raise the log's low-water mark");
+          "runs=" + state.runs().size() + " in " + NAME + ": the log spans too many leader terms; discard old records with truncateBefore");
     }
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment content = encode(state, arena);

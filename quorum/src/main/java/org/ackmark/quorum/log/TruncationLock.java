@@ -5,8 +5,7 @@ import org.ackmark.wal.io.Uninterrupted;
 
 /**
  * A shared/exclusive lock for the replicated log. Replays and the removal of old records share the
- * lock, and tail truncation holds it exclusively. A truncation starts a new term, which must be
- * ready within the timeout, so it begins only when no replay can delay it. Thread-safe.
+ * lock, and tail truncation holds it exclusively. A tail truncation starts a new leader term, and that start-up must finish within a timeout. The truncation therefore first waits for all running replays, which could otherwise make the start-up time out. Thread-safe.
  */
 final class TruncationLock {
   /** A thread that has run out of stack can't notify, so those that wait also poll. */

@@ -3,8 +3,8 @@ package org.ackmark.quorum.net;
 /**
  * The identity of a replica or a client.
  *
- * @param number unique in a cluster; replicas count from 0
- * @param name a readable name, such as athens
+ * @param number the node number, unique in a cluster; replicas are numbered from 0
+ * @param name a readable name, such as {@code "athens"}
  */
 public record NodeId(int number, String name) implements Comparable<NodeId> {
   /** Checks the number and the name. */

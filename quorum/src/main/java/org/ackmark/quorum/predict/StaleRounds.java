@@ -6,10 +6,7 @@ import org.ackmark.quorum.predict.StaleReads.Way;
 
 /**
  * Predicts the fraction of stale reads from correlated latency samples. Each sample holds the
- * latencies of all replicas for one write and the following read. {@link StaleReads} assumes that
- * these times are independent, and so predicts too many missed writes, for two reasons. Replicas
- * that share a disk or processors are slow at the same time. And a replica that is still busy with
- * the write also answers the read late, so that another one answers first. Immutable.
+ * latencies of all replicas for one write and the following read. In contrast, {@link StaleReads} assumes that these latencies are independent, which overestimates stale reads for two reasons. First, replicas that share a disk or CPUs are slow at the same time. Second, a replica that is still busy with the write also answers the read late, so another replica answers first. Immutable.
  *
  * @param quorum N, R and W
  * @param rounds for each write and its read, the times of each of the N replicas

@@ -8,7 +8,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 /**
  * The append and sync counts of a Ratis replica's log since it was opened.
  *
- * @param appended number of entries written, including Ratis' own
+ * @param appended number of entries written, including Ratis' internal entries
  * @param flushes number of requested syncs. Under {@link RatisSync#ASYNC_FLUSH} and {@link
  *     RatisSync#UNSAFE_FLUSH} the sync happens later and may fail unnoticed, so count the system
  *     calls if the exact number matters

@@ -5,17 +5,15 @@ import java.time.Duration;
 /**
  * The settings of one Apache Ratis replica; immutable.
  *
- * @param sync when the replica's log syncs; the replicas of a group may differ
+ * @param sync the sync mode of the replica's log; the replicas of a group may use different modes
  * @param segmentBytes size of a log segment, at least {@link RatisStore#MAX_RECORD_BYTES}
  * @param snapshotEvery number of log entries after which the state is saved and older entries are
  *     deleted; has no effect under {@link RatisSync#IN_MEMORY}
  * @param notesCommits whether Ratis writes an entry for each advance of the commit index, as it
  *     does by default. This entry is synced like any other, so a single commit costs two syncs on
- *     each replica instead of one. Its only benefit is that a restarted replica need not ask what
- *     was committed
+ *     each replica instead of one. Its only benefit is that a restarted replica can recover the commit index from its own log
  * @param election time without a message from the leader after which a replica starts an election;
- *     the actual time varies up to twice this value. Must be longer than a sync and a pause of the
- *     JVM
+ *     the actual time varies up to twice this value. Must be longer than the delays that syncs and JVM pauses cause
  * @param trustedNetwork whether addresses other than loopback addresses are accepted
  */
 public record RatisOptions(

@@ -30,12 +30,13 @@ import org.apache.ratis.util.MD5FileUtil;
  * org.ackmark.wal.store.LogStore}, under the file names that Ratis requires.
  *
  * <pre>
- *   entry of the log ── decode ── apply ── reply
- *   query ───────────── read what is applied
- *   snapshot ────────── state + index of the last entry ── file, synced ── name, synced ── digest
+ *   log entry:  decode it, apply it to the state, and reply
+ *   query:      read the state, which reflects the entries applied so far
+ *   snapshot:   write the state and the index of the last entry to a file, sync the file,
+ *               make its final name durable, and then write its digest
  * </pre>
  *
- * <p>Ratis applies, saves and loads on one thread; queries may run on any thread.
+ * <p>Ratis uses a single thread to apply entries and to save and load snapshots. Queries may run on any thread.
  */
 final class StoreMachine extends BaseStateMachine {
   private final StateMachine state = new StateMachine();

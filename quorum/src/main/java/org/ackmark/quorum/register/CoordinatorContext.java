@@ -4,6 +4,7 @@ import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Timer;
 
+/** The identity, settings, network and timer of a node that coordinates quorum reads and writes. */
 record CoordinatorContext(NodeId self, RegisterOptions options, Network network, Timer timer) {
 
   /** The time by which an operation that begins now must have ended. */

@@ -3,7 +3,7 @@ package org.ackmark.quorum.register;
 import java.util.Arrays;
 
 /**
- * Computes the delay before a hedged request is sent to the remaining replicas. The delay is either
+ * Computes the delay for hedged requests. A hedged request goes first to just a quorum of replicas, and goes to the remaining replicas if the quorum has not answered after this delay. The delay is either
  * fixed, or a periodically updated percentile of recent response times. Thread-safe.
  */
 final class HedgeDelay {

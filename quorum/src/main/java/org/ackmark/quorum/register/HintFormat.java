@@ -5,12 +5,11 @@ import java.util.Optional;
 import org.ackmark.wal.store.Bytes;
 
 /**
- * The storage format of a hint, which is a write saved for an unavailable replica. Big-endian, so
- * that the hints of one replica are adjacent and sorted by version tag.
+ * The storage format of a hint, which is a write saved for an unavailable replica. Numbers are big-endian, so that the hints for one replica are adjacent and sorted by version tag.
  *
  * <pre>
- *   key    | replica's number 4 | tag 8 | register's key     |
- *   value  | 1 value, 0 delete  | register's value           |
+ *   key    | replica number (4 bytes) | version tag (8 bytes) | register key |
+ *   value  | 1 for a put or 0 for a delete (1 byte) | register value |
  * </pre>
  */
 final class HintFormat {

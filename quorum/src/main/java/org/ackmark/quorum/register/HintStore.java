@@ -22,11 +22,10 @@ import org.ackmark.wal.store.KeyValue;
 
 /**
  * Implements hinted handoff on a fallback node. It saves writes (hints) for unavailable replicas in
- * a dedicated store, and delivers them when the replicas are back. A hint is deleted when its
- * replica has stored it. Hints survive a crash of this node if its store does. A hint may be sent
- * twice, or after newer writes; this is harmless, because the higher tag wins.
+ * a dedicated store, and delivers them when the replicas are back. A hint is deleted when the target replica has stored the write. Hints are as durable as the store that holds them. A hint may be sent
+ * twice, or after newer writes; this is harmless, because a replica keeps only the write with the highest version tag.
  *
- * <p>Thread-safe. Never blocks, unless reading its store does. Keeps at most about {@link
+ * <p>Thread-safe. A call blocks only if a read from the underlying store blocks. Keeps at most about {@link
  * #MAX_HINTS} hints and refuses more.
  */
 public final class HintStore implements Service, Closeable {
@@ -104,7 +103,7 @@ public final class HintStore implements Service, Closeable {
     if (closed || size() >= MAX_HINTS || !targets.containsKey(hint.target().number())) {
       replier.reply(
           new RegisterMessage.Refused(
-              "no space for hints, or no hints are kept for " + hint.target()));
+              "the hinted handoff store is full, closed, or not configured for replica " + hint.target()));
       return;
     }
     Bytes key = HintFormat.key(hint);

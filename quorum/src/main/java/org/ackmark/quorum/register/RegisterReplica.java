@@ -11,11 +11,9 @@ import org.ackmark.wal.store.Versioned;
 
 /**
  * One replica of a set of quorum-replicated registers. For each key, a local key-value store holds
- * the value with the highest version tag received. It replies after its store has acknowledged a
- * write, so {@link org.ackmark.wal.store.StoreOptions#withLevel} of that store determines the
- * quorum's acknowledgement level. Values that are read have also reached that level.
+ * the value with the highest version tag received. The replica acknowledges a write after the local store has acknowledged it. The store's durability level ({@link org.ackmark.wal.store.StoreOptions#withLevel}) therefore determines how durable a quorum write is. Reads return only values that have reached that level.
  *
- * <p>Thread-safe. Never blocks, unless reading its store does.
+ * <p>Thread-safe. A call blocks only if a read from the local store blocks.
  */
 public final class RegisterReplica implements Service {
   private final KeyValue store;

@@ -20,26 +20,18 @@ import org.ackmark.wal.store.Versioned;
 
 /**
  * A leaderless key-value store that coordinates quorum reads and writes on N replicas. Each key is
- * a register, replicated by the ABD protocol or by last writer wins (LWW).
+ * a register, replicated either by the ABD (Attiya, Bar-Noy and Dolev) protocol or by the last-writer-wins (LWW) protocol.
  *
- * <pre>
- *   write  ABD: ask R for their tags, use a higher one ─┐
- *          LWW: the wall clock ─────────────────────────┴─ store on all, wait for W
- *   read   ask R ─ the highest tag ─ repair, if the options say so ─ return its value
- * </pre>
+ * <p>A write first chooses a version tag. With ABD, it queries R replicas and chooses a tag higher than all tags returned. With LWW, it takes the tag from the wall clock. The write is then sent to all replicas, and completes when W replicas have acknowledged it. A read queries R replicas and returns the value with the highest tag. If read repair is enabled, the read also updates stale replicas.
  *
  * <p>Every operation ends within the timeout. If too few replicas answer, it fails with a {@link
- * QuorumNotReachedException}. A write that fails like this is <em>indeterminate</em> unless the
- * exception says that its value was never sent. Under LWW, even a write that succeeded may have
+ * QuorumNotReachedException}. A write that fails like this may still take effect, unless the exception reports that the value was never sent. Under LWW, even a write that succeeded may have
  * been dropped in favour of an older one; see {@link Protocol#LWW}.
  *
- * <p>Registers have consensus number 1 (Herlihy, TOPLAS 13(1), 1991): a write can't depend on the
- * previous value. Conditional writes, batches of several keys and scans therefore throw {@link
+ * <p>Read/write registers can't implement consensus (Herlihy, TOPLAS 13(1), 1991), so a write can't depend atomically on the previous value. Conditional writes, batches of several keys and scans therefore throw {@link
  * UnsupportedOperationException}.
  *
- * <p>Thread-safe. It starts no thread. The asynchronous calls never block; their stages complete on
- * a thread of the network or the timer, which must not be blocked. The blocking calls wait for
- * these stages, so they must not be made on such a thread.
+ * <p>Thread-safe. It starts no thread. Asynchronous calls never block. They complete on a network thread or a timer thread, which callbacks must not block. The blocking methods depend on those threads, and so must not be called on them.
  */
 public final class RegisterStore implements KeyValue {
   /** The longest key in bytes; it must fit into a hint. */

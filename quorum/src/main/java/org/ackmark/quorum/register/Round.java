@@ -18,7 +18,7 @@ import org.ackmark.quorum.net.Timer;
  * Sends one request to several replicas and completes when a quorum has answered. Each replica
  * counts once, however often it answers. Never blocks; answers may arrive on any thread.
  *
- * @param <A> the type of answer that counts
+ * @param <A> the type of reply that counts towards the quorum
  */
 final class Round<A extends RegisterMessage> {
   private final CoordinatorContext means;

@@ -2,21 +2,16 @@
  * Simulates a cluster on one thread in virtual time. A seed determines every event.
  *
  * <pre>
- *                      EventLoop: what happens next, and when
- *        ________________________|_________________________
- *       |                        |                         |
- *   SimTimer per node      SimNetwork: delay, loss,    SimWal: a log whose
- *   (its clock may be      order, copies, cuts         syncs take virtual time
- *   wrong)                                             on a SimDisk
- *       |________________________|_________________________|
- *                                |
- *             SimNode: what a Boot makes of its disks, again
- *             and again; a crash ends an incarnation of it
+ *   EventLoop   runs all events in the order of their virtual time
+ *   SimNode     is a machine that can crash, and that restarts from its disks by running a Boot
+ *   SimTimer    provides a node's timer and its clock, which may be skewed
+ *   SimNetwork  delays, drops, reorders and duplicates messages, and disconnects links
+ *   SimWal      is a log on a simulated disk, with syncs that take virtual time
  * </pre>
  *
  * <table>
  *   <caption>State after a node crash</caption>
- *   <tr><th></th><th>PROCESS</th><th>OS, POWER</th></tr>
+ *   <tr><th></th><th>Process crash</th><th>OS crash or power loss</th></tr>
  *   <tr><td>variables, timers, replies in flight to the node</td><td>gone</td><td>gone</td></tr>
  *   <tr><td>messages that the node has sent</td><td>arrive</td><td>arrive</td></tr>
  *   <tr><td>records received, not written</td><td>gone</td><td>gone</td></tr>
@@ -38,10 +33,10 @@
  * }</pre>
  *
  * <p>Protocols run here unchanged, because they use callbacks, never block and start no thread.
- * {@link org.ackmark.quorum.sim.FaultCounts} counts faults that had an effect, not planned ones.
+ * {@link org.ackmark.quorum.sim.FaultCounts} counts only the faults that actually had an effect.
  * The same seed gives the same order of events, and so the same history.
  *
- * <p>The method is FoundationDB's and TigerBeetle's (deterministic simulation testing). This
+ * <p>This method is known as deterministic simulation testing, and is used by FoundationDB and TigerBeetle. This
  * package does not depend on any protocol. None of its classes is thread-safe.
  */
 package org.ackmark.quorum.sim;

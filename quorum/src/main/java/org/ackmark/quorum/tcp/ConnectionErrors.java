@@ -14,7 +14,7 @@ import org.ackmark.quorum.net.BadMessageException;
 
 /**
  * The last handler in every Netty pipeline. On an error, it closes only the affected connection.
- * Each queued frame fails separately, so the errors are combined into one report after the
+ * Netty raises a separate error for each frame that was still queued, so this handler combines the errors into one report after the
  * connection has closed.
  */
 final class ConnectionErrors extends ChannelInboundHandlerAdapter {

@@ -1,5 +1,6 @@
 package org.ackmark.quorum.tcp;
 
+/** The frame types of the TCP protocol between cluster nodes. */
 enum FrameKind {
   /** The connecting node says who it is and which node it wants to reach. */
   HELLO(1),

@@ -16,19 +16,16 @@ import org.ackmark.quorum.net.WireOut;
 
 /**
  * A Netty handler for the mutual challenge-response authentication between two nodes. When both
- * sides have proved that they hold the shared secret, this handler removes itself and passes the
- * connection on. Until then no other frame is accepted.
+ * sides have proved that they hold the shared secret, this handler removes itself from the pipeline, and normal traffic can begin. Until then, only handshake frames are accepted.
  *
  * <pre>
- *   connecting side                                          listening side
- *   HELLO      cluster, session, own node, node meant          ──▶
- *                                                     ◀──  CHALLENGE  random
- *   PROOF      random, HMAC("connects", all of it) ──▶
- *                                                     ◀──  WELCOME  HMAC("listens", all of it)
+ *   client to server  HELLO      cluster, session, client's node, intended server node
+ *   server to client  CHALLENGE  server's nonce
+ *   client to server  PROOF      client's nonce, HMAC("connects", HELLO and both nonces)
+ *   server to client  WELCOME    HMAC("listens", HELLO and both nonces)
  * </pre>
  *
- * <p>With TLS, each side's certificate must contain the node's name in the cluster. The id of each
- * frame announces how long the sender waits for a heartbeat, see {@link Heartbeats}.
+ * <p>With TLS, each side's certificate must contain the name that its node has in the cluster. The ID field of each handshake frame carries the sender's heartbeat timeout (see {@link Heartbeats}).
  */
 final class Handshake extends SimpleChannelInboundHandler<ReceivedFrame> {
   private static final SecureRandom RANDOM = new SecureRandom();

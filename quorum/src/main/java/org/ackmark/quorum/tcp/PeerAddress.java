@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * The address of a node as the user gave it. A host name is looked up for each connection, as the
- * host may have a new address. The JDK caches an answer for 30 s ({@code
+ * host may have a new address. The JDK caches the result of a lookup for 30 s ({@code
  * networkaddress.cache.ttl}).
  */
 record PeerAddress(InetSocketAddress given, NameService names) {

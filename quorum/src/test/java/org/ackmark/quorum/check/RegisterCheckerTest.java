@@ -191,7 +191,7 @@ class RegisterCheckerTest {
         7 operations on 2 keys: not linearizable
         key x (FORWARD_ZONES_OVERLAP): write 1 by client 0 [0, 10] ended before write 2 by client 0 [20, 30] began, so 1 is older than 2;
           but write 2 by client 0 [20, 30] ended before read 1 by client 1 [60, 70] began, so 2 is older than 1
-        key y (BACKWARD_ZONE_INSIDE): nothing, the initial value, is older than 3;
+        key y (BACKWARD_ZONE_INSIDE): the initial value (nothing) is older than 3;
           but write 3 by client 0 [0, 10] ended before read nothing by client 1 [20, 30] began, so 3 is older than nothing\
         """,
         new RegisterChecker().check(history).toString());
