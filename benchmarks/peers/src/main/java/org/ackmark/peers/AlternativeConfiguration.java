@@ -12,7 +12,7 @@ import org.ackmark.wal.spi.LogProvider;
  *
  * @param base the provider of the log's main configuration
  * @param suffix appended to the base name to form this configuration's name
- * @param allSettings every setting that is not the log's default; empty if there is none
+ * @param allSettings all settings that differ from the log's defaults; empty if no setting differs
  */
 public record AlternativeConfiguration(
     LogProvider base, String suffix, Guarantee guarantee, String allSettings, Opening opening)

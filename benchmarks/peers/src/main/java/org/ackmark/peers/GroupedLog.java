@@ -10,9 +10,11 @@ import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.spi.ForeignLog;
 
 /**
- * Adds group commit to a third-party log that offers only write and sync. One thread at a time is the group leader (it holds {@code turn}): it writes all pending records and acknowledges them. A blocking caller that finds the log idle becomes the leader, so a single writer never waits for another thread. With several writers, the last to submit its next record leads. A background committer thread leads for callbacks and when writers are late.
+ * Adds group commit to a third-party log that offers only write and sync. One thread at a time acts as the group leader, as recorded in the field {@code turn}. The leader writes all pending records and acknowledges them.
  *
- * <p>The committer waits like the committer of Ackmark's {@code group} variant, as long as waiting helps. It spins before it sleeps, and gives the writers that were just acknowledged the duration of one write to join the next group. Otherwise the writers would split into two alternating groups.
+ * <p>A blocking writer that finds the log idle becomes the leader, so a single writer never waits for another thread. With several writers, the writer that submits its next record last becomes the leader. A background committer thread becomes the leader if the writers use callbacks instead of blocking, or if they do not submit their next records in time.
+ *
+ * <p>The committer uses the same waiting strategy as Ackmark's {@code group} log variant. It spins before it sleeps. After acknowledging a group, it waits for that group's writers to submit their next records, for at most the time that the last write took. Without this wait, the writers would split into two alternating groups. The committer skips these waits if they have repeatedly been unsuccessful.
  */
 public final class GroupedLog implements AckTrackingLog {
   /** The description of this adapter's work, for {@code LogProvider.adapterWork}. */

@@ -17,7 +17,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Log adapter that publishes records to an Aeron Archive. The archive's recorder thread acknowledges records after each duty cycle, so no extra thread has to poll the recorded position.
+ * Log adapter that publishes records to an Aeron Archive. The archive's recorder thread acknowledges records after each iteration of its work loop (duty cycle), so no extra thread has to poll the recorded position.
  */
 final class AeronLog implements AckTrackingLog {
   private final EmbeddedArchive archive;

@@ -15,9 +15,9 @@ import org.agrona.concurrent.SleepingIdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
- * Provides Aeron Archive as a log to benchmark. Uses {@code fileSyncLevel} 1, which syncs each written block without the file metadata; the default, 0, does not sync (Javadoc of {@code Archive.Configuration}). A record is durable once the recorded position has passed it. All channels use shared memory. The archive can't preallocate its files.
+ * Provides Aeron Archive as a log to benchmark. It sets {@code fileSyncLevel} to 1, which syncs the data of each write but not the file metadata. The default level, 0, does not sync at all (see the Javadoc of {@code Archive.Configuration}). A record is durable once the archive's recorded position has passed the end of the record. All channels use shared memory. The archive can't preallocate its files.
  *
- * <p>The only checksum is the archive's own, which its crash repair requires. The repair verifies only the last fragment, although any data written since the last sync can be torn.
+ * <p>The archive's own checksum is enabled, because Aeron needs it to repair a recording after a crash. The adapter adds no other checksum. The repair verifies only the last message fragment of the recording, although a crash can tear any data written since the last sync.
  */
 public final class AeronProvider implements LogProvider {
   private static final String NEEDED = "jdk.internal.misc"; // a package of java.base

@@ -10,7 +10,7 @@ import org.apache.activemq.artemis.nativo.jlibaio.LibaioContext;
 
 /**
  * Loads Artemis' native library from its jar. Artemis itself looks only in {@code
- * java.library.path}, where its server unpacks it.
+ * java.library.path}, where an Artemis server installation keeps the unpacked library.
  */
 final class NativeLibrary {
   private static final String PLACE = "/lib/linux-x86_64/libartemis-native-64.so";
