@@ -1,8 +1,9 @@
 package org.ackmark.results;
 
 /**
- * The disk latency and withheld CPU time around one benchmark measurement (observation). Values
- * that were not measured are absent: an observation that never syncs has no disk times.
+ * The state of the machine around one benchmark measurement (observation): the disk latency before
+ * and after it, and the CPU time lost to the hypervisor or to throttling. Values that were not
+ * measured are absent. For example, disk latency is not measured for a benchmark that never syncs.
  *
  * @param diskBeforeP50Ns median time of one small write and its sync, just before the observation
  * @param diskAfterP50Ns that median just after the observation

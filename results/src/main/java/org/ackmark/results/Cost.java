@@ -6,12 +6,13 @@ package org.ackmark.results;
  *
  * @param commits acknowledged commits
  * @param commitsPerSecond acknowledged commits per second of the measured time
- * @param writesPerCommit write calls, or stores into a mapping, per commit
- * @param syncsPerCommit syncs per commit: below 1 where a group shares one
+ * @param writesPerCommit write calls, or writes to a memory-mapped file, per commit
+ * @param syncsPerCommit syncs per commit, which is below 1 with group commit
  * @param bytesPerCommit bytes written per commit, headers and padding included
  * @param deviceFlushesPerSync flushes that the kernel counted at the device, per sync
- * @param efficiency commits/s × device floor ÷ writers, where the floor is the time of one write
- *     and one sync for the records of all writers: 1 is ideal
+ * @param efficiency throughput relative to the raw disk, where 1 is ideal. It equals commits/s × t
+ *     ÷ writers, where t is the time that the raw disk needs to write and sync one record from
+ *     every writer
  * @param allocatedBytesPerCommit bytes of heap allocated per commit
  * @param deviceBytesPerCommit bytes that the kernel wrote to the block device, per commit: whole
  *     pages, the file system's journal and the writes of other processes included. Since 1.3

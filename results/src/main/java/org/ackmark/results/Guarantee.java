@@ -2,8 +2,8 @@ package org.ackmark.results;
 
 /**
  * A durability guarantee: the most severe failure that an acknowledged write survives. The
- * constants are ordered from weakest to strongest. Results with different guarantees answer
- * different questions and are not ranked together.
+ * constants are ordered from weakest to strongest. Benchmark results are ranked against each other
+ * only if they have the same guarantee.
  */
 public enum Guarantee {
   NOTHING("nothing", "An acknowledged write is lost when the process ends."),

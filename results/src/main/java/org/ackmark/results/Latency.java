@@ -6,8 +6,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Percentiles of a latency distribution, in nanoseconds. A percentile with too few samples beyond
- * it is absent, and {@code percentilesSkipped} says why.
+ * Percentiles of a latency distribution, in nanoseconds. A percentile is absent if there are too
+ * few samples to estimate it, and {@code percentilesSkipped} then gives the reason.
  *
  * @param p50Ns the median
  * @param p90Ns the 90th percentile; absent before schema 1.3

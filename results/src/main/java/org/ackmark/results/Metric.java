@@ -4,7 +4,10 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
-/** A metric by which runs can be compared. Its label is the name of its field in the results. */
+/**
+ * A metric by which benchmark runs can be compared. Each metric's label is also its field name in
+ * the result files.
+ */
 public enum Metric {
   COMMITS_PER_SECOND("commitsPerSecond", true),
   /** Median time from submission to acknowledgement. */

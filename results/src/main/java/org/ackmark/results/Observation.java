@@ -8,26 +8,27 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One measurement of one benchmark configuration ({@link Point}), and the sample unit of all
- * statistics. It is stored as one line of {@code observations.jsonl}, with the fields of point,
- * cost and latency inlined.
+ * One measurement of one benchmark configuration ({@link Point}). The statistics treat each such
+ * measurement as one sample. It is stored as one line of {@code observations.jsonl}, in which the
+ * fields of {@code point}, {@code cost} and {@code latency} appear at the top level.
  *
  * @param point what was measured
  * @param arm which build or configuration, in runs that compare several; absent otherwise
- * @param block the block, counted from 0
- * @param position the position within its block, counted from 0
+ * @param block the measurement round, counted from 0; each round measures every configuration once
+ * @param position the position within that round, counted from 0
  * @param startedAt when the measured time began
  * @param durationNs the measured time; 0 if skipped
  * @param status how it ended
- * @param reason why it was disturbed, missed its rate or failed; absent otherwise
+ * @param reason why the measurement was disturbed, fell short of its target rate or failed; absent
+ *     otherwise
  * @param skipped why it did not run; absent otherwise
- * @param cost the commits and their cost
+ * @param cost the throughput and the resource usage per commit
  * @param latency service time: from submit to acknowledgement
- * @param probeBeforeP50Ns median of the device probe before its block; absent if not taken
- * @param probeAfterP50Ns median of the device probe after its block; absent if not taken
+ * @param probeBeforeP50Ns the median raw disk latency before the round; absent if not measured
+ * @param probeAfterP50Ns the median raw disk latency after the round; absent if not measured
  * @param conditions the state of the machine just before, during and just after it
  * @param limit its bottleneck; absent if that was not examined. Since 1.3
- * @param knobs every setting of the variant, resolved
+ * @param knobs the effective value of every log setting
  * @param metrics further metrics; each name carries its unit, as in {@code responseP99Ns}
  * @param histogram base name of its histogram files; absent if there are none
  */

@@ -5,8 +5,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Builds an {@link Observation} while it is measured. Finish with {@link #ok}, {@link #disturbed},
- * {@link #missed}, {@link #failed} or {@link #skipped}. Not thread-safe.
+ * Collects the values of an {@link Observation} during a benchmark measurement. To create the
+ * observation, call {@link #ok}, {@link #disturbed}, {@link #missed}, {@link #failed} or {@link
+ * #skipped}. Not thread-safe.
  */
 public final class ObservationBuilder {
   private final Point point;

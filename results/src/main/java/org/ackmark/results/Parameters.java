@@ -10,9 +10,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Named settings, sorted by name: text, whole numbers, finite numbers or booleans. Names are
- * lowerCamelCase and carry their unit, as in {@code intervalMs}. Whole numbers are held as {@code
- * Long} and others as {@code Double}, so that what is read equals what was written.
+ * A map of settings, sorted by name. Each value is a string, an integer, a finite floating-point
+ * number or a boolean. Names are lowerCamelCase and include their unit, as in {@code intervalMs}.
+ * Integers are stored as {@code Long} and other numbers as {@code Double}, so that the map is
+ * unchanged by a round trip through JSON.
  *
  * @param values the settings, unmodifiable
  */

@@ -1,14 +1,14 @@
 package org.ackmark.results;
 
 /**
- * A benchmark configuration: one log variant under one workload. Measurements are aggregated and
- * compared only if their points are equal.
+ * A benchmark configuration (a "point"): one log variant under one workload. Measurements are
+ * aggregated or compared only if they have the same configuration.
  *
  * @param benchmark the kind of work, such as {@code commit}, {@code store} or {@code recovery}
  * @param variant the name of the log's variant, or of another subject of the measurement
  * @param guarantee what an acknowledged write survives
  * @param writers the number of writes that wait for acknowledgement at the same time
- * @param threadKind how they wait
+ * @param threadKind the threading model with which writers wait
  * @param recordBytes payload of one record; 0 where the work has no record
  * @param params further parameters, such as replicas, quorums, a rate or the size of a store
  */

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Instant;
 
 /**
- * One result of the raw disk probe: the rate and latency of one sync method without a log, or the
- * reason why the method was skipped.
+ * The throughput and latency of one sync method, measured directly on the disk with no write-ahead
+ * log involved. If the method was skipped, the record holds the reason instead.
  *
  * @param method how the bytes were made durable, such as {@code fdatasync}
  * @param sizeBytes bytes of one operation
@@ -15,7 +15,8 @@ import java.time.Instant;
  * @param deviceFlushesPerSync flushes that the kernel counted at the device; absent if it does not
  *     count them
  * @param skipped why it was not measured; absent if it was
- * @param block the block before which it was measured, counted from 0; absent outside a run
+ * @param block the measurement round that followed this probe, counted from 0; absent outside a
+ *     benchmark run
  * @param startedAt when it began; absent outside a run
  */
 public record ProbePoint(

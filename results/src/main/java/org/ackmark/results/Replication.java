@@ -11,10 +11,10 @@ import java.util.stream.Stream;
  * placement. Immutable.
  *
  * @param protocol the replication protocol
- * @param replicas N
- * @param readQuorum R
- * @param writeQuorum W
- * @param level how far a write must get on each of the W replicas before it is acknowledged
+ * @param replicas the number of replicas (N)
+ * @param readQuorum the number of replicas that must answer a read (R)
+ * @param writeQuorum the number of replicas that must acknowledge a write (W)
+ * @param level the durability level that a write must reach on each of those W replicas
  * @param placement where the replicas are
  */
 public record Replication(

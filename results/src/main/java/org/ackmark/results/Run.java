@@ -7,8 +7,9 @@ import java.util.List;
 /**
  * The configuration and status of a benchmark run, stored in {@code run.json}.
  *
- * <p>It is written with the status "interrupted" when a run starts, and again when the run ends. So
- * a run that was killed has the right status on disk.
+ * <p>The file is first written when the run starts, with the status "interrupted". It is rewritten
+ * with the final status when the run ends. A run that is killed therefore has the correct status on
+ * disk.
  *
  * @param schemaVersion version of the format of all files of the run
  * @param methodVersion version of the measuring method; runs of different versions are not compared
@@ -17,13 +18,13 @@ import java.util.List;
  * @param status whether it completed
  * @param reason why it is not complete; absent if it is, or if it was killed
  * @param profileName name of the profile
- * @param profile the profile, resolved: every key that took effect
+ * @param profile the effective value of every profile key
  * @param seed seed of every random choice; keep it below 2^53, or JavaScript tools round it
  * @param command the command line, as a list of arguments
  * @param git the commit it was built from; absent outside a checkout
  * @param startedAt when it began
  * @param endedAt when it ended; absent if it was killed, or is still running
- * @param arms the arms that it measured side by side; absent if there was only one
+ * @param arms the builds or configurations that the run compared; absent if it measured only one
  * @param objectives the objectives and their outcomes; absent if there were none, or if the run has
  *     not ended
  */

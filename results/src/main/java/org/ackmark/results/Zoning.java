@@ -10,11 +10,14 @@ import java.util.Optional;
  *
  * @param emulated whether the network between the zones was emulated on one machine
  * @param leader the zone of the leader
- * @param alike the other zones that are equivalent places for the leader, as text; null for none
+ * @param alike the other zones that would be equivalent locations for the leader, as text; null if
+ *     there are none
  * @param down the zone that was down; null for none
  * @param followers the zone of each follower, and its route if that was emulated
- * @param roundTripNs the emulated round trip to the W-th nearest replica; null for real hosts
- * @param spareRoundTripNs the same to the next replica; null for real hosts, or if there is none
+ * @param roundTripNs the emulated round-trip time from the leader to the last replica needed for a
+ *     write quorum; null for real hosts
+ * @param spareRoundTripNs the emulated round-trip time to the next nearest replica; null for real
+ *     hosts, or if there is no further replica
  * @param fullest the zone with the most replicas
  * @param fullestReplicas how many replicas that zone holds
  */
@@ -30,8 +33,7 @@ public record Zoning(
     int fullestReplicas) {
   /** Explains why only one leader zone is measured on real hosts. */
   public static final String ONE_PLACE =
-      "With real hosts the leader runs in the measuring process, so other leader zones and an"
-          + " outage of the leader's zone are not measured; run this command in each zone.";
+      "With real hosts, the leader runs inside this command, so an outage of its zone is not measured. To measure other leader zones, run this command in each zone.";
 
   /** Warns that the measured effect of a zone outage excludes leader failover. */
   public static final String NEW_LEADER =

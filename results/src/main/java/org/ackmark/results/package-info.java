@@ -16,28 +16,27 @@
  *   jmh           JMH's own result files
  *   files         the directory of a run, and archives of runs
  * Results of one run
- *   summary       the blocks of each point, aggregated
+ *   summary       medians of repeated measurements
  *   crash         the losses in crash tests
- *   systems       the costs and losses of storage systems
+ *   systems       performance and data loss of storage systems
  *   tune          the result of a tuning run
  *   watch         how a running program wrote and synced its files
  *   answer        which log to use for each guarantee
  * Results of several runs or builds
  *   baseline      sets of reference runs
- *   compare       a candidate against a base, with a verdict
- *   calibration   a machine's noise, and the margins that follow from it
+ *   compare       comparison of two builds, with a verdict
+ *   calibration   a machine's noise, and the regression tolerances derived from it
  *   history       runs over time, and their change points
  *   machines      disks, ranked
  * Output
  *   table         the table of a run, for a terminal
  *   export        the formats of other tools
- *   ci            a comparison for build servers
+ *   ci            regression reports for CI servers
  *   report        the HTML report
  * </pre>
  *
- * <p>This package depends only on Jackson's annotations and tree model, not on any log
- * implementation: a variant is just a name here. Every record is immutable and thread-safe. An
- * optional field is documented as "absent" and is null then; an absent value is never written as
- * zero.
+ * <p>This package depends only on Jackson's annotations and tree model. It refers to log
+ * implementations only by name. Every record is immutable and thread-safe. Where the documentation
+ * calls a field "absent", its value is null. An absent value is never written as zero.
  */
 package org.ackmark.results;

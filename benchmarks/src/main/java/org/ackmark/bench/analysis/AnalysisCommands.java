@@ -2,7 +2,10 @@ package org.ackmark.bench.analysis;
 
 import picocli.CommandLine.Command;
 
-/** Lists the commands that read stored runs. */
+/**
+ * Registers the commands that analyse saved benchmark results, such as {@code compare} and {@code
+ * report}.
+ */
 @Command(
     subcommands = {
       CompareCommand.class,

@@ -14,6 +14,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * The {@code ackmark baseline} command, which manages the reference runs for performance regression
+ * checks.
+ */
 @Command(
     name = "baseline",
     description = "Manage baselines: the runs that later runs are compared with.",

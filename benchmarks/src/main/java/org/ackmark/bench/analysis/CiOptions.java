@@ -15,9 +15,9 @@ import org.ackmark.results.files.DurableFile;
 import picocli.CommandLine.Option;
 
 /**
- * Publishes the result of a regression gate to a CI system. Writes JUnit XML if {@code --junit} is
- * given. Under GitHub Actions, detected from environment variables, also writes annotations and a
- * step summary.
+ * Publishes the result of a performance regression check to a CI system. Writes JUnit XML if {@code
+ * --junit} is given. If environment variables show that the command is running in GitHub Actions,
+ * it also writes annotations and a step summary.
  */
 final class CiOptions {
 

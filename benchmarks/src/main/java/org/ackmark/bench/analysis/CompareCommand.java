@@ -14,9 +14,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * The {@code ackmark compare} command, which compares the benchmark results of two builds or two
+ * machines.
+ */
 @Command(
     name = "compare",
-    description = "Compare a candidate's results with those of a base, with confidence intervals.",
+    description = "Compare the results of two builds or runs, with confidence intervals.",
     exitCodeList = {
       "0:no regression; with --across, the differences were shown",
       "1:regressed",
@@ -29,8 +33,7 @@ import picocli.CommandLine.Parameters;
       "         ackmark compare before/ after/",
       "         ackmark compare --across environment nvme/ network-disk/",
       "",
-      "A run that measured two builds side by side (run --against) is compared block by block. For"
-          + " runs made at different times, a verdict requires several base runs from several days."
+      "If one run measured both builds (run --against), their results are paired by measurement round. For runs made at different times, a verdict requires several base runs from several days."
     })
 final class CompareCommand extends AckmarkCommand {
   @Mixin private ComparisonOptions options;
@@ -39,16 +42,14 @@ final class CompareCommand extends AckmarkCommand {
       arity = "1..2",
       paramLabel = "RUN",
       description =
-          "One run that measured several builds; or a base and a candidate, each a run or a"
-              + " directory of runs.")
+          "One run that measured several builds; or a base and a candidate, each a run or a directory of runs.")
   private List<Path> runs = new ArrayList<>();
 
   @Option(
       names = "--across",
       paramLabel = "environment",
       description =
-          "Compare two environments: list their differences and the changes in the results, without"
-              + " a verdict.")
+          "Compare two environments: list their differences and the changes in the results, without a verdict.")
   private String across;
 
   @Override

@@ -27,6 +27,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * The {@code ackmark export} command, which converts benchmark results to the formats of other
+ * tools.
+ */
 @Command(
     name = "export",
     description = "Write the results of a run in the format of another tool.",
@@ -41,8 +45,7 @@ import picocli.CommandLine.Parameters;
       "            list, so a file without entries is left out, with a message.",
       "  otava     CSV for Apache Otava, a row per run",
       "",
-      "Observations that failed, were skipped, were disturbed or missed their rate are left out and"
-          + " counted on standard error.",
+      "Measurements are left out if they failed, were skipped, were disturbed or fell short of their target rate. Their number is printed on standard error.",
       "",
       "Example: ackmark export results/runs/nightly --format benchfmt --out quick.txt",
       "         ackmark export runs/* --format otava --arm base --out history.csv"
@@ -52,7 +55,7 @@ final class ExportCommand extends AckmarkCommand {
   @Parameters(
       arity = "1..*",
       paramLabel = "RUN",
-      description = "The directory of a run; benchfmt and otava take several.")
+      description = "The directory of a run. The formats benchfmt and otava accept several runs.")
   private List<Path> runs = new ArrayList<>();
 
   @Option(
@@ -78,8 +81,7 @@ final class ExportCommand extends AckmarkCommand {
   @Option(
       names = "--include-doubtful",
       description =
-          "Also export observations that were disturbed or missed their rate. The export formats"
-              + " can't flag them as unreliable.")
+          "Also export measurements that were disturbed or fell short of their target rate. The export formats can't flag them as unreliable.")
   private boolean includeUnreliable;
 
   @Override

@@ -16,6 +16,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * The {@code ackmark gate} command, which checks a benchmark run for performance regressions in a
+ * CI build.
+ */
 @Command(
     name = "gate",
     description = "Check a run for regressions, with an exit code that passes or fails a CI build.",

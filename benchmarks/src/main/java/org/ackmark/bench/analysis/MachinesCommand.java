@@ -28,6 +28,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * The {@code ackmark machines} command, which ranks the disks of several machines by their
+ * benchmark results.
+ */
 @Command(
     name = "machines",
     description = "Rank the disks of many machines in one table, from one run per machine.",
@@ -41,9 +45,7 @@ import picocli.CommandLine.Parameters;
       "         ackmark machines db1=db1.tar.gz db2=db2.zip --prices prices.txt",
       "         ackmark machines db1/ db2/ db3/ --out disks.html",
       "",
-      "Measure each machine with the same profile, such as ackmark run quick. Disks that were"
-          + " measured in different ways are listed separately, and are not ranked against each"
-          + " other. If a HOST and disk have several runs, the newest is shown.",
+      "Measure each machine with the same profile, such as ackmark run quick. Disks that were measured in different ways are listed separately, and are not ranked against each other. If a disk was measured several times, only its newest run is shown.",
       "",
       "The price file has one line per host, in any currency:",
       "  db1: 40 € a month",
@@ -54,8 +56,7 @@ final class MachinesCommand extends ResultCommand {
       arity = "1..*",
       paramLabel = "[HOST=]RUN",
       description =
-          "A run directory, a directory of runs, or an archive of either (.tar, .tar.gz or .zip)."
-              + " The prefix HOST= sets the machine's name in the table.")
+          "A run directory, a directory of runs, or an archive of either (.tar, .tar.gz or .zip). The prefix HOST= sets the machine's name in the table.")
   private List<Path> runs;
 
   @Option(
@@ -67,8 +68,7 @@ final class MachinesCommand extends ResultCommand {
       names = "--format",
       paramLabel = "FORMAT",
       description =
-          "Format to write: text, html, csv, json or markdown (default: from the file extension of"
-              + " --out, else text).")
+          "Format to write: text, html, csv, json or markdown (default: from the file extension of --out, else text).")
   @Formerly("--to")
   private String to;
 

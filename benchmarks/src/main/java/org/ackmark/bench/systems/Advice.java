@@ -12,12 +12,14 @@ import org.ackmark.bench.systems.MeasuredVariant.Load;
 import org.ackmark.results.Objective.Outcome;
 
 /**
- * Determines which durability settings of a storage system meet the user's requirement. Performance
- * is estimated from local measurements of the equivalent Ackmark log variants. Immutable.
+ * Determines which durability settings of a storage system meet the user's requirement. To estimate
+ * a setting's performance, it uses this machine's results for the variant of Ackmark's own log that
+ * syncs in the same way. Immutable.
  *
  * @param bounds the required latency limits; absent if there are none
- * @param judged the settings that lose no more than allowed, the best first
- * @param left number of settings that lose more, or are not advisable
+ * @param judged the settings whose possible data loss is acceptable, best first
+ * @param left the number of settings that were excluded because they may lose too much data or are
+ *     not advisable
  */
 record Advice(StorageSystem system, String bounds, List<Judged> judged, int left) {
 

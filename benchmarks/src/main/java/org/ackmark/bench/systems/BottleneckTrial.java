@@ -14,9 +14,10 @@ import org.ackmark.results.Limit;
 import org.ackmark.results.ProbePoint;
 
 /**
- * Finds the bottleneck after a disk check, by running sequential commits while monitoring the
- * machine. Running afterwards keeps monitoring overhead out of the check, and observes the disk at
- * its final throughput level. Not thread-safe; single use.
+ * Finds out what limits commit throughput, by writing one commit at a time while monitoring the
+ * machine. This short test runs after the main measurement of {@code ackmark check}, so that
+ * monitoring cannot slow that measurement. If the disk slowed down during the measurement, this
+ * test also sees the slower state. Not thread-safe; single use.
  */
 final class BottleneckTrial implements Probe.Progress {
   private static final long MAX_NS = 3_000_000_000L;

@@ -10,29 +10,32 @@ import org.ackmark.results.ProbePoint;
  * The result of {@code ackmark check}: the commit rate a disk sustains with a storage system's
  * write pattern, and whether the disk meets the requirement. Immutable.
  *
- * @param note which product is meant, if it has a namesake; absent if not
- * @param directory description of the devices below the directory
+ * @param note clarifies which product is meant if several have the same name; absent otherwise
+ * @param directory a description of the block devices that hold the tested directory
  * @param writeCache {@code write back} or {@code write through}; absent if the device does not
  *     report it
- * @param written how the disk was written, and whether it is certain that the system writes like
- *     this
- * @param alone commits with their own syncs, one after another
- * @param grouped several commits with one sync; absent if the setting does not share syncs
+ * @param written a description of the write pattern, which also states whether the pattern is
+ *     unverified
+ * @param alone the results with one sync per commit
+ * @param grouped the results with several commits per sync; absent if the setting has no group
+ *     commit
  * @param commitsPerSecond number of commits per second that the disk sustains
- * @param driftPercent difference between the fastest and the slowest round
+ * @param driftPercent the speed difference between the fastest and the slowest measurement round
  * @param needs the requirement; absent if there is none
  * @param bounds the latency limits in the requirement; absent if there are none
  * @param source source of the requirement; absent if the user gave it
  * @param outcome whether the requirement is met; absent if there is none
  * @param reason why the outcome is inconclusive; absent if it is not
  * @param notJudged further vendor requirements that were not checked; absent if none
- * @param instead other settings that still sync, and meet the requirement or let no commit wait for
- *     the disk; only if this one does not meet it
- * @param syncs the doctor's findings about syncs
- * @param plateaus the levels of the rate in a long check: one if it never dropped; absent in a
- *     short check. The other values and the outcome are those of the last, which is the lowest
- * @param droppedAtNs when the rate first dropped, since the first write; absent if it did not
- * @param limit the bottleneck of single commits; absent if none were written
+ * @param instead alternative settings, listed only if the checked setting fails the requirement.
+ *     Each alternative still syncs its data, and either meets the requirement or does not make
+ *     commits wait for the disk
+ * @param syncs the findings of {@code ackmark doctor} about this disk's syncs
+ * @param plateaus the periods of steady throughput in a long check; absent in a short check. The
+ *     other values and the outcome describe the last period, which is the slowest
+ * @param droppedAtNs the time from the first write to the first throughput drop; absent if there
+ *     was no drop
+ * @param limit the bottleneck with one sync per commit; absent if no such commits were written
  */
 record CheckResult(
     String system,

@@ -19,13 +19,14 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.systems.SettingCost;
 
 /**
- * Measures a storage system's commit throughput and latency with one client. External programs are
- * run through their driver script. Results for logs are read from a saved {@code ackmark run}.
+ * Measures a storage system's commit throughput and latency with one client. An external program,
+ * such as PostgreSQL, is measured by running its driver script. For a Java log library, the figures
+ * are taken from the saved results of {@code ackmark run}.
  *
  * @param work the directory whose disk is measured
- * @param folder directory for the files, which is created and deleted
+ * @param folder a temporary directory for the system's files, which this class creates and deletes
  * @param fileSystem the file system of that disk
- * @param timeNs time for each driver
+ * @param timeNs how long each driver script runs
  */
 record CostRuns(WorkDirectory work, Path folder, String fileSystem, long timeNs) {
   private static final int RECORD_BYTES = 1 << 10; // the size of the drivers' values

@@ -185,8 +185,7 @@ final class DiskCheck {
                     .formatted(alone.latency().percentilesSkipped())
                 : String.format(
                     Locale.ROOT,
-                    "measurement rounds differ by %.0f %%, and the requirement is within that"
-                        + " range",
+                    "measurement rounds differ by %.0f %%, and the result is too close to the requirement to decide",
                     carried.driftPercent()));
   }
 

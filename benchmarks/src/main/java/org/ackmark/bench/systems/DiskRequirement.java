@@ -9,8 +9,8 @@ import org.ackmark.bench.objective.Slo;
 /**
  * The latency and throughput that a disk must achieve to pass {@code ackmark check}. Immutable.
  *
- * @param slo bounds for the time of a write and its sync
- * @param published the vendor's requirements, unless the user gave bounds
+ * @param slo the latency limits for a write plus its sync
+ * @param published the vendor's requirements, which apply unless the user gave latency limits
  */
 record DiskRequirement(
     Optional<Slo> slo, OptionalLong ratePerSecond, Optional<StorageSystem.Requirement> published) {

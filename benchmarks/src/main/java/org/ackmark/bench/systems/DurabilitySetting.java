@@ -18,17 +18,18 @@ import org.ackmark.wal.Variant;
  * One durability configuration of a storage system, such as PostgreSQL's {@code fsync = off}, with
  * its sync behaviour and possible data loss. Immutable.
  *
- * @param set names and values that take effect together
- * @param also other values, as {@code name=value}, with which the same holds
+ * @param set the parameter names and values that make up this configuration
+ * @param also other parameter values, as {@code name=value}, that behave in the same way
  * @param policy when the log is synced
  * @param syncs number of syncs that a commit or group waits for
- * @param timer whether a commit waits for a timer that gathers its group
+ * @param timer whether a commit waits for a group commit timer
  * @param damages whether a crash may damage the files beyond repair
- * @param copies replication of the data; absent if the setting is not about it
- * @param variant the equal variant of Ackmark, or the most similar one
+ * @param copies how the data is replicated; absent if the setting does not concern replication
+ * @param variant the variant of Ackmark's log that is most similar to this configuration
  * @param equal whether that variant syncs at the same times and gives the same guarantee
  * @param note further advice; absent if there is none
- * @param lines lines to write into the configuration; empty if it is not set there
+ * @param lines the lines to add to the system's configuration; empty if the setting is made
+ *     elsewhere
  */
 record DurabilitySetting(
     Map<String, String> set,

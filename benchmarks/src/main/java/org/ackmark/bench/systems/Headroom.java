@@ -9,11 +9,12 @@ import org.ackmark.results.Objective.Outcome;
  * A disk's maximum throughput as a multiple of a workload's rate. A value of 1 means no spare
  * capacity. Immutable.
  *
- * @param median of the rounds; after a lasting drop, all values are those of the rounds after it
- * @param slowest the slowest round, leaving out a tenth of the rounds
- * @param fastest the fastest round, leaving out a tenth of the rounds
- * @param droppedAtNs when the rate first dropped for good; absent if it did not
- * @param beforeDrop the median until then; absent without a drop
+ * @param median the median over the measurement rounds. If throughput dropped permanently, {@code
+ *     median}, {@code slowest} and {@code fastest} cover only the rounds after the last drop
+ * @param slowest the lowest value, ignoring the slowest 10 % of the rounds
+ * @param fastest the highest value, ignoring the fastest 10 % of the rounds
+ * @param droppedAtNs the time of the first permanent throughput drop; absent if there was none
+ * @param beforeDrop the median before that drop; absent if there was none
  */
 record Headroom(
     double median, double slowest, double fastest, Long droppedAtNs, Double beforeDrop) {

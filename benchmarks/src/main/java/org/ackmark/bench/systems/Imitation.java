@@ -7,8 +7,8 @@ import org.ackmark.results.watch.SyncMethod;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * Converts one file group of a workload recorded by {@code ackmark watch} into a synthetic stream
- * of writes and syncs. Immutable.
+ * Generates a synthetic stream of writes and syncs that imitates a program's I/O on one group of
+ * files, as recorded by {@code ackmark watch}. Immutable.
  */
 record Imitation(WatchedFiles files) {
   /** Rarer syncs would hardly occur in a round, so only their bytes are imitated. */

@@ -10,8 +10,8 @@ import org.ackmark.results.systems.SettingLoss;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * Looks up the crash test results that {@code ackmark systems} saved for the third-party logs in a
- * benchmark run.
+ * Looks up the measured data loss of each third-party log that a benchmark run includes. The
+ * figures come from the crash test results saved by {@code ackmark systems}.
  */
 public final class ListedLosses {
   private ListedLosses() {}

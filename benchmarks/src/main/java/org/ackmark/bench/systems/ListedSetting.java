@@ -24,18 +24,18 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * One entry in {@code settings.yaml}: a storage system, a durability setting, and the driver script
- * or log used to crash-test it. Immutable.
+ * One entry in {@code settings.yaml}. It names a storage system, a durability setting, and the
+ * driver script or Java log through which crash tests run that system. Immutable.
  *
  * @param setting such as {@code journal_mode = WAL, synchronous = FULL}
- * @param kind the meaning of {@code command}
- * @param command command of a driver, or the name of a variant or of a third-party log
+ * @param kind how to interpret {@code command}
+ * @param command a driver's command line, or the name of an Ackmark log variant or third-party log
  * @param user the user who runs the driver; empty for the current one
- * @param versionCommand prints the version of the system, if that has a driver
- * @param stated its setup according to the list; a third-party log may override it
- * @param workload the content of a commit of the driver, and how it reaches the system; null if the
- *     list does not say
- * @param operations length of a driver's run
+ * @param versionCommand the command that prints the system's version; used only with a driver
+ * @param stated the setup given in the entry; the adapter of a third-party log may override it
+ * @param workload what the driver writes in one commit, and how it connects to the system; null if
+ *     not stated
+ * @param operations the number of operations in one run of the driver
  */
 record ListedSetting(
     String system,

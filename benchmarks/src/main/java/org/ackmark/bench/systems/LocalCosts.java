@@ -25,8 +25,9 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * Looks up saved performance and data loss results for log variants on this machine. For each
- * variant, uses the latest undisturbed run with the same CPU, file system and disks.
+ * Looks up the saved performance and data loss results of Ackmark's log variants on this machine.
+ * For each variant, it uses the latest run that was free of interference and had this machine's
+ * CPU, file system and disks.
  */
 record LocalCosts(Path runs, Environment here) {
   /** Facts that may change by an update without affecting the disk. */

@@ -14,9 +14,9 @@ import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.report.view.Words;
 
 /**
- * A storage system's documented data loss after a process crash, OS crash and power loss. Values
- * use the {@code systems.yaml} notation: {@code none}, a duration such as {@code 600ms}, a size,
- * {@code writeback}, {@code all}, or free text. Immutable.
+ * A storage system's documented data loss after a process crash, an OS crash and a power loss. Each
+ * value is {@code none}, a duration such as {@code 600ms}, a size, {@code writeback} (whatever the
+ * kernel has not yet written to disk), {@code all}, or free text. Immutable.
  */
 record LossByCrash(String process, String os, String power) {
   static final String NONE = "none";

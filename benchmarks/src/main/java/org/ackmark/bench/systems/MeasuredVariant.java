@@ -8,8 +8,8 @@ import org.ackmark.results.Quantities;
 /**
  * The measured throughput, latency and crash data loss of a log variant on this machine. Immutable.
  *
- * @param loads the loads, the smallest first
- * @param lost the loss in crashes, in words; absent if not tested
+ * @param loads the results for each number of concurrent writers, lowest first
+ * @param lost a description of the data lost in crash tests; absent if not tested
  */
 record MeasuredVariant(String variant, String run, List<Load> loads, String lost) {
 

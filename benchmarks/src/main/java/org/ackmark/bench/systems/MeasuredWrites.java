@@ -11,10 +11,10 @@ import org.ackmark.wal.Variant;
 /**
  * A disk's measured throughput and latency under a storage system's write pattern. Immutable.
  *
- * @param alone commits with their own syncs, one after another
- * @param grouped {@code groupSize} commits with one sync
- * @param driftPercent difference between the fastest and the slowest round
- * @param tooFast whether a sync was faster than any device
+ * @param alone the results with one sync per commit
+ * @param grouped the results with {@code groupSize} commits per sync
+ * @param driftPercent the speed difference between the fastest and the slowest measurement round
+ * @param tooFast whether syncs were implausibly fast for a real device
  */
 record MeasuredWrites(
     ProbePoint alone, ProbePoint grouped, int groupSize, double driftPercent, boolean tooFast) {

@@ -3,12 +3,13 @@ package org.ackmark.bench.systems;
 import org.ackmark.results.ProbePoint;
 
 /**
- * A period without a throughput drop during a long disk check. Times are relative to the first
- * write. Immutable.
+ * A period of steady throughput during a long run of {@code ackmark check}. A lasting drop in
+ * throughput starts a new period. Times are relative to the first write. Immutable.
  *
  * @param commitsPerSecond number of commits per second that the disk sustained
- * @param alone commits with their own syncs, one after another
- * @param grouped several commits with one sync; absent if the setting does not share syncs
+ * @param alone the results with one sync per commit
+ * @param grouped the results with several commits per sync; absent if the setting has no group
+ *     commit
  */
 record Plateau(
     long fromNs, long toNs, double commitsPerSecond, ProbePoint alone, ProbePoint grouped) {}

@@ -3,8 +3,8 @@ package org.ackmark.bench.systems;
 import org.ackmark.results.systems.SettingLoss;
 
 /**
- * The scheduling priority for further crash tests of a storage system setting, from highest to
- * lowest.
+ * How urgently a storage system setting needs more crash tests. The constants are ordered from
+ * highest priority to lowest.
  */
 enum RunPriority {
   HARDLY_TRIED,

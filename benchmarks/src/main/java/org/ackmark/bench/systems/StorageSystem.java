@@ -9,13 +9,13 @@ import org.ackmark.results.Labelled;
 /**
  * Describes a storage system, such as PostgreSQL or Kafka, and its durability settings. Immutable.
  *
- * @param note which product is meant, if it has a namesake; absent if not
- * @param version the version that the statements are about
- * @param source where that version was read
- * @param configuredIn place of its settings, such as a file
+ * @param note clarifies which product is meant if several have the same name; absent otherwise
+ * @param version the version that this description applies to
+ * @param source the documentation or source code that this description is based on
+ * @param configuredIn where the system is configured, such as a file name
  * @param requires its published disk requirement; absent if there is none
- * @param settings exactly one is the default
- * @param grouping settings that make groups larger
+ * @param settings its durability settings, exactly one of which is the default
+ * @param grouping the settings that let more commits share a sync
  * @param traps behaviour that often surprises users
  */
 record StorageSystem(

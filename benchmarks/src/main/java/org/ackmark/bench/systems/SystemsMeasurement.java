@@ -26,8 +26,8 @@ import org.ackmark.results.json.Redactor;
 import org.ackmark.results.systems.MeasuredSystems;
 
 /**
- * Runs the storage system benchmarks and crash tests that are missing from a results directory.
- * Saves each result as soon as it is complete. Not thread-safe.
+ * Runs the benchmarks and crash tests for {@code ackmark systems}, skipping those that already have
+ * saved results. Saves each new result as soon as it is complete. Not thread-safe.
  */
 final class SystemsMeasurement {
   private static final String ENVIRONMENT = "environment.json";

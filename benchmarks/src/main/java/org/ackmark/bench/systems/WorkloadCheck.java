@@ -219,8 +219,7 @@ final class WorkloadCheck {
     return workload.unseen().isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "the trace missed some of the program's I/O (to check the rest, delete 'unseen' in the"
-                + " workload file)");
+            "the trace missed some of the program's I/O (to check the rest, delete 'unseen' in the workload file)");
   }
 
   /** Returns null if the headroom says all. */
@@ -233,13 +232,12 @@ final class WorkloadCheck {
     }
     if (often == Outcome.INCONCLUSIVE) {
       return headroom.fastest() < 1 || headroom.median() < 1 + TOLERANCE
-          ? "the disk has almost no headroom, which is acceptable only if the program was traced at"
-              + " full load"
+          ? "the disk has almost no headroom, which is acceptable only if the program was traced at full load"
           : "some measurement rounds were too slow";
     }
     return slo.orElseThrow().statistics().stream().anyMatch(each -> each.of(commits) == null)
         ? "too few syncs (%s); use a longer --time".formatted(commits.percentilesSkipped())
-        : "measurement rounds differ by %s, and %s is within that range"
+        : "measurement rounds differ by %s, and the result is too close to %s to decide"
             .formatted(Quantities.percent(headroom.driftPercent()), slo.orElseThrow());
   }
 

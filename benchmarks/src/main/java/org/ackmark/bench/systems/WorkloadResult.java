@@ -9,16 +9,20 @@ import org.ackmark.results.Objective.Outcome;
  * The result of {@code ackmark check --workload}, which tests whether a disk can sustain a
  * program's recorded workload. Immutable.
  *
- * @param directory description of the devices below the directory
+ * @param directory a description of the block devices that hold the tested directory
  * @param reason why the outcome is inconclusive, or which bound is missed; absent otherwise
- * @param headroom absent if the workload can't be written here
- * @param bounds the user's bounds for a write and its sync in the first entry; absent if none
- * @param files the entries at their own rates; none if the workload can't be written here
- * @param grouped the workload with larger syncs; only if the disk may be too slow without them
- * @param leftOut what the program does that the workload lacks
- * @param leftOutPercent the share of the program's load on the disk that the workload lacks
- * @param unseen what the watch missed, so that the outcome can't be a yes
- * @param syncs the doctor's findings about syncs
+ * @param headroom the disk's capacity as a multiple of the workload; absent if the workload cannot
+ *     run on this disk
+ * @param bounds the user's limits on write-and-sync latency, which apply to the workload's first
+ *     group of files; absent if there are none
+ * @param files the results for each group of files at its recorded rate; empty if the workload
+ *     cannot run on this disk
+ * @param grouped the result with fewer, larger syncs; present only if the disk may be too slow for
+ *     the unchanged workload
+ * @param leftOut descriptions of the program's I/O that the workload omits
+ * @param leftOutPercent the percentage of the program's disk load that the workload omits
+ * @param unseen descriptions of I/O that the trace missed; if there are any, the check cannot pass
+ * @param syncs the findings of {@code ackmark doctor} about this disk's syncs
  */
 record WorkloadResult(
     String program,

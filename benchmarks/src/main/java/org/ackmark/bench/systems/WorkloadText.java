@@ -160,15 +160,13 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
     Headroom headroom = result.headroom();
     return headroom.droppedAtNs() == null
         ? null
-        : "Throughput dropped after %s, from %s times the workload; the verdict uses the lower rate."
+        : "Throughput dropped after %s; until then the disk sustained %s times the workload. The verdict uses the lower rate."
             .formatted(Quantities.duration(headroom.droppedAtNs()), times(headroom.beforeDrop()));
   }
 
   private static String groupCommit(Grouped grouped) {
     Long p50Ns = grouped.writeAndSync().p50Ns();
-    return ("With group commit and enough clients, a program adapts to a slower disk by using"
-            + " fewer, larger syncs, at higher commit latency. With %s syncs merged into one"
-            + " (%s%s), this disk sustains %s times the workload.")
+    return ("With group commit and enough clients, a program adapts to a slower disk by using fewer, larger syncs, at higher commit latency. With %s syncs merged into one (%s%s), this disk sustains %s times the workload.")
         .formatted(
             grouped.factor(),
             Quantities.size(grouped.bytesPerSync()),

@@ -15,7 +15,8 @@
  * </pre>
  *
  * <p>The facts about each system, with their sources, are in {@code systems.yaml}, which also
- * documents its keys. A long disk check uses {@code SustainedProbe}. {@code RateDrops} splits the
- * throughput series into plateaus, and the last plateau determines the verdict.
+ * documents its own format. A long disk check measures throughput over time with {@code
+ * SustainedProbe}. {@code RateDrops} splits the result into periods of steady throughput, and the
+ * last period determines the verdict.
  */
 package org.ackmark.bench.systems;

@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The logs that a benchmark run recommends for one durability guarantee. Immutable.
+ * The write-ahead logs that are recommended for one durability guarantee, based on a benchmark run.
+ * Immutable.
  *
- * @param need when that guarantee is enough, as the start of a sentence
+ * @param need the situation in which that guarantee is sufficient, such as "If the power never
+ *     fails"
  * @param picks the logs, highest load first; empty if there is no reliable result
- * @param remark a sentence on their known losses, or on why there is no pick
+ * @param remark a sentence that states the logs' measured data loss, or why no log is recommended
  */
 public record Answer(String need, List<Pick> picks, String remark) {
   /** The recommended log for one load. */

@@ -16,12 +16,14 @@ import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 
 /**
- * The recommendations of a benchmark run. For each durability guarantee, they name either a quorum
- * setting or the fastest log at the highest and lowest concurrency. Only valid results are used,
- * except that a log slowed by JIT compilation in every measurement is included with a warning.
- * Immutable.
+ * The recommendations derived from a benchmark run. For each durability guarantee, they name the
+ * fastest log at the highest concurrency and the fastest log at the lowest. For a replicated log,
+ * they name a quorum setting instead. Immutable.
  *
- * @param all one for each guarantee, strongest first; empty if the run supports none
+ * <p>Unreliable measurements are normally ignored. However, if JIT compilation slowed every
+ * measurement of a log, that log is still considered and a warning is added.
+ *
+ * @param all one recommendation per guarantee, strongest first; empty if the results justify none
  * @param notes notes that apply to all of them, one sentence each
  */
 public record Answers(List<Answer> all, List<String> notes) {

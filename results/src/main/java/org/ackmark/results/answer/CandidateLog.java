@@ -16,7 +16,8 @@ import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Work;
 
 /**
- * A candidate for a recommendation: one benchmark configuration with its measurements. Immutable.
+ * A log configuration that could be recommended to the user, with its benchmark measurements.
+ * Immutable.
  */
 public record CandidateLog(Summary summary, List<Observation> all) {
   /** Logs whose throughput differs by less than this factor count as equally fast. */

@@ -69,7 +69,7 @@ final class Choices {
       notes.add("Loss: not measured with this code and these settings; run ackmark crash.");
     }
     if (contenders.stream().anyMatch(this::hasSimulatedLoss)) {
-      notes.add("Simulation uses small logs and no clock; sudo ackmark crash measures real loss.");
+      notes.add("The simulation is scaled down; run sudo ackmark crash to measure real loss.");
     }
     return new Answers(answers, notes);
   }

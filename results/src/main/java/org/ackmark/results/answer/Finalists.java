@@ -17,7 +17,7 @@ import org.ackmark.results.summary.Summary;
  * Selects the fastest third-party logs for repeated measurement. Under each load, logs are ranked
  * by their best valid measurement, so one slow measurement does not eliminate a log. Immutable.
  *
- * @param count the number that advance under each load; 0 for all
+ * @param count the number of logs to select under each load; 0 selects all logs
  * @param foreign the labels of the third-party logs
  */
 public record Finalists(int count, Set<String> foreign) {

@@ -18,7 +18,7 @@ import org.ackmark.results.text.Phrases;
  * Formats the recommended quorum setting for the replicated log, and the trade-offs of faster and
  * safer alternatives. Immutable.
  *
- * @param settings one group, the safest first; not empty
+ * @param settings the quorum settings to compare, safest first; not empty
  */
 record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses) {
   private static final int MAX_NAMED = 3;
@@ -121,7 +121,7 @@ record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses) {
   private String safer(QuorumSetting taken) {
     return choice(it -> it.machinesSurvived() > taken.machinesSurvived())
         .map(it ->
-            "%s survives %s failing, at %s of the rate%s."
+            "%s survives %s failing, at %s of the recommended setting's throughput%s."
                 .formatted(
                     it.label(),
                     Quantities.count(it.machinesSurvived(), "machine"),

@@ -9,7 +9,7 @@ import org.ackmark.results.Point;
 
 /**
  * Selects the quorum setting to recommend for the replicated log. Throughput varies by tens of
- * percent between runs, so only a much larger difference affects the choice.
+ * percent between runs, so a less safe setting is recommended only if it is at least twice as fast.
  */
 public final class QuorumChoice {
   /** A setting that survives less must be this many times as fast to be taken. */

@@ -22,10 +22,12 @@ import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
 
 /**
- * Compares the fastest third-party log under each load with each Ackmark log variant that has an
- * equal or stronger guarantee. A variant is excluded if it violated its guarantee or its results
- * are invalid. Third-party logs are never excluded for these reasons, because that would favour
- * Ackmark. Immutable.
+ * Compares the throughput of Ackmark's log variants with that of the fastest third-party log under
+ * each load. Only variants with an equal or stronger durability guarantee take part. Immutable.
+ *
+ * <p>An Ackmark variant is excluded if it violated its guarantee or its measurements are
+ * unreliable. Third-party logs are never excluded for these reasons, because excluding them would
+ * favour Ackmark.
  */
 public final class ThirdPartyComparison {
   /** The names of the knobs in which a third-party log's provider describes it. */
@@ -147,7 +149,7 @@ public final class ThirdPartyComparison {
     return pairs.stream().anyMatch(pair -> pair.times().startsWith(UNCLEAR))
         ? Optional.of(
             UNCLEAR
-                + " Inconclusive: under 5 % apart, or overlapping, disturbed or too few samples.")
+                + " Inconclusive: the results differ by less than 5 %, their ranges overlap, or there are too few undisturbed measurements.")
         : Optional.empty();
   }
 

@@ -12,7 +12,7 @@ import org.ackmark.results.summary.Summary;
  * The aggregated measurements of a replicated log for one placement of its replicas in availability
  * zones. Immutable.
  *
- * @param mediansNs the median commit time of each block that counts
+ * @param mediansNs the median commit latency of each measurement round that is used
  */
 record ZonedPoint(Zoning zones, Summary summary, LongSummaryStatistics mediansNs) {
   /** Blocks of one run share the machine's state, so barely separated ranges prove little. */

@@ -47,7 +47,7 @@ public record Baseline(String name, String fingerprint, String profileHash, List
   public String sentence(Instant now) {
     return switch (state(now)) {
       case FORMING ->
-          "%s is forming: %s of %s runs, on %s of %s days; promote more runs"
+          "%s is forming: it has %s of %s required runs, made on %s of %s required days; promote more runs"
               .formatted(name, runs.size(), MIN_RUNS, days(runs), MIN_DAYS);
       case VALID -> "%s is valid: %s runs on %s days".formatted(name, runs.size(), days(runs));
       case EXPIRED ->

@@ -1,6 +1,6 @@
 /**
- * Baselines: sets of runs that later runs are compared with. There is one set for each machine,
- * profile and name. A set is valid once it has three runs from two days, and until 90 days after
- * its last run.
+ * Stores baselines, which are the sets of reference runs used in regression checks. A baseline is
+ * identified by its machine, benchmark profile and name. It becomes usable once it has at least
+ * three runs, made on at least two different days. It expires 90 days after its latest run.
  */
 package org.ackmark.results.baseline;

@@ -12,13 +12,13 @@ import org.ackmark.results.compare.Rules;
 import org.ackmark.results.stats.Power;
 
 /**
- * The measurement noise of a machine, estimated by comparing a build with itself and stored in a
- * calibration file. Immutable.
+ * The measurement noise of a machine, as stored in a calibration file. The noise is estimated by
+ * benchmarking two copies of the same build. Immutable.
  *
  * @param profileHash hash of the run's profile
  * @param takenAt when the run began
- * @param blocks how many blocks a comparison on this machine should have
- * @param entries one for each point
+ * @param blocks the number of measurement rounds that a comparison on this machine should have
+ * @param entries one entry per benchmark configuration
  */
 public record Calibration(
     SchemaVersion schemaVersion,

@@ -15,13 +15,17 @@ import org.apache.commons.statistics.distribution.ChiSquaredDistribution;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * Estimates a machine's measurement noise by comparing a build with itself. From the noise it
- * derives the number of repetitions (blocks) and the tolerance (margin) for regression checks.
+ * Estimates a machine's measurement noise from a benchmark of two copies of the same build. From
+ * the noise it derives two settings for regression checks: the number of measurement rounds
+ * (blocks), and the margin within which a change is ignored. Pure.
  *
- * <p>With n blocks, the margin must be (t₁ + t₂) · sd ÷ √n for an unchanged build to be found the
- * same in 8 of 10 comparisons, where t₁ is the quantile of the interval and t₂ that of the power.
- * It is never below the user's minimum. More blocks shrink the margin; the machine gets the
- * smallest number from 12 to 24 that detects a 20 % change in 95 of 100 comparisons. Pure.
+ * <p>The margin is chosen so that an unchanged build gets the verdict "same" in 80 % of
+ * comparisons. For n rounds with standard deviation sd, this margin is (t₁ + t₂) · sd ÷ √n. Here t₁
+ * and t₂ are the quantiles of Student's t for the confidence level and for the statistical power.
+ * If the user's minimum margin is larger, that minimum is used.
+ *
+ * <p>More rounds allow a smaller margin. The calibrator chooses the smallest number of rounds,
+ * between 12 and 24, that detects a 20 % change in 95 % of comparisons.
  */
 public final class Calibrator {
   /** The confidence of the upper bound on the deviation, which a few values tend to understate. */

@@ -20,11 +20,13 @@ import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * Measures how often the regression check reaches the correct verdict. The input is a long run of
- * builds with known performance differences, or none. Many runs of normal length are derived from
- * it, both by splitting and by resampling. Each is evaluated like a user's run, including the
- * handling of disturbed measurements and of the control build. The margin must come from another
- * run, or the check would be circular. Pure and thread-safe.
+ * Measures how often the regression check reaches the correct verdict. The input is one long
+ * benchmark run of builds whose true performance differences are known. The long run is split and
+ * resampled into many runs of normal length. Each of these is evaluated exactly as a user's run
+ * would be. Pure and thread-safe.
+ *
+ * <p>The tolerance margin must be calibrated on a different run. Otherwise the check would be
+ * tested on the data that it was tuned for.
  */
 public final class InstrumentCheck {
   private final StoredRun stored;

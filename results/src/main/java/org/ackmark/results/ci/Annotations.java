@@ -5,9 +5,10 @@ import java.util.Locale;
 import org.ackmark.results.compare.Outcome;
 
 /**
- * Writes GitHub Actions annotations for a regression check: one for the verdict, up to five for the
- * worst failed or regressed benchmarks, and up to five for the worst inconclusive benchmarks.
- * GitHub silently drops all but ten annotations of a kind per step.
+ * Writes GitHub Actions annotations for a regression check. One annotation states the verdict. Up
+ * to five more name the worst benchmarks that failed or regressed, and up to five name the worst
+ * inconclusive benchmarks. The numbers are limited because GitHub shows only ten annotations of
+ * each severity per step.
  */
 public final class Annotations {
   private static final int MAX_PER_KIND = 5;

@@ -15,8 +15,9 @@ import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.compare.EffectCells;
 
 /**
- * The change in one benchmark's primary metric, with its CI outcome. A regression counts as
- * inconclusive if the control (a second copy of the base build) also differed from the base.
+ * The measured change in one benchmark's primary metric, and the outcome to report to CI. As a
+ * control, a run can measure the base build twice. If those two results also differ, a regression
+ * is reported as inconclusive.
  */
 record EvaluatedEffect(Comparison comparison, Effect effect) {
   private static final Comparator<EvaluatedEffect> WORST_FIRST =

@@ -17,10 +17,10 @@ import org.ackmark.results.environment.Environment;
  * rendered. Immutable.
  *
  * @param environment the machine of the evaluated run; absent if it could not be read
- * @param comparisons one for each candidate; empty if none could be made
- * @param problem why none could be made; absent otherwise
- * @param failed whether the run could not be read or has a failed benchmark, which makes the
- *     problem a failure rather than inconclusive
+ * @param comparisons one comparison per candidate build; empty if no comparison was possible
+ * @param problem why no comparison was possible; absent otherwise
+ * @param failed whether the run is unreadable or contains a failed benchmark; if so, {@code
+ *     problem} is reported as a failure rather than as inconclusive
  */
 public record GateResult(
     String profileName,

@@ -15,14 +15,18 @@ import org.ackmark.results.environment.MachineLines;
 import org.ackmark.results.export.PointName;
 
 /**
- * Writes a regression check as JUnit XML for Jenkins, GitLab and others: one suite for the profile,
- * one test case per benchmark, and one for the overall verdict. A regression is a failure, a failed
- * or missing benchmark is an error, and an inconclusive benchmark is skipped. If the overall
- * outcome is failed or inconclusive, the last case is an error too, because a suite of skipped
- * cases would be green. Properties describe the machine.
+ * Writes the result of a regression check as JUnit XML, for CI servers such as Jenkins and GitLab.
+ * The file contains one test suite, whose properties describe the machine.
  *
- * <p>The elements and attributes satisfy the schemas of both Surefire and Jenkins' xUnit plugin.
- * These require {@code time}, which is always 0.
+ * <p>Each benchmark is one test case. A regression is reported as a test failure, a failed or
+ * missing benchmark as an error, and an inconclusive benchmark as skipped.
+ *
+ * <p>A final test case holds the overall verdict. It is reported as an error if the check failed or
+ * was inconclusive. Without this case, a suite in which every benchmark was skipped would appear to
+ * pass.
+ *
+ * <p>The XML satisfies the schemas of both Surefire and Jenkins' xUnit plugin. The {@code time}
+ * attribute is always 0, and is written only because the schemas require it.
  */
 public final class JUnitReport {
   private static final String VERDICT = "verdict of all";

@@ -9,10 +9,12 @@ import org.ackmark.results.SchemaVersion;
  *
  * @param base the reference side
  * @param candidate the side under test
- * @param blocks the number of blocks, or of the candidate's sessions, that were used
- * @param dropped blocks that were excluded for all arms
- * @param effects one for each point and metric
- * @param controls the effects of the base against itself; empty without a control arm
+ * @param blocks the number of measurement rounds that were used; when separate runs are compared,
+ *     the number of candidate runs
+ * @param dropped the measurement rounds that were excluded for all builds
+ * @param effects the change in each metric of each benchmark
+ * @param controls the changes measured between two copies of the base build; empty if the run had
+ *     no second copy
  * @param environment the differences between the two environments, in words
  * @param verdict the overall verdict; absent if nothing can be concluded
  * @param noVerdict why there is no verdict; absent if there is one

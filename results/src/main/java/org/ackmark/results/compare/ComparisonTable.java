@@ -102,7 +102,7 @@ public final class ComparisonTable {
   private List<String> rows() {
     List<Effect> ordered = EffectCells.ordered(comparison.effects());
     if (ordered.isEmpty()) {
-      return List.of("Base and candidate have no benchmark that both can run.");
+      return List.of("No benchmark can run with both the base and the candidate build.");
     }
     Grid whole = EffectCells.grid(ordered, false, style);
     boolean folded = !whole.fitsWhole();

@@ -10,8 +10,8 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Run;
 
 /**
- * The benchmark configurations (points) to compare between a base and a candidate. A configuration
- * that neither can run on this machine is ignored.
+ * The benchmark configurations on which a candidate build is compared with a base build. A
+ * configuration is left out if this machine cannot run it with either build.
  *
  * @param run the run whose profile declares the primary metrics
  */

@@ -13,8 +13,8 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Status;
 
 /**
- * Tracks which benchmarks one side of a comparison measured, and which measurements failed or are
- * missing. Each repetition (block) of a run should contain every benchmark once.
+ * Tracks which benchmark measurements succeeded, failed or are missing for one of two compared
+ * builds. A complete run measures every benchmark once in each round.
  */
 final class Coverage {
   private static final List<Status> LACKING = List.of(Status.FAILED, Status.MISSED, Status.SKIPPED);

@@ -1,8 +1,8 @@
 package org.ackmark.results.compare;
 
 /**
- * The experimental design of a performance comparison, which determines whether a verdict is
- * possible.
+ * The way in which the two sides of a performance comparison were measured, such as interleaved in
+ * one run or in separate runs. This determines whether the comparison can give a verdict.
  */
 public enum Design {
   /** Interleaved arms of one run, paired by block. */

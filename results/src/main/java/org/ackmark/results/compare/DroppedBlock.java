@@ -1,8 +1,9 @@
 package org.ackmark.results.compare;
 
 /**
- * A disturbed measurement round (block) that is excluded for all compared builds.
+ * A measurement round that is excluded from a comparison because the machine was disturbed during
+ * it. The round is excluded for all compared builds.
  *
- * @param block counted from 0
+ * @param block the number of the round, counted from 0
  */
 public record DroppedBlock(int block, String reason) {}

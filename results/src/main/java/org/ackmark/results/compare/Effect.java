@@ -8,25 +8,26 @@ import org.ackmark.results.Point;
  * are relative to the base, so -20 means 20 % lower. Values that could not be computed are absent,
  * and {@code note} says why.
  *
- * @param primary whether it is the point's declared metric; only those get a verdict
+ * @param primary whether this is the benchmark's primary metric; only primary metrics get a verdict
  * @param base median of the base
  * @param candidate median of the candidate
- * @param samples pairs of blocks, or the smaller of the two sample sizes
+ * @param samples the number of paired measurements or, if they are unpaired, the smaller of the two
+ *     sample sizes
  * @param effectPercent Hodges–Lehmann estimate of the change
- * @param lowPercent lower end of its interval; absent where that is unbounded
+ * @param lowPercent the lower bound of the confidence interval; absent if unbounded
  * @param highPercent upper end; absent where unbounded
- * @param p probability of such an estimate if there were no effect
- * @param pAdjusted p after Holm's correction over the family of primary metrics
+ * @param p the p value of the change
+ * @param pAdjusted the p value after Holm's correction across all primary metrics
  * @param marginPercent the largest change that counts as irrelevant
  * @param marginSource where the margin comes from
- * @param noisePercent standard deviation of one pair, or of one session
+ * @param noisePercent the standard deviation between paired measurements, or between runs
  * @param detectablePercent the smallest change that could be detected at this noise
- * @param verdict absent for metrics that are not primary, and where nothing can be concluded
- * @param moreSamples about how many more blocks or sessions would give a verdict; absent if no
- *     number would, or none are needed
+ * @param verdict the verdict; absent if the metric is not primary or nothing can be concluded
+ * @param moreSamples the estimated number of further rounds or runs needed for a verdict; absent if
+ *     more would not help or are not needed
  * @param note a caveat, such as why nothing can be concluded; absent if there is none
- * @param failure what the candidate lacks: a benchmark that failed, missed its rate, was skipped or
- *     never ran; absent if nothing
+ * @param failure why the candidate has missing results, such as a failed or skipped benchmark;
+ *     absent if its results are complete
  */
 public record Effect(
     @JsonUnwrapped Point point,

@@ -17,11 +17,11 @@ import org.ackmark.results.environment.Fingerprint;
  * A difference between the machines of two runs that may explain a difference in their results.
  * Only differences in stable properties, such as the CPU model, change the machine fingerprint.
  *
- * <p>Names, paths and serial numbers are never shown, only that they differ. A value that is
- * redacted on one side counts as equal. Immutable.
+ * <p>For names, paths and serial numbers, the output states that they differ but does not show the
+ * values. A value that is redacted in either run is treated as unchanged. Immutable.
  *
- * @param fact its name in the environment file
- * @param base its value for the base; {@code absent} if there is none
+ * @param fact the name of the property in the environment file
+ * @param base the property's value in the base run; {@code absent} if it has none
  * @param stable whether it stays the same unless somebody changes the machine
  */
 public record EnvironmentDifference(String fact, String base, String candidate, boolean stable) {

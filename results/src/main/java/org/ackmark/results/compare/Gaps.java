@@ -5,12 +5,12 @@ import java.util.stream.Stream;
 import org.ackmark.results.Metric;
 
 /**
- * The missing measurements of one benchmark in a comparison. With measurements missing, the verdict
- * can be regressed or inconclusive, but never same or improved.
+ * The measurements of one benchmark that are missing from a comparison of two builds. If any are
+ * missing, the verdict can be "regressed" or "inconclusive", but never "same" or "improved".
  *
- * @param failure what the candidate lacks: a benchmark that failed, missed its rate, was skipped or
- *     never ran; null if nothing
- * @param caveat a gap that is not the candidate's fault; null if there is none
+ * @param failure why the candidate has missing results, such as a failed or skipped benchmark; null
+ *     if its results are complete
+ * @param caveat describes missing results that the candidate did not cause; null if there are none
  */
 record Gaps(String failure, String caveat) {
   boolean complete() {

@@ -11,7 +11,7 @@ import org.ackmark.results.stats.Interval;
  * @param base median of the base; null if there is none
  * @param candidate median of the candidate; null if there is none
  * @param samples the number of pairs or values; if 0, the estimates are undefined
- * @param p probability of such an estimate if there were no effect
+ * @param p the p value of the change
  * @param sd standard deviation of one sample
  * @param note why there are no samples; null if there are
  */

@@ -7,11 +7,11 @@ import org.ackmark.results.Checks;
  * The tolerance of a regression check: the largest change in a metric that counts as irrelevant. It
  * is fixed before the comparison.
  *
- * @param percent such as 10: rises by up to 10 % and the falls that undo them, by up to 9.1 %, are
- *     within it
+ * @param percent the tolerated increase. The inverse decrease is tolerated too, so 10 covers
+ *     changes from -9.1 % to +10 %
  * @param source where it comes from, in a few words
- * @param blind whether it was calibrated from noise that would hide a 20 % change; such a margin
- *     never yields the verdict "same"
+ * @param blind whether calibration found so much noise that a 20 % change could go undetected; such
+ *     a margin never yields the verdict "same"
  */
 public record Margin(double percent, String source, boolean blind) {
   /** The margin used if there is no calibration and the user sets none. */

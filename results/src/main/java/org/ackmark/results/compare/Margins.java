@@ -4,8 +4,8 @@ import org.ackmark.results.Metric;
 import org.ackmark.results.Point;
 
 /**
- * Supplies the regression tolerance (margin) for each benchmark and metric, from a calibration, the
- * user or the default.
+ * Supplies the largest change that a regression check tolerates for each benchmark and metric. The
+ * value is calibrated for the machine, set by the user, or left at its default.
  */
 @FunctionalInterface
 public interface Margins {

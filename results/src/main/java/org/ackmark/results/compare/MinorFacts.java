@@ -10,8 +10,9 @@ import org.ackmark.results.environment.Environment;
 import org.ackmark.results.environment.NetworkInterface;
 
 /**
- * Extracts the machine properties that are not part of the machine fingerprint but may still affect
- * results. Time, uptime and bogomips are omitted, because they always differ.
+ * Extracts the machine properties that may affect benchmark results but are not used to identify
+ * the machine (see {@code Fingerprint}). The current time, uptime and bogomips are omitted, because
+ * they differ between any two runs.
  */
 final class MinorFacts {
   /** A smaller relative change is unlikely to explain a changed result. */

@@ -3,8 +3,8 @@ package org.ackmark.results.compare;
 import java.util.List;
 
 /**
- * The CI outcome of a performance comparison, ordered from worst to best. It determines the exit
- * code and the status in CI reports.
+ * The outcome of a performance comparison, which determines the exit code and the status in CI
+ * reports. The constants are ordered from worst to best.
  */
 public enum Outcome {
   /** A benchmark failed, missed its rate, or has no result in the candidate. */

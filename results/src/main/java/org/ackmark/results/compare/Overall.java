@@ -4,11 +4,15 @@ import java.util.List;
 import org.ackmark.results.RunStatus;
 
 /**
- * The overall verdict of a performance comparison, which is the worst verdict of any primary
- * metric. A change is not confirmed if the control (a second copy of the base build) also differs
- * from the base. A run that was interrupted, or whose control failed, cannot pass.
+ * The overall verdict of a performance comparison, which is the worst of the verdicts on the
+ * individual benchmarks.
  *
- * @param advice why it is weaker than the individual verdicts; null if it is not
+ * <p>As a control, a run can measure a second copy of the base build. If the two copies differ, a
+ * change in the candidate build is reported as unconfirmed. The comparison cannot pass if the
+ * control measurements failed or the run was interrupted.
+ *
+ * @param advice why the overall verdict is less certain than the individual verdicts; null if it is
+ *     not
  */
 record Overall(Verdict verdict, String advice) {
   private static final List<Verdict> WORST_FIRST =

@@ -21,11 +21,13 @@ import org.ackmark.results.stats.SignFlip;
 import org.ackmark.results.stats.SignedRank;
 
 /**
- * Compares two builds that were measured interleaved in one run, pairing their results by
- * repetition (block). For each block and metric, d = ln(candidate ÷ base). The estimate is the
- * Hodges–Lehmann median of d, the interval comes from the signed ranks, and p from the sign-flip
- * test. With n blocks no p is below 2/2ⁿ, so there is no verdict if there are too few blocks for
- * any change to be significant after Holm's correction. Pure.
+ * Compares two builds that were measured alternately in one benchmark run. Each measurement round
+ * (block) gives one value of ln(candidate ÷ base) per metric. The change is the Hodges–Lehmann
+ * estimate over these values. Its confidence interval comes from their signed ranks, and its p
+ * value from the sign-flip test. Pure.
+ *
+ * <p>With n rounds, the p value cannot be below 2/2ⁿ. If even that value would not be significant
+ * after Holm's correction, the run is too short and gets no verdict.
  */
 public final class PairedComparison {
   private final StoredRun stored;

@@ -6,8 +6,9 @@ import org.ackmark.results.Checks;
  * The statistical thresholds of a regression check.
  *
  * @param confidence confidence level of an interval, such as 0.95
- * @param alpha the largest probability of any false alarm in a family of verdicts
- * @param power the probability with which a detectable effect is detected
+ * @param alpha the highest acceptable probability that any verdict of a comparison is a false
+ *     positive
+ * @param power the statistical power used to compute the smallest detectable change
  */
 public record Rules(double confidence, double alpha, double power) {
   /** 95 % intervals, 5 % false alarms over the family before the margin, 80 % power. */

@@ -16,9 +16,9 @@ import org.ackmark.results.Status;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * The metric values of the base runs or the candidate runs of a comparison, as natural logarithms.
- * Only valid measurements are used. If a run itself compared several builds, only its base build is
- * used.
+ * The natural logarithms of the metric values on one side of a comparison between two sets of
+ * benchmark runs. Only valid measurements are used. If a run measured several builds, only the
+ * values of its base build are used.
  */
 final class RunValues {
   private final List<Map<Point, List<Observation>>> runs;

@@ -21,10 +21,13 @@ import org.ackmark.results.stats.RankSum;
 import org.ackmark.results.stats.SessionSpread;
 
 /**
- * Compares benchmark runs made at different times. Each run (session) contributes its median, and
- * the variation between base runs estimates the noise (Student's t). If that variation is unknown,
- * the individual measurements are compared with a rank-sum interval. No verdict is given then,
- * because results vary far more between runs than within a run. Pure.
+ * Compares candidate benchmark runs with base runs that were made at other times. Each run
+ * (session) contributes one value, its median. Student's t test then compares the difference with
+ * the variation between runs. Pure.
+ *
+ * <p>If the variation between runs cannot be estimated, a rank-sum confidence interval is computed
+ * from the individual measurements instead. Such a comparison gets no verdict, because results vary
+ * far more between runs than within a run.
  */
 public final class SessionComparison {
   private final List<StoredRun> base;
@@ -63,8 +66,7 @@ public final class SessionComparison {
     List<String> obstacles = methodAndProfile(base, candidate);
     String why =
         obstacles.isEmpty()
-            ? "environments are compared: differences are attributed to the environment, not a"
-                + " regression"
+            ? "environments are compared: differences are attributed to the environment, not a regression"
             : String.join("; ", obstacles);
     return comparison.comparison(Design.ENVIRONMENTS, differences, why);
   }
@@ -201,7 +203,7 @@ public final class SessionComparison {
     String why = new Gaps(coverage.lacking(point), coverage.disturbed(point)).with();
     return why != null
         ? why
-        : "%s runs of the base have a %s, but %s are needed"
+        : "only %s base runs measured %s, but %s runs are needed"
             .formatted(before.length, metric.label(), Baseline.MIN_RUNS);
   }
 

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Identifies the runs and commits on one side (base or candidate) of a performance comparison.
  *
- * @param name the name of the arm, or the name that the user gave it
+ * @param name the name of the compared build, or a name chosen by the user
  * @param runs the names of its runs
  * @param commits the distinct commits that were measured; empty if unknown
  */

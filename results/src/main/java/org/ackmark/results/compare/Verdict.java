@@ -1,7 +1,8 @@
 package org.ackmark.results.compare;
 
 /**
- * The verdict on a measured performance change, given a margin within which changes are irrelevant.
+ * The verdict on a measured performance change, such as "regressed" or "same". Changes within a
+ * tolerance margin are treated as negligible.
  */
 public enum Verdict {
   /** The whole interval is worse by more than the margin, and chance is ruled out. */

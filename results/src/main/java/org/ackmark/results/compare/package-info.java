@@ -1,12 +1,15 @@
 /**
  * Tests whether a candidate build performs differently from a base build, and with what confidence.
  *
- * <p>The sample unit is one repetition (block) if two builds ran interleaved in one run ({@link
- * org.ackmark.results.compare.PairedComparison}), and one whole run if runs are compared with
- * stored runs ({@link org.ackmark.results.compare.SessionComparison}); single operations are never
- * counted as trials. Each variant has one primary metric, declared in the profile; only primary
- * metrics get a verdict, and their p values are corrected as one family (Holm). A verdict needs an
- * interval that lies wholly on one side of the margin, and a p value that is still significant
- * after the correction.
+ * <p>{@link org.ackmark.results.compare.PairedComparison} compares builds that were measured
+ * alternately in one run, and treats each measurement round as one sample. {@link
+ * org.ackmark.results.compare.SessionComparison} compares separate runs, and treats each run as one
+ * sample. Individual operations are never treated as independent samples.
+ *
+ * <p>The benchmark profile declares one primary metric for each log variant. Only primary metrics
+ * get a verdict, and their p values are corrected for multiple testing by Holm's method. A change
+ * is reported only if its confidence interval lies entirely outside the tolerance margin and its
+ * corrected p value is significant. The verdict "same" requires an interval that lies entirely
+ * inside the margin.
  */
 package org.ackmark.results.compare;

@@ -8,8 +8,9 @@ import org.ackmark.results.Checks;
  *
  * @param file the file or directory, relative to the tested directory
  * @param call the system call, such as {@code write} or {@code rename}
- * @param sentence what is wrong, without a full stop; names stand between backticks
- * @param proved whether the crash state lacks the effect; otherwise the calls only look unsafe
+ * @param sentence a description of the problem, without a full stop and with names in backticks
+ * @param proved true if the call's effect is missing from the disk after the crash; false if the
+ *     calls only look unsafe
  */
 public record Cause(String file, String call, String sentence, boolean proved) {
   public Cause {

@@ -4,7 +4,7 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Labelled;
 
 /**
- * The kind of crash or disk fault under test, which determines the caches whose contents are lost.
+ * The kind of crash or disk fault under test. The kind determines which caches lose their contents.
  */
 public enum CrashClass implements Labelled {
   /** The process was killed; the kernel kept running. */

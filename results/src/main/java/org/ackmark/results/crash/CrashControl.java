@@ -3,8 +3,9 @@ package org.ackmark.results.crash;
 import org.ackmark.results.Checks;
 
 /**
- * A control experiment: a crash whose result is known in advance. If the result differs, crashes of
- * this kind prove nothing about a log. Immutable.
+ * A control experiment that validates the crash test itself, using a crash whose correct result is
+ * known in advance. If the actual result differs, other tests with this kind of crash cannot be
+ * trusted. Immutable.
  *
  * @param name such as {@code lying flush}
  * @param crashClass the kind of crash that it validates

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import org.ackmark.results.Checks;
 
 /**
- * The aggregated data loss of one log over all tested crashes of one kind. Distributions cover the
- * distinct crash states (possible disk contents after a crash), and a state without loss counts as
- * 0. Immutable.
+ * The data loss of one log, aggregated over all tested crashes of one kind. A crash state is one
+ * possible content of the disk after a crash. Each distinct state contributes one value to the loss
+ * statistics, and that value is 0 if nothing was lost. Immutable.
  *
  * @param independentRuns recorded runs that the states come from; states of one run are correlated
  * @param statesTried crash states that a log was recovered from
- * @param statesDistinct how many of them differed
+ * @param statesDistinct the number of distinct states among those tried
  * @param acknowledgedRecords records acknowledged before the crash
  * @param statesLosing states in which an acknowledged record was lost
  * @param lostRecords acknowledged records that were lost
@@ -20,17 +20,19 @@ import org.ackmark.results.Checks;
  * @param lossAgeNs time from the oldest lost acknowledgement to the crash; absent where time is not
  *     meaningful
  * @param holes states in which a record is missing before a recovered one
- * @param phantoms states with a record that was never written, or was truncated before the crash
+ * @param phantoms states with a record that was never written, or that log truncation had removed
+ *     before the crash
  * @param wrongBytes states with a record whose bytes differ from those written
  * @param refusedStarts states in which recovery failed
- * @param lateStarts refused states in which recovery timed out; 0 if absent
+ * @param lateStarts states in which recovery timed out, which are included in {@code
+ *     refusedStarts}; 0 if absent
  * @param tornTails states with wrong bytes in which all acknowledged records were intact; 0 if
  *     absent
- * @param recoveryNs time until the log was available again. It says nothing about a disk: the page
- *     cache is warm after a kill, and the other crashes keep their device in memory
- * @param runsLostWhole runs in which a state lost nearly everything, so that the amount only
- *     reflects the length of the run; absent in older results, and where the test itself decided
- *     when the log synced
+ * @param recoveryNs the time until the log was available again. It does not reflect disk speed,
+ *     because recovery reads from the page cache or from an in-memory device
+ * @param runsLostWhole the number of runs in which a crash lost nearly all records, so that the
+ *     amount lost reflects only the length of the run. Absent in older results, and if the test
+ *     rather than the log decided when to sync
  */
 public record CrashOutcome(
     int independentRuns,

@@ -10,8 +10,9 @@ import org.ackmark.results.Run;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * The result of one crash test run, stored as an element of {@code crash.json}. It includes the
- * run's name, version and command, because its rows are copied into benchmark runs. Immutable.
+ * The result of one crash test run, stored as an element of {@code crash.json}. Crash test results
+ * are also copied into the directories of benchmark runs, so each result records its origin: the
+ * run name, Ackmark version and command line. Immutable.
  *
  * @param id name of the crash run, which is also the name of its directory
  * @param toolVersion version of Ackmark
@@ -22,11 +23,13 @@ import org.ackmark.results.files.RunDirectory;
  * @param startedAt when it began
  * @param endedAt when it ended
  * @param workload the workload that all logs were running when they crashed
- * @param rows the loss table
+ * @param rows the data loss for each log, kind of crash and file system
  * @param controls crashes with a known result
  * @param failures the states that violated a guarantee, or the first few of them
- * @param costs the cost of the drivers' commits on the real disk; empty if it was not measured
- * @param warnings dangers that no crash state shows, each in a sentence without a full stop
+ * @param costs the commit performance of the tested programs on the real disk; empty if it was not
+ *     measured
+ * @param warnings risks that none of the tested crashes exposed, each as a sentence without a full
+ *     stop
  */
 public record CrashResult(
     String id,

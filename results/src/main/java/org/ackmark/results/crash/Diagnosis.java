@@ -6,7 +6,7 @@ import java.util.List;
  * The root-cause analysis of a crash that violated a durability guarantee. Immutable.
  *
  * @param causes the causes, the most likely first
- * @param droppedByFile the smallest set of dropped writes that breaks the guarantee, each in words
+ * @param droppedByFile descriptions of the smallest set of writes whose loss violates the guarantee
  * @param timeline the events before the crash; absent if no calls were recorded
  * @param unexplained why no cause is named, without a full stop; absent if one is
  */

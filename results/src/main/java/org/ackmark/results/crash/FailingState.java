@@ -3,8 +3,8 @@ package org.ackmark.results.crash;
 import org.ackmark.results.Checks;
 
 /**
- * A post-crash disk state in which a log violated its durability guarantee, reduced to a minimal
- * case, with everything needed to reproduce it. Immutable.
+ * The disk contents after a crash in which a log violated its durability guarantee. The failure is
+ * reduced to a minimal case, and this record holds everything needed to reproduce it. Immutable.
  *
  * @param crashClass the kind of crash
  * @param found the failure, in one sentence

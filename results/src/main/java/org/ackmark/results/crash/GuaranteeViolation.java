@@ -13,9 +13,9 @@ import java.util.Set;
  * Describes a durability guarantee that was violated in a crash test, for both the terminal and the
  * HTML report. Immutable.
  *
- * @param title the subject, the crash and how much was lost
- * @param state the failing state that explains it best; empty if none was kept
- * @param repeated whether an earlier violated guarantee of the subject has the same cause
+ * @param title names the tested log or program, the kind of crash and the amount lost
+ * @param state the post-crash disk state that best explains the violation; empty if none was saved
+ * @param repeated whether an earlier violation by the same log or program has the same cause
  */
 public record GuaranteeViolation(String title, Optional<FailingState> state, boolean repeated) {
   /**

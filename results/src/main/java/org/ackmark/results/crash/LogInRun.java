@@ -3,12 +3,13 @@ package org.ackmark.results.crash;
 import org.ackmark.results.Checks;
 
 /**
- * Identifies a benchmarked log, for looking up its crash test results. A result applies if variant,
- * settings, guarantees, code version and file system all match. Simulated results apply to every
- * file system, because the simulated disk's write ordering is at least as weak as any file
- * system's. Immutable.
+ * Identifies a benchmarked log, so that its crash test results can be looked up. A result applies
+ * if the log variant, settings, guarantees, code version and file system all match. Immutable.
  *
- * @param label its name in that run, which the profile may have chosen
+ * <p>For a result from a simulated disk, the file system need not match. The simulation reorders
+ * writes at least as freely as any real file system.
+ *
+ * @param label the log's name in the benchmark run; a profile can set this name
  * @param fileSystem the file system that it ran on
  */
 public record LogInRun(String label, CrashedLog log, String fileSystem) {

@@ -7,12 +7,12 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
 
 /**
- * An upper bound on the acknowledged commits that a crash may lose, as required by a user or
- * guaranteed by a log or system. All three limits apply, and {@link #UNLIMITED} switches one off.
- * Immutable.
+ * An upper bound on the acknowledged commits that a crash may lose. It expresses either a user's
+ * requirement or a system's guarantee. The bound limits the number, the time span and the total
+ * size of the lost commits. Each of these limits can be {@link #UNLIMITED}. Immutable.
  *
- * <p>This type is never serialised. Stored records keep their own fields and convert them to this
- * type, so that all of them are compared and formatted consistently.
+ * <p>This type is never serialised. The result files store loss limits in various fields, which are
+ * converted to this type so that all limits are compared and formatted consistently.
  *
  * @param commits the maximum number of lost commits
  * @param ns the maximum time from the oldest lost commit to the newest

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Looks up the data loss that crash tests measured for each log of a benchmark run, by the log's
- * label. Immutable.
+ * Maps the name of each log in a benchmark run to the data loss that crash tests measured for that
+ * log. Immutable.
  *
- * @param results the crash results that they come from
+ * @param results the crash test results from which the losses are taken
  */
 public record Losses(List<CrashResult> results) {
   private static final Losses UNKNOWN = new Losses(List.of());

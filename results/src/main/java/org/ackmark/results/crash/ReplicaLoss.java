@@ -9,15 +9,15 @@ import org.ackmark.results.Labelled;
  * with the real log implementation on simulated disks. Immutable.
  *
  * @param log the log under test
- * @param failing the numbers of the replicas that lost power, ascending; 0 is the leader
+ * @param failing the indexes of the replicas that lost power, ascending; 0 is the leader
  * @param fate whether those replicas restarted
  * @param cuts how many power cuts were tried
  * @param cutsLosing how many of them lost an acknowledged record
  * @param lostRecords the acknowledged records that a cut lost
- * @param leaderStarts whether enough replicas were left for a leader. If not, the log stops, and a
- *     record counts as lost if none of the remaining replicas has it
- * @param promised whether the rules of the log guarantee that nothing is lost. If not, cuts that
- *     lost nothing were lucky
+ * @param leaderStarts whether enough replicas remained to start a leader. If not, the log stops,
+ *     and a record counts as lost if none of the remaining replicas has it
+ * @param promised whether the log guarantees that this failure loses nothing. If not, a result
+ *     without loss is due to chance
  */
 public record ReplicaLoss(
     Log log,

@@ -17,7 +17,8 @@ import org.ackmark.results.files.RunDirectory;
  * The data loss of a run's replicated logs in simulated power cuts, stored in {@value #FILE}. The
  * file is written only if the control test (a case with a known result) passed. Immutable.
  *
- * @param rows one for each log, set of failing replicas and fate
+ * @param rows one row for each combination of log, failed replicas, and whether those replicas
+ *     restarted
  */
 public record ReplicaLosses(List<ReplicaLoss> rows) {
   public static final String FILE = "replica-losses.json";

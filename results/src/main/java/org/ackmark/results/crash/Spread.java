@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.ackmark.results.Checks;
 
 /**
- * The median, p99 and maximum of a value, such as lost bytes, over all tested crashes. The name of
- * the containing field gives the unit. Immutable.
+ * The median, p99 and maximum of a quantity, such as lost bytes, over all tested crashes. The unit
+ * is given by the name of the field that holds this record, such as {@code lostBytes}. Immutable.
  *
  * @param p50 the median
  * @param p99 the 99th percentile

@@ -7,7 +7,7 @@ import org.ackmark.results.Labelled;
 /**
  * The sequence of file system calls, acknowledgements and device flushes before a crash. Immutable.
  *
- * @param events the events that matter, which need not be all of that time
+ * @param events the events that are relevant to the failure; other events may be omitted
  */
 public record Timeline(List<Event> events) {
   public Timeline {

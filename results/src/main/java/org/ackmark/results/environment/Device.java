@@ -9,7 +9,7 @@ import org.ackmark.results.Checks;
  * @param kind such as {@code disk}, {@code partition}, {@code dm}, {@code md} or {@code loop}
  * @param model name of the model; absent if it has none
  * @param firmware revision of the firmware; absent if unknown
- * @param serial serial number; redacted when written, unless asked for; absent if unknown
+ * @param serial the serial number, which is redacted in result files by default; absent if unknown
  * @param sizeBytes capacity; absent if unknown
  * @param writeCache {@code write back} or {@code write through}; absent if unknown
  * @param fua whether a write can ask to bypass the cache; absent if unknown

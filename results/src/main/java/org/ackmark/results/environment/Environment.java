@@ -11,7 +11,7 @@ import org.ackmark.results.Parameters;
  *
  * @param fingerprint hash over the stable facts, see {@link Fingerprint}; null to compute it
  * @param takenAt when the facts were read
- * @param hostName name of the machine; redacted when written, unless asked for
+ * @param hostName the name of the machine, which is redacted in result files by default
  * @param cpu the processor
  * @param kernel the operating system
  * @param jdk the Java runtime of the program and of its forks

@@ -29,8 +29,8 @@ import java.util.TreeMap;
  * about speed; times, loads and free space; and values that vary from boot to boot, such as
  * bogomips, microcode, total memory or a negotiated network speed.
  *
- * <p>The hash starts with the version of this list. Hashes of different versions are not
- * comparable.
+ * <p>Each fingerprint starts with a version number that identifies the set of hashed properties.
+ * Fingerprints with different version numbers are not comparable.
  */
 public final class Fingerprint {
   private static final String VERSION = "1";

@@ -9,7 +9,7 @@ import org.ackmark.results.Checks;
  * @param vendor the vendor of the build
  * @param version such as {@code 25.0.1+8}
  * @param vmName name of the virtual machine
- * @param home where it is installed; redacted when written, unless asked for
+ * @param home the installation directory, which is redacted in result files by default
  * @param arguments the arguments of the virtual machine
  * @param assertionsEnabled whether assertions are checked, which costs time
  */

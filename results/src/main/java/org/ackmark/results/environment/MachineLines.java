@@ -9,8 +9,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Describes the machine as anonymous {@code key: value} lines: no host, path or serial number, and
- * no device name, which may change from boot to boot. Unknown values are empty.
+ * Describes the benchmark machine as {@code key: value} lines. Host names, paths and serial numbers
+ * are omitted for privacy. Device names are omitted because they may change after a reboot. Unknown
+ * values are empty.
  */
 public final class MachineLines {
   private MachineLines() {}

@@ -6,7 +6,7 @@ import org.ackmark.results.Checks;
 /**
  * A directory in which a benchmark ran, with its file system and block devices.
  *
- * @param path the directory; redacted when written, unless asked for
+ * @param path the directory, which is redacted in result files by default
  * @param fileSystem such as {@code ext4}
  * @param mountOptions each option of the mount
  * @param freeBytes free space on the file system; absent if unknown

@@ -7,14 +7,16 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.environment.MachineLines;
 
 /**
- * Exports runs in the Go benchmark format for benchstat: a machine description, unit declarations
- * (whether higher is better) and one line per measurement
- * (https://go.googlesource.com/proposal/+/master/design/14313-benchmark-format.md; units as in
- * golang.org/x/perf/benchfmt).
+ * Exports runs in the Go benchmark format, which benchstat reads. The output describes the machine,
+ * declares for each unit whether higher is better, and has one line per measurement. The format is
+ * specified at https://go.googlesource.com/proposal/+/master/design/14313-benchmark-format.md, and
+ * the units follow golang.org/x/perf/benchfmt.
  *
- * <p>The commit and the time, which differ between two builds by design, appear only in comments,
- * because benchstat puts different configurations in different tables. {@code B/op} is heap, as in
- * Go; bytes written to the log are {@code log-B/op}, and to the device {@code device-B/op}.
+ * <p>The Git commit and the time of the run are written only as comments. If they were
+ * configuration lines, benchstat would put two builds in separate tables instead of comparing them.
+ *
+ * <p>As in Go, {@code B/op} is the heap allocation per operation. {@code log-B/op} counts the bytes
+ * written to the log, and {@code device-B/op} counts the bytes written to the device.
  */
 final class BenchfmtExporter {
   private static final Map<String, String> OWN_UNITS =

@@ -9,11 +9,12 @@ import org.ackmark.results.json.JsonText;
  * Exports a run in Bencher Metric Format, with the median and confidence interval of each benchmark
  * metric (https://bencher.dev/docs/reference/bencher-measure-format/).
  *
- * <p>Bencher's own measures are used where they mean the same: {@code throughput} is commits or
- * operations per second, {@code latency} the median service time in nanoseconds, or the time of
- * work that is done once. The others keep their names from the results, in Bencher's spelling. Use
- * this format rather than Bencher's JMH adapter, which ignores parameters and so gives every point
- * the same name.
+ * <p>Two of Bencher's built-in measures are used. {@code throughput} holds commits or operations
+ * per second. {@code latency} holds the median service time in nanoseconds, or the duration of a
+ * one-off task. All other metrics keep their Ackmark names, converted to Bencher's naming style.
+ *
+ * <p>Use this format rather than Bencher's JMH adapter. That adapter ignores benchmark parameters,
+ * so it gives every configuration the same name.
  */
 final class BmfExporter {
   private BmfExporter() {}

@@ -3,9 +3,9 @@ package org.ackmark.results.export;
 /**
  * One output file of a result export.
  *
- * @param name the file name that its reader expects, or a descriptive one
- * @param text the content, with a final line end; empty if there is nothing that its reader would
- *     accept
+ * @param name the file name that the importing tool expects, or else a descriptive name
+ * @param text the content, ending in a newline; empty if there is no data that the importing tool
+ *     would accept
  * @param lacking why the content is empty; otherwise empty
  */
 public record Document(String name, String text, String lacking) {

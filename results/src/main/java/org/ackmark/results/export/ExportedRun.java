@@ -8,8 +8,8 @@ import org.ackmark.results.environment.Environment;
 /**
  * A benchmark run with the measurements that were selected for export. Immutable.
  *
- * @param arm the arm of the observations; absent in a run without arms
- * @param observations those that were {@linkplain Selection selected}, at least one
+ * @param arm the build whose measurements are exported; absent if the run measured only one build
+ * @param observations the {@linkplain Selection selected} measurements; not empty
  */
 public record ExportedRun(
     Run run, Environment environment, String arm, List<Observation> observations) {

@@ -12,9 +12,12 @@ import org.ackmark.results.json.JsonText;
  * Exports a run for github-action-benchmark, with throughput in a {@code customBiggerIsBetter} file
  * and latency in a {@code customSmallerIsBetter} file.
  *
- * <p>The action's JMH tool is not used: it treats every score as a time, so a log that became
- * slower would never raise an alert (see {@code biggerIsBetter} in its write.ts, version 1.22). The
- * action compares with only one earlier value; {@code range} and {@code extra} are only displayed.
+ * <p>The action can also read JMH results, but it then assumes that lower scores are better, so a
+ * drop in throughput would never raise an alert (see {@code biggerIsBetter} in its write.ts,
+ * version 1.22).
+ *
+ * <p>The action compares each value with a single earlier value. It displays the {@code range} and
+ * {@code extra} fields, but does not use them in the comparison.
  */
 final class GhaExporter {
   private static final MathContext SIX_DIGITS = new MathContext(6);

@@ -5,8 +5,9 @@ import java.util.Optional;
 import org.ackmark.results.Observation;
 
 /**
- * The main exported metric of a measurement. This is commits per second if the workload has
- * commits, otherwise its first duration metric, otherwise its first rate metric.
+ * Selects the main metric of a measurement for export. If the workload has commits, this is commits
+ * per second. Otherwise it is the first metric that measures a duration or, failing that, the first
+ * that measures a rate.
  */
 record Headline(ExportMetric metric, double value) {
   private static final double NS_PER_SECOND = 1e9;

@@ -13,13 +13,14 @@ import org.ackmark.results.jmh.JmhScore;
 import org.ackmark.results.json.JsonText;
 
 /**
- * Exports a run in JMH's JSON result format, with JMH's field order. Each measurement becomes a
- * fork with one iteration. Repeated work is throughput in {@code ops/s}, and one-time work is a
- * single shot in {@code us/op}: units that every reader knows. With fewer than three observations
- * the error is the text {@code "NaN"}, as in JMH.
+ * Exports a run in JMH's JSON result format, with JMH's field order. Each measurement becomes a JMH
+ * fork with one iteration. Repeated operations are exported as throughput in {@code ops/s}, and
+ * one-off tasks as single-shot times in {@code us/op}, because all JMH tools support these units.
+ * As in JMH, the score error is the string {@code "NaN"} if there are fewer than three
+ * measurements.
  *
- * <p>{@code jvm} and {@code jvmArgs} are placeholders, because each fork had its own arguments,
- * which contain paths.
+ * <p>The {@code jvm} and {@code jvmArgs} fields hold placeholders, because the real arguments
+ * differ between forks and contain local paths.
  */
 final class JmhExporter {
   private static final String NAME_PREFIX = "org.ackmark.";

@@ -4,9 +4,10 @@ import java.util.Arrays;
 import org.apache.commons.statistics.distribution.BinomialDistribution;
 
 /**
- * A sample median with its distribution-free confidence interval of at least 95 % (Conover,
- * Practical Nonparametric Statistics, 3.2; also benchstat's). Fewer than six values cannot reach
- * that confidence, so the interval spans all of them.
+ * A sample median with a distribution-free confidence interval of at least 95 %. The method is the
+ * one that benchstat uses (Conover, Practical Nonparametric Statistics, section 3.2). A sample of
+ * fewer than six values cannot reach 95 % confidence, so its interval extends from the minimum to
+ * the maximum.
  *
  * @param median the middle value, or the mean of the two in the middle
  */

@@ -9,13 +9,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Writes CSV for Apache Otava, with one row per run, oldest first, and one column of medians per
- * benchmark configuration (point) and metric. Quoting follows RFC 4180 and Otava's default options.
+ * Exports runs as CSV for Apache Otava, a change point detection tool. There is one row per run,
+ * oldest first. Each metric of each benchmark configuration has a column, which holds the run's
+ * median. Quoting follows RFC 4180 and Otava's default options.
  *
- * <p>{@code time} is its time column; {@code commit}, {@code run}, {@code profile}, {@code version}
- * and {@code fingerprint} are attributes. There is no {@code branch}: a run does not record it. A
- * point that a run did not measure is an empty cell, which Otava rejects in a column that it
- * analyzes; a zero would be a change point.
+ * <p>The {@code time} column holds the timestamp. The columns {@code commit}, {@code run}, {@code
+ * profile}, {@code version} and {@code fingerprint} are Otava attributes. There is no {@code
+ * branch} column, because runs do not record the branch.
+ *
+ * <p>If a run did not measure a configuration, the cell is left empty, because Otava would mistake
+ * a zero for a performance change. Note that Otava refuses to analyse a column that has empty
+ * cells.
  */
 final class OtavaExporter {
   private static final List<String> ATTRIBUTES =

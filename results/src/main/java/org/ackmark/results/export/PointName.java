@@ -5,10 +5,12 @@ import java.util.Locale;
 import org.ackmark.results.Point;
 
 /**
- * Builds unique export names for benchmark configurations (points), such as {@code
+ * Builds unique export names for benchmark configurations, such as {@code
  * commit/variant=group/guarantee=power-loss/writers=64/threads=callbacks/bytes=1024}. Characters
- * that are not allowed in a name are percent-encoded, so different points have different names. The
- * size comes last, because the Go format reads a final dash with digits as a number of processors.
+ * that are not allowed in a name are percent-encoded, which keeps the names distinct.
+ *
+ * <p>The record size always comes last, so that a name never ends in a suffix such as {@code -8}.
+ * The Go benchmark format would read that suffix as a CPU count.
  */
 public final class PointName {
   private static final String NOT_IN_NAMES = "/%,\"";

@@ -10,11 +10,11 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Status;
 
 /**
- * The measurements selected for export: the valid measurements of one build that have an exportable
- * metric. Unreliable measurements are excluded by default, because other tools cannot flag them.
- * Immutable.
+ * Selects the measurements to export from a benchmark run. A measurement is selected if it belongs
+ * to the chosen build and has at least one exportable metric. Unreliable measurements are excluded
+ * by default, because other tools cannot flag them. Immutable.
  *
- * @param leftOut the number of the arm's other observations, by reason
+ * @param leftOut the number of that build's measurements that were excluded, by reason
  */
 public record Selection(List<Observation> observations, Map<String, Integer> leftOut) {
   private static final String WITHOUT_METRIC = "without a metric";

@@ -2,17 +2,17 @@
  * Exports runs in the formats of other tools, with one class for each format.
  *
  * <pre>
- *   jmh       the array of JMH, for its viewers and plugins
+ *   jmh       JMH's JSON format, for its viewers and plugins
  *   benchfmt  the Go benchmark format, for benchstat
  *   bmf       Bencher Metric Format
  *   gha       the two custom files of github-action-benchmark
  *   otava     CSV for Apache Otava: a row for each run
  * </pre>
  *
- * <p>All are built from the observations, so failed or disturbed measurements can be excluded, one
- * compared build can be selected, and every benchmark has a unique name. A run's {@code jmh.json}
- * is different: it is JMH's own output for all forks of all builds, whatever their status, and is
- * never changed.
+ * <p>Every export is built from Ackmark's own measurement records. An export can therefore omit
+ * failed or disturbed measurements, select one of several builds, and give every benchmark a unique
+ * name. The {@code jmh.json} file in a run's directory is not an export. It is JMH's unfiltered
+ * output for all builds.
  *
  * <p>The table of ranked disks is exported here too, as CSV, JSON and Markdown.
  */

@@ -14,9 +14,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.ackmark.results.ResultsException;
 
 /**
- * Writes output files safely to user-supplied paths. A regular file is replaced atomically and
- * synced. A device, a pipe or a socket is written to and never replaced. Thread-safe for different
- * files.
+ * Writes output safely to a user-supplied path. If the path is a regular file, the file is replaced
+ * atomically and synced. If it is a device, pipe or socket, the output is written to it directly.
+ * Different threads may write different files concurrently.
  */
 public final class DurableFile {
   private DurableFile() {}

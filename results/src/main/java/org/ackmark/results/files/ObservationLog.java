@@ -12,9 +12,9 @@ import org.ackmark.results.json.Redactor;
 
 /**
  * Appends completed measurements to a run's {@code observations.jsonl}. Each line is synced before
- * {@link #append} returns, so a crash loses at most the line being written. After a failure nothing
- * more is appended, because lines after a torn one would be unreadable. Thread-safe; an interrupt
- * does not close it.
+ * {@link #append} returns, so a crash loses at most the line being written. Once an append has
+ * failed, all further appends are refused, because lines that follow a partial line could not be
+ * read. Thread-safe. Interrupting a writing thread does not close the file.
  */
 public final class ObservationLog implements AutoCloseable {
   private final Path file;

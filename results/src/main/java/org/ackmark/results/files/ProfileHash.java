@@ -8,9 +8,10 @@ import java.util.TreeMap;
 import org.ackmark.results.environment.Fingerprint;
 
 /**
- * Hashes a resolved profile to 16 hexadecimal digits: runs with equal hashes measured the same
- * work. The hash ignores name, description, the key {@code figures}, the seed, the number of blocks
- * and the time for power cuts, since they do not change what is measured. Pure.
+ * Hashes the effective settings of a benchmark profile to 16 hexadecimal digits. Runs with equal
+ * hashes measured the same workloads. The hash ignores settings that do not affect the workloads:
+ * the name, the description, the {@code figures} key, the random seed, the number of measurement
+ * rounds and the time budget for power-loss tests. Pure.
  */
 public final class ProfileHash {
   private static final List<String> NOT_COUNTED =

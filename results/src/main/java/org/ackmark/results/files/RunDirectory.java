@@ -34,8 +34,9 @@ import org.ackmark.results.latency.Timing;
  * Reads and writes the result files of one run. Use {@link #create} or {@link #createAt} for a new
  * run, and {@link #open} for a stored one.
  *
- * <p>Every file is redacted, replaced atomically and synced before a call returns. Every problem is
- * a {@link ResultsException}. Thread-safe for different files.
+ * <p>Each write redacts sensitive values, replaces the file atomically and syncs it before
+ * returning. All errors are reported as {@link ResultsException}. Different threads may access
+ * different files concurrently.
  */
 public final class RunDirectory {
   public static final String PROBE = "probe.json";

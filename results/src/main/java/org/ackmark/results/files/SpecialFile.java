@@ -13,8 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * An output target that is not a regular file: a device, a pipe, a socket, or a file that this
- * process holds open ({@code /dev/stdout}). It is written to and never replaced.
+ * An output target that must be written in place instead of being replaced. This is a device, a
+ * pipe, a socket, or one of this process's open file descriptors, such as {@code /dev/stdout}.
  */
 final class SpecialFile {
   private static final int MAX_LINKS = 40; // as many as Linux follows

@@ -14,10 +14,10 @@ import org.ackmark.results.environment.Environment;
 /**
  * A benchmark run loaded from disk, with everything needed for a comparison. Immutable.
  *
- * @param run its request and status
+ * @param run the run's configuration and status
  * @param environment the machine that it ran on
- * @param observations the complete observations
- * @param torn whether a crash tore one more observation
+ * @param observations the measurements that were completely written
+ * @param torn whether the file of measurements ends in a partial line, left by a crash
  */
 public record StoredRun(
     Path path, Run run, Environment environment, List<Observation> observations, boolean torn) {

@@ -16,7 +16,7 @@ import org.ackmark.results.json.JsonReader;
  * A user's dated note about the machine or the program, read from {@code annotations.json} and
  * shown in the performance history. Immutable.
  *
- * @param date a time, or a day, which stands for its start in UTC
+ * @param date a timestamp or a date; a date means the start of that day in UTC
  * @param text what happened
  * @param variant the only variant that it concerns; absent if it concerns all
  */

@@ -9,9 +9,9 @@ import org.ackmark.results.ResultsException;
 /**
  * The performance history of a directory of benchmark runs, as time series. Immutable.
  *
- * @param series one for each machine, method, profile and point, in the order in which they first
- *     appear
- * @param leftOut the runs and points that are in no series
+ * @param series one time series per machine, measurement method, profile and benchmark, in order of
+ *     first appearance
+ * @param leftOut the runs and benchmarks that were excluded
  */
 public record History(List<Series> series, List<LeftOut> leftOut) {
   public History {

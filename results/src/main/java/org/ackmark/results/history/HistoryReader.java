@@ -20,9 +20,9 @@ import org.ackmark.results.summary.Summary;
 import org.ackmark.results.watch.WatchResult;
 
 /**
- * Reads a directory of benchmark runs into time series. Each subdirectory is either used or
- * excluded with a reason. Files, hidden directories and the results of {@code crash} and {@code
- * watch} are ignored. Not thread-safe.
+ * Reads a directory of benchmark runs into time series. Each run is a subdirectory. If a run cannot
+ * be used, the reason is recorded. Plain files, hidden directories and the results of {@code
+ * ackmark crash} and {@code ackmark watch} are silently ignored. Not thread-safe.
  */
 final class HistoryReader {
   private final Metric asked;

@@ -7,12 +7,12 @@ import java.util.List;
  * One data point in the performance history: the result of one benchmark in one run. Immutable.
  *
  * @param commit the commit that it was built from; absent where that is not known
- * @param value the median over its blocks
- * @param blocks the number of those blocks
- * @param doubtful whether all blocks were disturbed or missed their rate; such a value is shown,
- *     but ignored by change detection
+ * @param value the median over the run's measurement rounds
+ * @param blocks the number of those rounds
+ * @param doubtful whether every round was disturbed or fell short of its target rate; such a value
+ *     is shown, but change detection ignores it
  * @param note a caveat about the run; absent if there is none
- * @param annotations the annotations dated since the previous session
+ * @param annotations the user's notes that are dated between the previous run and this run
  */
 public record Session(
     String run,

@@ -2,8 +2,9 @@
  * Tracks benchmark results over time, with a time series per benchmark, detected change points and
  * user annotations.
  *
- * <p>The unit is the session: each run gives one value, the median over its blocks. Runs of
- * different machines, methods or profiles form different series. A change shows only after several
- * runs; a single new run is evaluated by a comparison.
+ * <p>Each run contributes one value to a series: the median of its repeated measurements. Runs from
+ * different machines, measurement methods or profiles form separate series. A change is detected
+ * only after it has persisted for several runs. To check a single new run, use the {@code compare}
+ * package.
  */
 package org.ackmark.results.history;

@@ -15,9 +15,9 @@ import org.ackmark.results.json.JsonReader;
 /**
  * Reads and merges JMH's JSON result files, which list one result per benchmark and parameter set.
  *
- * <p>A run starts JMH once for each observation, so the same benchmark recurs in each block.
- * Viewers identify a result only by benchmark and parameters, and would show just one of them. So
- * they are merged, as if JMH had run all their forks itself.
+ * <p>Ackmark starts JMH separately for each measurement, so a repeated benchmark produces several
+ * results with the same name and parameters. JMH viewers would show only one of these results. This
+ * class therefore merges them, as if JMH had run the benchmark once with several forks.
  */
 public final class JmhResults {
   /** The fields that viewers ignore when they identify a result. */

@@ -8,8 +8,9 @@ import java.util.Arrays;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * The statistics that JMH derives from the iterations: mean, half width of the 99.9 % Student
- * interval, and percentiles. As in JMH, a number that is not finite is written as text. Immutable.
+ * The statistics that JMH computes from a benchmark's iterations: the mean, the percentiles and the
+ * error. The error is half the width of the 99.9 % confidence interval (Student's t). As in JMH,
+ * NaN and infinity are written as JSON strings. Immutable.
  */
 public final class JmhScore {
   private static final double CONFIDENCE = 0.999;

@@ -13,9 +13,10 @@ import org.ackmark.results.ResultsException;
 import org.ackmark.results.SchemaVersion;
 
 /**
- * Reads JSON result files of one schema version. Unknown fields are rejected, unless the version is
- * a newer minor one; then they are skipped. Every problem, including a file that is too large for
- * any run, is a {@link ResultsException} that names file and line. Thread-safe.
+ * Reads JSON result files of one schema version. Unknown fields are normally rejected. They are
+ * ignored if the file has a newer minor version than this release supports. Implausibly large files
+ * are also rejected. All errors are reported as a {@link ResultsException} that names the file and
+ * line. Thread-safe.
  */
 public final class JsonReader {
   /**

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 
 /**
- * Writes values as redacted, deterministic JSON text. A number that is not finite is the caller's
- * bug and is rejected. Thread-safe.
+ * Serialises values as deterministic JSON, with sensitive text redacted. NaN and infinity are
+ * rejected, because they indicate a bug in the caller. Thread-safe.
  */
 public final class JsonText {
   private static final Separators SEPARATORS =

@@ -13,9 +13,9 @@ import java.util.Map;
 import org.ackmark.results.ResultsException;
 
 /**
- * The JSON field names of a record and its nested records, used to reject an unknown field with its
- * exact line number. Jackson reports only the line where the object ends, and does not check
- * records with unwrapped components at all.
+ * The valid JSON field names of a record and its nested records. They are used to report an unknown
+ * field with its exact line number. Jackson's own check is not sufficient: it reports only the line
+ * where the object ends, and it skips records that use {@code @JsonUnwrapped}.
  */
 final class KnownFields {
   private static final KnownFields ANY = new KnownFields();

@@ -19,10 +19,12 @@ import org.ackmark.results.environment.Environment;
 import org.ackmark.results.environment.Target;
 
 /**
- * Removes from results everything that identifies a person, a machine or a customer: secrets,
- * serial numbers, host and user names, and the paths of user, JDK and target. Each is replaced by a
- * placeholder such as {@code <home>}. Names are not replaced in fields with a fixed vocabulary, so
- * a machine called {@code sync} does not rename a variant.
+ * Removes sensitive text from result files: secrets, serial numbers, host names, user names, and
+ * the paths of the home, JDK and benchmark directories. Each is replaced by a placeholder such as
+ * {@code <home>}.
+ *
+ * <p>Host and user names are not replaced in fields that hold only predefined values. Otherwise, on
+ * a host named {@code sync}, the name of the log variant {@code sync} would be redacted too.
  *
  * <p>Immutable and thread-safe.
  */

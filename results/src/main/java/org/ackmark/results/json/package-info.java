@@ -1,8 +1,8 @@
 /**
  * Reads and writes results as JSON. Output is deterministic and redacted, and parsing is strict.
  *
- * <p>Output has the fields in the order of the records' components, omits absent ones, holds only
- * finite numbers and ends lines with {@code \n}. Reading rejects unknown or malformed input and
- * names file and line.
+ * <p>Fields are written in declaration order, and null fields are omitted. All numbers must be
+ * finite, and lines end with {@code \n}. The parser rejects unknown fields and malformed input with
+ * an error that names the file and line.
  */
 package org.ackmark.results.json;

@@ -21,9 +21,10 @@ import org.ackmark.results.ResultsException;
 import org.ackmark.results.json.JsonReader;
 
 /**
- * Reads and writes HdrHistogram's two text formats. An {@code .hlog} holds intervals, each tagged
- * with its {@link Timing}. An {@code .hgrm} holds one distribution as a table of percentiles in
- * milliseconds, the unit that HdrHistogram's plotter assumes. Each call writes a whole file.
+ * Reads and writes HdrHistogram's two text formats. An {@code .hlog} file holds one histogram per
+ * time interval, tagged as service time or response time ({@link Timing}). An {@code .hgrm} file
+ * holds one distribution as a table of percentiles. Its unit is milliseconds, as HdrHistogram's
+ * plotter expects. Files are always written whole.
  */
 public final class HistogramFiles {
   private static final double NS_PER_MS = 1e6;

@@ -11,10 +11,10 @@ import org.HdrHistogram.HistogramIterationValue;
 import org.ackmark.results.Latency;
 
 /**
- * A latency histogram in nanoseconds, with 3 significant digits, from 1 ns to 1 h. A longer time is
- * recorded as 1 h and counted as clamped, so that a stalled device shows in the results instead of
- * ending the run. Takes about 270 kB. Not thread-safe: give each thread its own and {@link #add}
- * them.
+ * A latency histogram that covers 1 ns to 1 hour with 3 significant digits. A longer latency is
+ * recorded as 1 hour and also counted separately, so that a stalled device appears in the results
+ * instead of aborting the run. Each histogram uses about 270 kB of memory. Not thread-safe: use one
+ * histogram per thread, and merge them with {@link #add}.
  */
 public final class LatencyHistogram {
   /** The highest trackable time: one hour. */

@@ -8,7 +8,8 @@ import org.HdrHistogram.SingleWriterRecorder;
  * Records latencies on one thread while another thread collects them, interval by interval.
  *
  * <p>Only one thread may call {@link #record}, which never blocks, and only one other thread may
- * call {@link #take}. Takes about 0.8 MB, so a run with hundreds of writers needs a larger heap.
+ * call {@link #take}. Each recorder uses about 0.8 MB of memory, so a run with hundreds of writer
+ * threads needs a larger heap.
  */
 public final class LatencyRecorder {
   private final SingleWriterRecorder recorder =

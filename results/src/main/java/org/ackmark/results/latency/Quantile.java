@@ -1,6 +1,9 @@
 package org.ackmark.results.latency;
 
-/** The reported quantiles, each with the sample size that it needs. */
+/**
+ * The latency percentiles that are reported, and the minimum number of samples needed to estimate
+ * each.
+ */
 public enum Quantile {
   P50("p50", 500),
   /** The 90th percentile. */

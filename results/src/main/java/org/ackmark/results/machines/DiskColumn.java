@@ -12,8 +12,8 @@ import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Columns;
 
 /**
- * The columns of the disk ranking table, in display order. Some are only displayed, some only
- * exported.
+ * The columns of the disk ranking table, in display order. Some columns appear only on screen, and
+ * others only in exported files.
  */
 public enum DiskColumn {
   HOST("host", "", "host", row -> row.disk().host()),

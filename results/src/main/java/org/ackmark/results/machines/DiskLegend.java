@@ -31,7 +31,7 @@ public final class DiskLegend {
   public static List<String> reading(Machines machines) {
     List<String> sentences = new ArrayList<>();
     sentences.add(
-        "Commits/s at 1 and at %s writers are for the fastest logs that survive power loss. The lost column shows their data loss in crash tests, or (promised) if the run has no crash results."
+        "Commits/s is shown for 1 and %s writers, each with the fastest log that survives power loss. The lost column shows the data loss in crash tests; (promised) means that the run has no crash results."
             .formatted(MeasuredDisk.MANY));
     if (machines.disks().stream().anyMatch(DiskLegend::lacksPercentile)) {
       sentences.add(

@@ -7,8 +7,8 @@ import java.util.List;
  * The benchmark results of one disk, with the path from which they were read. Immutable.
  *
  * @param place the path of the run, as the user would write it
- * @param home the absolute path of the directory or archive that holds what the disk is named
- *     after; null if the user or the run has named its host
+ * @param home if the host name was derived from a directory or archive name, the absolute path of
+ *     the parent of that directory or archive; otherwise null
  */
 record DiskSource(MeasuredDisk disk, String place, String home) {
   /**

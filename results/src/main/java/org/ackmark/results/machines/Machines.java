@@ -12,7 +12,8 @@ import org.ackmark.results.summary.Groups;
  * A ranking of disks from many benchmark runs. Only disks measured with the same method are ranked
  * against each other. Immutable.
  *
- * @param groups one for each method, largest first; those without commits come last
+ * @param groups the disks, grouped by measurement method, largest group first; groups without
+ *     commit results come last
  */
 public record Machines(List<Group> groups) {
   /**

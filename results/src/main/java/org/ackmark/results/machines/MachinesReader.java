@@ -17,9 +17,9 @@ import org.ackmark.results.files.FoundRun;
 import org.ackmark.results.files.RunArchive;
 
 /**
- * Loads benchmark results for the disk ranking from a run directory, a directory of runs and
- * archives, or an archive of either. Anything excluded from the ranking is reported with a reason.
- * Not thread-safe.
+ * Loads benchmark results for the disk ranking. The input can be the directory of one run, or a
+ * directory that contains runs and archived runs. Either directory can itself be supplied as an
+ * archive. Anything excluded from the ranking is reported with a reason. Not thread-safe.
  */
 public final class MachinesReader {
   /** The names of recorded runs have a date before the machine's name. */

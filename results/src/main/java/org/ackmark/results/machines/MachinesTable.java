@@ -9,8 +9,9 @@ import org.ackmark.results.text.TableStyle;
 
 /**
  * Renders the disk ranking for a terminal: commit throughput first, then sync latency, then
- * hardware details. Columns that do not fit continue in a table below, which repeats the hosts.
- * Disks that were measured differently get separate tables. Immutable.
+ * hardware details. Columns that exceed the terminal width move to another table below, which
+ * repeats the host names. Disks that were measured by different methods get separate tables.
+ * Immutable.
  */
 public final class MachinesTable {
   private static final int MARGIN = 2;

@@ -31,8 +31,9 @@ import org.ackmark.results.summary.Work;
  *     directory
  * @param fingerprint hash of the machine's stable facts
  * @param target the directory that was measured; null if the run names none
- * @param fdatasync latency of a 4 KiB write and its fdatasync on the bare device, without p99.9;
- *     the percentiles are medians over the run's probes, and the maximum is that of all
+ * @param fdatasync the latency of a 4 KiB write plus fdatasync, with no log involved. Each
+ *     percentile is the median over the run's disk probes, and the maximum is the highest of any
+ *     probe. There is no p99.9
  * @param deviceFlushesPerSync device flushes per such sync; null if not counted
  * @param oneWriter the fastest durable log with 1 writer; null if none was measured
  * @param manyWriters the fastest durable log with {@link #MANY} writers; null if none was measured

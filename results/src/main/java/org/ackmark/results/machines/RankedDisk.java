@@ -6,7 +6,7 @@ import java.util.List;
  * One row of the disk ranking: a disk's results, its standing relative to the fastest disk, and its
  * price. Immutable.
  *
- * @param verdict its standing among them, in a few words
+ * @param verdict a short description of how the disk compares with the other disks
  * @param price the price of its host; null if the user gave none
  * @param remarks caveats about the results, one clause each
  */

@@ -9,8 +9,8 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossLabels;
 
 /**
- * Renders the HTML report for a crash test without performance measurements. Lists the violated
- * durability guarantees and all tested crash types.
+ * Renders the HTML report for a run that has crash test results but no performance measurements.
+ * The report lists the violated durability guarantees and all tested crash types.
  */
 record CrashPage(CrashResult result) {
   String render() {

@@ -143,8 +143,7 @@ public final class Page {
       Html.fact(
           terms,
           "guarantee",
-          "The type of failure that an acknowledged commit survives. Compare only results with the"
-              + " same guarantee.");
+          "The type of failure that an acknowledged commit survives. Compare only results with the same guarantee.");
       Html.fact(terms, "loss", LossLabels.MEANING);
       Html.fact(terms, "simulated", LossLabels.SIMULATED_MEANING);
       Html.fact(
@@ -155,18 +154,15 @@ public final class Page {
       Html.fact(
           terms,
           "response time",
-          "The time from a write's scheduled start to its acknowledgement, including any delay in"
-              + " sending. Service time is measured from the actual submission.");
+          "The time from a write's scheduled start to its acknowledgement, including any delay in sending. Service time is measured from the actual submission.");
       Html.fact(
           terms,
           "block",
-          "One round in which every configuration is measured once. Values are medians across"
-              + " blocks. The range below a throughput value shows the slowest and fastest block.");
+          "One round in which every configuration is measured once. Values are medians across blocks. The range shown under each throughput value spans the slowest to the fastest block.");
       Html.fact(
           terms,
           "disturbed",
-          "The disk's speed changed significantly during the measurement block. Such results are"
-              + " flagged, and count towards medians only if there are no undisturbed results.");
+          "The disk's speed changed significantly during the measurement block. Such results are flagged, and count towards medians only if there are no undisturbed results.");
       return Html.section("guide", "How to read this", "Glossary").add(terms);
     }
   }

@@ -18,8 +18,8 @@ import org.ackmark.results.summary.Work;
 /**
  * The benchmark results for one workload, grouped by durability guarantee and ranked by throughput.
  *
- * @param points the measured points: strongest guarantee first, then by load, then fastest first;
- *     within a guarantee, those that are struck out come last
+ * @param points the results, ordered by guarantee (strongest first), then by load, then by speed.
+ *     Logs that violated their guarantee come last in their group
  */
 public record RankedPoints(Work work, List<PointResult> points, RunView run) {
   /** From this ratio on, "times as fast" reads better than a percentage. */
@@ -80,7 +80,7 @@ public record RankedPoints(Work work, List<PointResult> points, RunView run) {
     Comparator<PointResult> byRate = Comparator.comparingDouble(point -> Throughput.of(point.summary()));
     PointResult fastest = rivals.stream().max(byRate).orElseThrow();
     PointResult slowest = rivals.stream().min(byRate).orElseThrow();
-    String load = Words.load(fastest.point());
+    String load = Words.loadInFull(fastest.point());
     if (!fastest.contender().leads(slowest.contender())) {
       return "With %s, %s and %s differ only within measurement noise, at the same guarantee"
           .formatted(load, fastest.name(), slowest.name());
@@ -116,7 +116,7 @@ public record RankedPoints(Work work, List<PointResult> points, RunView run) {
                     first.name(),
                     does(first),
                     Quantities.rate(Throughput.of(first.summary())),
-                    Words.load(first.point()),
+                    Words.loadInFull(first.point()),
                     Words.survived(first.guarantee())))
         .orElse("None of these throughput measurements is reliable");
   }

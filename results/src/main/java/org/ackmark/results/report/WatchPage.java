@@ -121,9 +121,7 @@ final class WatchPage {
             .add(Element.of("thead").add(heads))
             .add(List.copyOf(byDisk.values()));
     String reading =
-        "A * replaces the varying part of a file name. Bytes per sync is the median. Data is"
-            + " unsynced from the end of its write to the end of the sync that covers it. The sign"
-            + " >\u00a0means at least.";
+        "A * replaces the varying part of a file name. The number of bytes per sync is a median. Data is unsynced from the end of its write to the end of the sync that covers it. The sign >\u00a0means at least.";
     return Html.section("files", "All files", "How each file is made durable")
         .add(Html.scrolling("Table of files", table))
         .add(

@@ -9,14 +9,20 @@ import org.ackmark.results.Checks;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * Detects shifts in the mean of a time series, such as one metric of a nightly run. The series is
- * cut into windows of 50 values, each starting half a window after the previous one or at the last
- * change point found. {@link SplitSearch} splits each window repeatedly, as long as Student's t
- * test separates the two sides at ten times the requested level. Of these weak points, the least
- * significant is removed until all reach the level, then the smallest until all have the minimum
- * magnitude; the points after a removed one are tested again. The algorithm is deterministic.
+ * Detects shifts in the mean of a time series, such as one metric of a nightly benchmark. The
+ * algorithm is deterministic and has two phases.
  *
- * <p>It needs several values after a change. To evaluate a single new run, use a comparison.
+ * <p>The first phase finds candidate change points. It scans the series in windows of 50 values.
+ * Each window starts in the middle of the previous window, or at the last candidate found. {@link
+ * SplitSearch} splits a window repeatedly, as long as Student's t test finds a difference between
+ * the two parts. The p value threshold in this phase is ten times the requested threshold.
+ *
+ * <p>The second phase removes candidates one at a time. While any candidate misses the requested
+ * threshold, the least significant candidate is removed. Then candidates whose shift is too small
+ * are removed, smallest first. After each removal, the following candidates are tested again.
+ *
+ * <p>A change is detected only once several values follow it. To check a single new run, use the
+ * {@code compare} package.
  *
  * <p>Source: M. Fleming et al., "Hunter: Using Change Point Detection to Hunt for Performance
  * Regressions", ICPE 2023, as implemented by Apache Otava 0.8.0 (github.com/apache/otava at

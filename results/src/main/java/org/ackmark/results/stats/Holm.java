@@ -5,8 +5,8 @@ import java.util.stream.IntStream;
 import org.ackmark.results.Checks;
 
 /**
- * Holm's correction: keeps the probability of any false alarm among several tests below the level
- * of one test, whatever their dependence.
+ * Holm's correction for multiple testing. It adjusts p values so that the probability of at least
+ * one false positive stays within the significance level, even if the tests are not independent.
  *
  * <p>Source: S. Holm, "A Simple Sequentially Rejective Multiple Test Procedure", Scandinavian
  * Journal of Statistics 6 (1979). Pure and thread-safe.

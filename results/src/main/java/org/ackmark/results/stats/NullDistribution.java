@@ -3,12 +3,12 @@ package org.ackmark.results.stats;
 import org.apache.commons.statistics.distribution.NormalDistribution;
 
 /**
- * The exact distribution of a rank statistic under the null hypothesis: symmetric, on whole numbers
- * from 0. It is built value by value from sums of positive terms, so that small probabilities keep
- * their relative precision. Immutable.
+ * The exact distribution of a rank statistic under the null hypothesis. The distribution is
+ * symmetric, and its values are non-negative integers. Probabilities are computed by adding only
+ * positive terms, so that very small probabilities remain accurate. Immutable.
  *
- * <p>The exact form takes polynomial time and memory; {@link #withinNormal} replaces it for samples
- * of hundreds.
+ * <p>The exact computation needs too much time and memory for samples with hundreds of values. For
+ * those, {@link #withinNormal} provides a normal approximation.
  */
 final class NullDistribution {
   /** The tolerance for a tail that differs from the requested one only by rounding. */

@@ -4,9 +4,10 @@ import java.util.Arrays;
 import org.ackmark.results.Checks;
 
 /**
- * Order statistics of the pairwise values of a sample, without listing them: n values have n²/2
- * averages. A rank is found by bisection over the doubles themselves, with one pass over the sorted
- * sample per step, so the result is exactly one of the pairwise values. Immutable.
+ * Finds the k-th smallest of all pairwise averages or differences of sample values. The pairs are
+ * never stored, because n values form about n²/2 pairs. Instead, a binary search runs over the
+ * representable {@code double} values, and each step counts pairs in one pass over the sorted
+ * sample. The result is exact. Immutable.
  */
 final class PairwiseValues {
   private interface Counter {

@@ -4,10 +4,10 @@ import org.ackmark.results.Checks;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * Computes the statistical power of a comparison of n paired measurements (blocks). Standard
- * deviations, effects and margins are differences of natural logarithms: exp(x) − 1 is the relative
- * change. It uses quantiles of Student's t rather than the non-central form, which is slightly
- * pessimistic for few blocks.
+ * Computes the statistical power of a comparison of n paired measurements. Standard deviations,
+ * effect sizes and tolerance margins are on a logarithmic scale: a value x means a relative change
+ * of exp(x) − 1. The calculation approximates the non-central t distribution with Student's t
+ * distribution. This approximation slightly underestimates the power when n is small.
  *
  * <p>Source: J. Cohen, "Statistical Power Analysis for the Behavioral Sciences" (1988), chapter 2.
  * Pure and thread-safe.

@@ -1,8 +1,9 @@
 package org.ackmark.results.stats;
 
 /**
- * Scales values to about 1 by a power of two, which is exact, so that their sums and squares
- * neither overflow nor underflow. Immutable.
+ * Rescales floating-point values to a magnitude near 1, so that their sums and squares neither
+ * overflow nor underflow. The scale factor is a power of two, so scaling adds no rounding error.
+ * Immutable.
  */
 final class PowerOfTwoScale {
   private final int exponent;

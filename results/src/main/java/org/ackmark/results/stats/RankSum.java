@@ -6,11 +6,12 @@ import org.apache.commons.statistics.inference.MannWhitneyUTest;
 import org.apache.commons.statistics.inference.PValueMethod;
 
 /**
- * Wilcoxon's rank sum test, also known as Mann and Whitney's U: whether two unpaired samples come
- * from one distribution, and how far apart they lie.
+ * The Wilcoxon rank-sum test, also known as the Mann–Whitney U test. It tests whether two unpaired
+ * samples come from the same distribution, and estimates the shift between them.
  *
- * <p>Source: H. B. Mann and D. R. Whitney (1947); the interval by M. Hollander and D. A. Wolfe,
- * "Nonparametric Statistical Methods", section 4.3 (Moses). Pure and thread-safe.
+ * <p>Sources: H. B. Mann and D. R. Whitney (1947) for the test; M. Hollander and D. A. Wolfe,
+ * "Nonparametric Statistical Methods", section 4.3, for the Moses confidence interval. Pure and
+ * thread-safe.
  */
 public final class RankSum {
   /** Up to this many pairs the exact form is fast; beyond it the normal approximation is close. */

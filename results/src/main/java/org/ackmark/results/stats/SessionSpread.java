@@ -5,13 +5,15 @@ import org.ackmark.results.Checks;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * Compares a few benchmark runs (sessions) by Student's t test on their means. Only the variation
- * between sessions is used, because the variation within a session does not predict the next
- * session. A single candidate session has no spread of its own, so it is compared with the
- * prediction interval of the base, sd·√(1/m + 1). With more, the spread of both sides is pooled.
+ * Compares two small sets of benchmark runs (sessions), a base and a candidate, with Student's t
+ * test. Each run contributes one value, because the variation within a run does not predict the
+ * result of the next run. To compare ratios, pass the logarithms of the values.
  *
- * <p>Source: Student, "The Probable Error of a Mean", Biometrika 6 (1908). Values should be
- * logarithms where effects are ratios. Pure and thread-safe.
+ * <p>If there are several candidate runs, the variances of both sets are pooled. A single candidate
+ * run has no variance, so it is compared with the prediction interval of the m base runs, whose
+ * standard error is sd·√(1/m + 1).
+ *
+ * <p>Source: Student, "The Probable Error of a Mean", Biometrika 6 (1908). Pure and thread-safe.
  */
 public final class SessionSpread {
   private static final int MIN_BASE_SESSIONS = 2;

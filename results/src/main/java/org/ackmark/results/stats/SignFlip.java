@@ -6,13 +6,13 @@ import org.ackmark.results.Checks;
 import org.apache.commons.statistics.distribution.NormalDistribution;
 
 /**
- * The two-sided sign-flip test: if there is no effect, each value might as well have had the other
- * sign. p is the share of sign patterns whose mean is at least as far from zero as the one
- * observed.
+ * The two-sided sign-flip permutation test for paired differences. Under the null hypothesis, each
+ * difference is equally likely to be positive or negative. The p value is the fraction of all sign
+ * assignments whose mean is at least as far from zero as the observed mean.
  *
- * <p>Source: R. A. Fisher, "The Design of Experiments" (1935), section 21; the correction of
- * sampled patterns by B. Phipson and G. K. Smyth, "Permutation P-values Should Never Be Zero"
- * (2010). Pure and thread-safe.
+ * <p>Source: R. A. Fisher, "The Design of Experiments" (1935), section 21. When the assignments are
+ * sampled at random, the p value is corrected as in B. Phipson and G. K. Smyth, "Permutation
+ * P-values Should Never Be Zero" (2010). Pure and thread-safe.
  */
 public final class SignFlip {
   private static final int MAX_EXACT = 20;

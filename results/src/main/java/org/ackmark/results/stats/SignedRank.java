@@ -3,10 +3,10 @@ package org.ackmark.results.stats;
 import org.ackmark.results.Checks;
 
 /**
- * The Hodges–Lehmann estimate of the centre of a sample, and its interval, which is
- * distribution-free for values that are independent and symmetric about their centre. Ties make the
- * interval conservative. The estimate tolerates 29 % of outliers, and is nearly as efficient as the
- * mean if there are none.
+ * Computes the Hodges–Lehmann estimate of the centre of a sample, with a confidence interval. The
+ * interval assumes only that the values are independent and symmetric about their centre. Tied
+ * values make the interval conservative. The estimate remains usable if up to 29 % of the values
+ * are outliers. Without outliers, it is nearly as precise as the mean.
  *
  * <p>Source: J. L. Hodges and E. L. Lehmann, "Estimates of Location Based on Rank Tests", Annals of
  * Mathematical Statistics 34 (1963); M. Hollander and D. A. Wolfe, "Nonparametric Statistical

@@ -2,9 +2,9 @@
  * Statistical estimators, confidence intervals, significance tests and power analysis.
  *
  * <pre>
- *   paired blocks       SignedRank, SignFlip, Power
+ *   paired values       SignedRank, SignFlip, Power
  *   unpaired values     RankSum
- *   a few sessions      SessionSpread
+ *   a few runs          SessionSpread
  *   several tests       Holm
  *   yes or no           BinomialShare
  *   a long series       ChangePoints
@@ -12,9 +12,10 @@
  *
  * Everything here is a pure, thread-safe function: the same numbers and the same seed give the same
  * answer. Numbers that are not finite, and samples that are too small for a method, are rejected
- * with {@link IllegalArgumentException}. The package knows nothing of runs.
+ * with {@link IllegalArgumentException}. The package works on plain numbers and does not depend on the benchmark data model.
  *
- * <p>The tests compare with values of SciPy, NumPy, exact fractions and Apache Otava, which {@code
- * src/test/golden/stats.py} and {@code change_points.py} beside it compute.
+ * <p>The unit tests check the results against reference values from SciPy, NumPy, Apache Otava and
+ * exact rational arithmetic. The scripts {@code stats.py} and {@code change_points.py} in {@code
+ * src/test/golden} generate those values.
  */
 package org.ackmark.results.stats;

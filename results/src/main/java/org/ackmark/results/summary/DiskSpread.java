@@ -12,8 +12,8 @@ import org.ackmark.results.Conditions;
 import org.ackmark.results.Observation;
 
 /**
- * The range of the raw disk's sync rate during a run, from the probes before and after each
- * measurement.
+ * The lowest and highest sync rate of the raw disk during a benchmark run. The rates come from
+ * short disk tests (probes) that run before and after each measurement.
  *
  * @param minPerSecond sequential small synced writes per second in the slowest probe
  * @param maxPerSecond sequential small synced writes per second in the fastest probe

@@ -19,17 +19,18 @@ import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 
 /**
- * The aggregate of the repeated measurements (observations) of one benchmark configuration. Values
- * are medians over the valid observations. If there are none, they are medians over those that were
- * disturbed or missed their rate, and {@code unreliable} is set. Failed observations are never
- * used. Immutable.
+ * Aggregates the repeated measurements (observations) of one benchmark configuration into medians.
+ * Normally only valid measurements are used. If there are none, the summary falls back on
+ * measurements that suffered interference or fell short of their target rate, and {@code
+ * unreliable} is set. Failed measurements are never used. Immutable.
  *
- * @param arm which build or configuration; absent if the run had one
+ * @param arm the measured build or configuration; absent if the run measured only one
  * @param unreliable whether the values come from observations that did not run as intended
  * @param worst the worst status of all its observations
- * @param cost medians, but {@code commits} is the total
- * @param minDeviceBytesPerCommit the lowest of the used blocks; other writers can only raise it
- * @param latency medians, but {@code maxNs} is the maximum
+ * @param cost the median of each field, except that {@code commits} is the total
+ * @param minDeviceBytesPerCommit the lowest value in any measurement that was used; the minimum is
+ *     taken because writes by other processes can only increase the value
+ * @param latency the median of each percentile; {@code maxNs} is the overall maximum
  * @param metrics medians of the further metrics that every used observation has
  * @param limit the most common bottleneck of the used observations; null if none has one
  * @param reasons the distinct reasons why some observations are not valid, in order

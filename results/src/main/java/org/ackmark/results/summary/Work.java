@@ -12,7 +12,8 @@ import org.ackmark.results.text.Phrases;
  * sizes are excluded, because they are the variables under comparison.
  *
  * @param recordBytes payload of one record; 0 where there is none
- * @param params its other parameters; of a replication only the placement and the faults
+ * @param params the other workload parameters; of the replication parameters, only replica
+ *     placement and injected faults are included
  */
 public record Work(String benchmark, int recordBytes, Parameters params) {
   public static Work of(Summary summary) {

@@ -1,5 +1,5 @@
 /**
  * Aggregates the repeated measurements of each benchmark configuration into one value per metric.
- * Nothing is compared here.
+ * Comparisons between builds are in the {@code compare} package.
  */
 package org.ackmark.results.summary;

@@ -39,6 +39,19 @@ public record DocumentedLoss(
     return damages ? "all data" : bound().brief();
   }
 
+  /** Returns the documented loss as a predicate, such as {@code may lose 2 s of commits}. */
+  String predicate() {
+    String loss = bound().isNothing() ? "should lose nothing" : "may lose " + amount();
+    return damages ? loss + ", and risks corruption" : loss;
+  }
+
+  private String amount() {
+    if (bound().isLimited()) {
+      return bound().inWords() + (mostNs == null ? "" : " of commits");
+    }
+    return text.equals("writeback") ? "unsynced data" : text.replaceFirst("^all(?= since|$)", "everything");
+  }
+
   /** Returns whether a run lost more than this. */
   boolean isExceededBy(RunLoss run) {
     return run.damaged() > 0 && !damages || !bound().allows(run.lostCommits(), run.lostNs(), 0);

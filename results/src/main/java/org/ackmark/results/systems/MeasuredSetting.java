@@ -11,9 +11,9 @@ import org.ackmark.results.crash.CrashClass;
 /**
  * All performance and crash test results for one durability setting of a storage system. Immutable.
  *
- * @param costs at most one cost
- * @param losses one for each file system on which the power was cut
- * @param faults one for each fault of the disk and file system that was tried
+ * @param costs the performance result, as a list with at most one element
+ * @param losses the power-loss test results, one per file system
+ * @param faults the disk-fault test results, one per combination of fault and file system
  */
 public record MeasuredSetting(
     String system,

@@ -10,16 +10,17 @@ import org.ackmark.results.crash.CrashRow;
  * Summarises the data loss across all crash states (possible disk contents after a crash) of one
  * crash test run. Immutable.
  *
- * @param states distinct states, in which the kernel crashed or the power failed
+ * @param states the number of distinct states tested after a kernel crash or power loss
  * @param losing states in which an acknowledged commit was missing
  * @param damaged states that could not be recovered, or held data that was never written
  * @param refused damaged states that could not be recovered; 0 if absent
- * @param late refused states in which recovery timed out; 0 if absent
+ * @param late states in which recovery timed out, which are included in {@code refused}; 0 if
+ *     absent
  * @param torn damaged states in which only an unacknowledged commit was wrong; 0 if absent
  * @param lostCommits the largest number of commits that a state lost
  * @param lostNs the longest time from the oldest lost commit to the newest
- * @param lostWhole whether a state lost nearly the whole run; absent in older results, and where
- *     the test itself decided when the log synced
+ * @param lostWhole whether any state lost nearly all commits of the run. Absent in older results,
+ *     and if the test rather than the log decided when to sync
  */
 public record RunLoss(
     Instant endedAt,

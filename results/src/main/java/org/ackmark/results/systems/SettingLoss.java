@@ -26,7 +26,7 @@ import org.ackmark.results.crash.LossLabels;
  * @param controls crashes with a known result, from the latest measurement
  * @param failures the first states that lost more than documented, each shrunk to a minimal case
  * @param setup how the system was run; absent in older results
- * @param fault the fault of the disk that each run had; absent if its power was cut instead
+ * @param fault the disk fault that was injected in each run; absent for power-loss tests
  */
 public record SettingLoss(
     String system,
@@ -209,10 +209,13 @@ public record SettingLoss(
     if (!documented.bound().isLimited() && runs.stream().anyMatch(run -> run.lostWhole() == null)) {
       return UNBOUNDED;
     }
-    long ns = max(RunLoss::lostNs);
-    return ns > 0 && documented.mostNs() != null
-        ? Quantities.time(ns)
+    return isTimed()
+        ? Quantities.time(max(RunLoss::lostNs))
         : Quantities.count(max(RunLoss::lostCommits), "commit");
+  }
+
+  private boolean isTimed() {
+    return max(RunLoss::lostNs) > 0 && documented.mostNs() != null;
   }
 
   /** Returns the worst loss with the number of runs: {@code none (30 runs)}. */
@@ -227,18 +230,29 @@ public record SettingLoss(
   /** Returns each kind of failure and the number of runs in which it occurred. */
   public String sentence() {
     List<String> parts = new ArrayList<>();
-    addPart(parts, "lost up to " + amount(), RunLoss::losing);
-    addPart(parts, "was damaged", RunLoss::wrong);
-    addPart(parts, "did not start", run -> run.refused() - run.late());
-    addPart(parts, "did not recover in time", RunLoss::late);
-    addPart(parts, "returned a part of a write that it had not acknowledged", RunLoss::torn);
-    return String.join(", and ", parts) + " of " + Quantities.count(runs.size(), "run");
+    addPart(parts, "lost data", " (" + worstLoss() + ")", RunLoss::losing);
+    addPart(parts, "was damaged", "", RunLoss::wrong);
+    addPart(parts, "failed to restart", "", run -> run.refused() - run.late());
+    addPart(parts, "did not recover in time", "", RunLoss::late);
+    addPart(parts, "recovered an incomplete, unacknowledged write", "", RunLoss::torn);
+    return String.join(", and ", parts);
   }
 
-  private void addPart(List<String> parts, String what, ToLongFunction<RunLoss> states) {
+  private String worstLoss() {
+    String amount = amount();
+    return switch (amount) {
+      case ALL_OF_THE_RUN -> "at worst, most or all commits";
+      case UNBOUNDED -> "with no known limit";
+      default -> "at worst " + amount + (isTimed() ? " of commits" : "");
+    };
+  }
+
+  private void addPart(
+      List<String> parts, String what, String detail, ToLongFunction<RunLoss> states) {
     long count = runs.stream().filter(run -> states.applyAsLong(run) > 0).count();
     if (count > 0) {
-      parts.add(what + " in " + Quantities.number(count));
+      String total = Quantities.count(runs.size(), "run");
+      parts.add("%s in %s of %s%s".formatted(what, Quantities.number(count), total, detail));
     }
   }
 }

@@ -1,8 +1,9 @@
 package org.ackmark.results.systems;
 
 /**
- * The configuration and test harness used to measure a storage system, apart from the setting under
- * test. Results of different setups are never combined. Immutable.
+ * Describes how a storage system was run in a test: its other non-default settings, and any work
+ * that the test harness adds. The durability setting under test is not part of the setup. Results
+ * of different setups are never combined. Immutable.
  *
  * @param settings all other settings that differ from the system's defaults; absent if none is
  *     stated

@@ -200,7 +200,8 @@ public final class SystemsTable {
   /** Adds each loss that the documentation rules out, with the smallest example of it. */
   private void addBeyondDocumented(List<String> lines) {
     for (List<SettingLoss> losses : beyondDocumented(settings)) {
-      style.wrapped("x " + beyond(losses), INDENT).forEach(line -> lines.add(style.warning(line)));
+      String text = "x " + beyond(losses) + example(losses.getFirst());
+      style.wrapped(text, INDENT).forEach(line -> lines.add(style.warning(line)));
       lines.add(" ".repeat(INDENT) + style.printable(losses.getFirst().repeat()));
       lines.add("");
     }
@@ -227,20 +228,31 @@ public final class SystemsTable {
 
   private static String beyond(List<SettingLoss> losses) {
     SettingLoss loss = losses.getFirst();
-    String example =
-        loss.failures().stream()
-            .findFirst()
-            .map(failure -> " For example, " + failure.found() + ".")
-            .orElse("");
-    return "%s, %s. %s Documented loss: %s.%s"
+    return "%s (%s) %s. In %s tests on %s."
         .formatted(
             loss.system(),
-            loss.setting() + (loss.fault() == null ? "" : ", " + loss.fault().happened()),
+            loss.setting(),
+            loss.documented().predicate(),
+            testKind(loss),
             losses.stream()
-                .map(each -> "On %s it %s.".formatted(each.fileSystem(), each.sentence()))
-                .collect(Collectors.joining(" ")),
-            loss.documented().words(),
-            example);
+                .map(each -> each.fileSystem() + ", it " + each.sentence())
+                .collect(Collectors.joining(". On ")));
+  }
+
+  private static String testKind(SettingLoss loss) {
+    return switch (loss.fault()) {
+      case FULL -> "disk-full";
+      case EIO -> "I/O-error";
+      case STALL -> "disk-stall";
+      case null, default -> "power-loss";
+    };
+  }
+
+  private static String example(SettingLoss loss) {
+    return loss.failures().stream()
+        .findFirst()
+        .map(failure -> " For example, " + failure.found() + ".")
+        .orElse("");
   }
 
   private void legend(List<String> lines) {
@@ -255,8 +267,7 @@ public final class SystemsTable {
       define(
           legend,
           "a fault",
-          "The disk was full, one write or flush failed (eio), or the device stalled for seconds. A"
-              + " cell is the worst of all file systems that were tried.");
+          "The disk was full, one write or flush failed (eio), or the device stalled for seconds. Each cell shows the worst result on any tested file system.");
     }
     define(
         legend,
@@ -271,8 +282,7 @@ public final class SystemsTable {
     defineIfShown(
         legend,
         SettingLoss.TORN,
-        "All acknowledged commits survived, but so did part of an unacknowledged write: a partial"
-            + " commit, or commits after a gap.");
+        "All acknowledged commits survived, but so did part of an unacknowledged write: a partial commit, or commits after a gap.");
     defineIfShown(
         legend, SettingLoss.TOO_SLOW, "The system did not recover within the time limit.");
     defineIfShown(
@@ -282,13 +292,12 @@ public final class SystemsTable {
     defineIfShown(
         legend,
         UNFINISHED,
-        "Fewer than %s runs: more may show a larger loss.".formatted(SettingLoss.RUNS));
+        "Fewer than %s runs; further runs may show a larger loss.".formatted(SettingLoss.RUNS));
     if (settings.stream().anyMatch(MeasuredSetting::hasOlderResults)) {
       define(
           legend,
           OLDER,
-          "Measured with older drivers and adapters, whose commits had other sizes: not comparable"
-              + " with other rows.");
+          "Measured with older drivers and adapters, which used different commit sizes. Do not compare with other rows.");
     }
     legend.forEach(line -> lines.add(style.faint(line)));
   }
@@ -347,11 +356,11 @@ public final class SystemsTable {
     }
     List<List<SettingLoss>> beyond = beyondDocumented(settings);
     if (!beyond.isEmpty()) {
-      text.append("\nLosses that exceed the documented limit:\n\n");
+      text.append("\nThese systems lost more than documented, or recovered incorrectly. For examples, see `failures` in this directory's JSON files.\n\n");
       beyond.forEach(each -> text.append("- " + Markdown.escaped(beyond(each)) + "\n"));
     }
     text.append(
-        "\nEach documented loss limit, its source, and the command to repeat the test:\n\n");
+        "\nEach entry below states what a power loss may destroy according to the source in brackets. The command repeats the test.\n\n");
     settings.stream()
         .flatMap(each -> Stream.concat(inOrder(each), each.faults().stream()).limit(1))
         .forEach(loss -> text.append(source(loss)));
@@ -371,11 +380,11 @@ public final class SystemsTable {
   }
 
   private static String source(SettingLoss loss) {
-    return "- %s, %s: %s [%s]\n  `%s`\n"
+    return "- %s (%s) %s [%s]\n  `%s`\n"
         .formatted(
             Markdown.escaped(loss.system()),
             Markdown.escaped(loss.setting()),
-            Markdown.escaped(loss.documented().text()),
+            Markdown.escaped(loss.documented().predicate()),
             Markdown.escaped(loss.documented().source()),
             loss.repeat());
   }

@@ -18,7 +18,9 @@ import org.ackmark.results.text.Footnotes;
 import org.ackmark.results.text.Grid;
 import org.ackmark.results.text.TableStyle;
 
-/** Builds the cells of a run's main table and their footnotes. */
+/**
+ * Builds the cells and footnotes of the main benchmark results table.
+ */
 final class Cells {
   private static final String GUARANTEE = "guarantee";
   private static final String WRITERS = "writers";

@@ -14,8 +14,9 @@ import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Columns;
 
 /**
- * A metric column in the main table of a run. Terminal, report, legend and glossary take their
- * columns and explanations from the lists here, so a new column needs no other code.
+ * Defines one metric column of the main benchmark results table. The terminal table, the HTML
+ * report and their legends are all generated from these definitions, so a new column needs to be
+ * added only here.
  *
  * @param above first line of its heading on a terminal, often empty
  * @param always whether it is shown even if no row has a value, with a footnote that says why
@@ -70,7 +71,7 @@ public record MetricColumn(
               "syncs/",
               "commit",
               true,
-              "1: each commit has a sync of its own. 0.02: fifty commits share one.",
+              "Syncs per commit. A value of 0.02 means that fifty commits share one sync.",
               row -> row.cost().syncsPerCommit(),
               Quantities::ratio,
               _ -> "syncs were not counted"),
@@ -78,9 +79,7 @@ public record MetricColumn(
               "effi-",
               "ciency",
               false,
-              "Commits/s relative to the raw disk, given one write and one sync for all writers'"
-                  + " records. 1 is ideal. Above 1, several syncs were in flight at once, or the"
-                  + " device was faster than when it was probed.",
+              "Commits/s relative to an ideal log, which stores all writers' records with one write and one sync. A value above 1 means that syncs overlapped, or that the disk became faster after it was probed.",
               row -> row.cost().efficiency(),
               Quantities::ratio,
               row ->
@@ -94,8 +93,7 @@ public record MetricColumn(
           "device/",
           "commit",
           false,
-          "Bytes that the kernel wrote to the device, per commit. A lone small commit costs one or"
-              + " two pages of 4 KiB. The journal and the writes of other processes count too.",
+          "Bytes that the kernel wrote to the device, per commit. A lone small commit costs one or two pages of 4 KiB. The journal and the writes of other processes count too.",
           row -> row.cost().deviceBytesPerCommit(),
           bytes -> Quantities.size(Math.round(bytes.doubleValue())),
           _ -> "bytes written to the device were not recorded");

@@ -26,14 +26,16 @@ import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 
 /**
- * Renders a run as one table for a terminal.
+ * Renders the results of a benchmark run as one table for a terminal. Immutable.
  *
- * <p>The strongest guarantee comes first, because the guarantee is what one pays for. Rows of
- * different guarantees are kept apart and never ranked against each other. Within a guarantee, rows
- * are ordered by the number of writers, then fastest first. Replicated benchmarks get a row for
- * each N, R and W, with their levels side by side. Benchmarks that were skipped, failed, were
- * disturbed or missed their rate are listed below with the reason. A log that loses more than its
- * guarantee allows is struck out, since its results are meaningless. Immutable.
+ * <p>Rows are grouped by durability guarantee, strongest first. A stronger guarantee costs
+ * performance, so rows in different groups are never ranked against each other. Within a group,
+ * rows are ordered by the number of writers and then by speed. A replicated benchmark has one row
+ * per quorum setting, with columns for each durability level.
+ *
+ * <p>Benchmarks that did not produce valid results are listed below the table, with the reason. If
+ * a log lost more data than its guarantee allows, its row is struck out, because its speed is then
+ * meaningless.
  */
 public final class ResultTable {
   private final List<Summary> summaries;

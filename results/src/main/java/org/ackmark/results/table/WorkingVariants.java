@@ -17,8 +17,8 @@ import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 
 /**
- * Renders the result of a smoke run, which lists the log variants that work on this machine and why
- * the others do not. Pure.
+ * Renders the result of a smoke test. The output lists the log variants that work on this machine,
+ * and explains why each of the other variants does not. Pure.
  */
 public final class WorkingVariants {
   private static final int TERM_WIDTH = 13;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The column definitions of a table, which produce both its terminal lines and its cells in a
- * report. Columns are added from left to right. Not thread-safe.
+ * Defines the columns of a table. The same definition renders the table for a terminal and supplies
+ * the cells for the HTML report. Columns are added from left to right. Not thread-safe.
  *
  * @param <R> the type of a row
  */

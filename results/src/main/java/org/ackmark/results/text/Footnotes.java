@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The footnotes of a table, numbered by first use, and the names of the columns that did not fit.
+ * Collects the footnotes of a terminal table and numbers them in order of first use. Also lists the
+ * columns that were omitted because the terminal is too narrow.
  */
 public final class Footnotes {
   private final List<String> texts = new ArrayList<>();

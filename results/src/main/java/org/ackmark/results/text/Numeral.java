@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Lists the possible values of a user-entered number. A point or comma is a decimal separator in
- * some locales and a thousands separator in others. Pure.
+ * Lists the possible interpretations of a number that the user typed. For example, {@code 1,200}
+ * can mean 1.2 or 1200, depending on the locale. Pure.
  */
 public final class Numeral {
   private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}");

@@ -6,10 +6,10 @@ import org.ackmark.results.Checks;
 /**
  * The response times measured during tuning for each value of one log parameter. Immutable.
  *
- * @param knob its name in a profile, such as {@code maxDelay}, or {@code variant}
- * @param setting the setting that the points share, such as {@code group}
+ * @param knob the parameter's name in a profile, such as {@code maxDelay} or {@code variant}
+ * @param setting the log configuration in which the parameter was varied, such as {@code group}
  * @param ratePerSecond the rate of the trials
- * @param points in rising order if the values are numbers
+ * @param points the result for each parameter value, in ascending order if the values are numbers
  */
 public record KnobCurve(String knob, String setting, long ratePerSecond, List<Point> points) {
   public KnobCurve {

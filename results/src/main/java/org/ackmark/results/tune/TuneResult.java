@@ -13,21 +13,22 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.tune.TunedSetting.Place;
 
 /**
- * The requirement and the result of a tuning run: the content of {@code tune.json}. Immutable.
+ * The user's requirement and the result of {@code ackmark tune}, as stored in {@code tune.json}.
+ * Immutable.
  *
- * @param requirement the whole requirement, in a form that can be given again
+ * @param requirement the whole requirement, in command-line syntax
  * @param bounds the response time bounds, such as {@code p99<2ms}; absent if there are none
  * @param p99LimitNs the bound on the 99th percentile; absent if there is none
  * @param ratePerSecond the rate to sustain; absent if the highest rate was sought
  * @param mostLostNs the maximum time span of lost writes; absent if unbounded
  * @param mostLostBytes the maximum number of lost bytes; absent if unbounded
  * @param crash the kind of crash, as a clause that can follow "when"
- * @param settle how to settle an inconclusive outcome; absent for other outcomes
+ * @param settle advice on how to get a conclusive result; absent unless the outcome is inconclusive
  * @param notes additional notes, one sentence each; absent in files of earlier versions
  * @param settings all settings that were considered, best first
- * @param curves response times against each knob; absent in files of earlier versions
- * @param skippedKnobs the knobs that are irrelevant here, each with the reason; absent in files of
- *     earlier versions
+ * @param curves the response times for each tuned parameter; absent in files of earlier versions
+ * @param skippedKnobs the parameters that were not tuned because they are irrelevant here, each
+ *     with the reason; absent in files of earlier versions
  */
 public record TuneResult(
     String requirement,

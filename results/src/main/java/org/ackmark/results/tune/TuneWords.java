@@ -66,7 +66,7 @@ public final class TuneWords {
         .looser()
         .ifPresent(looser ->
             remarks.add(
-                "If %s may be lost: %s, p99 about %s (one short trial)."
+                "If you can accept losing %s, consider %s: its p99 was about %s in one short trial."
                     .formatted(
                         looser.mayLose().inWords(),
                         looser.setting(),

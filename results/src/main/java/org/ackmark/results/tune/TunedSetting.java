@@ -13,18 +13,19 @@ import org.ackmark.results.crash.LossBound;
  * Immutable.
  *
  * @param setting its display name, such as {@code async (maxLag 10ms)}
- * @param inUse whether it is the one in use today
+ * @param inUse whether this is the user's current configuration
  * @param options every option of the log, by name
  * @param reason why it is not recommended; absent if its measurements are the reason
- * @param ratePerSecond the rate at which it was loaded; absent if it was not
+ * @param ratePerSecond the commit rate of its load tests; absent if it was not load-tested
  * @param p99Ns the 99th percentile of the response time, as in {@link Time}; absent if unknown
  * @param p99LowNs the lower end of the 90 % confidence interval of p99; absent if it was not
  *     verified
  * @param p99HighNs the upper end of that interval
- * @param blocks the number of loads behind these values, each in its own process
- * @param disturbedBlocks the number of loads excluded because the machine was disturbed
- * @param marginPercent its distance below the tightest bound; negative if above it; absent without
- *     a bound
+ * @param blocks the number of load tests that these values are based on; each ran in its own
+ *     process
+ * @param disturbedBlocks the number of load tests excluded because the machine was disturbed
+ * @param marginPercent how far the response time is below the tightest limit; negative if it
+ *     exceeds the limit, and absent if there is no limit
  * @param mayLoseNs the guaranteed maximum time span of lost writes; absent if unbounded
  * @param mayLoseBytes the guaranteed maximum number of lost bytes; absent if unbounded
  * @param lossKnown the evidence for those bounds: promised, simulated, or measured on a file system
@@ -32,8 +33,9 @@ import org.ackmark.results.crash.LossBound;
  *     details
  * @param replication how it is replicated, such as {@code log-3-2-2-synced} with N, R, W and the
  *     level; absent for a single log
- * @param times the response times that the objective bounds; absent if that is only the p99, if it
- *     was not verified, and in files of earlier versions
+ * @param times the response time statistics that the requirement limits. Absent if the requirement
+ *     limits only the p99, if the configuration was not verified, or if the file is from an earlier
+ *     version
  */
 public record TunedSetting(
     String setting,

@@ -14,13 +14,16 @@ import org.ackmark.results.Latency;
  * @param disk the {@link WatchedDisk#name} of its file system; absent if that is not known
  * @param direct whether most writes bypassed the page cache with {@code O_DIRECT}
  * @param mapped whether it was mapped for writing, so that there may be more writes than were seen
- * @param blocks the most common state of the blocks before a write; absent if that is not known
- * @param writes its writes, including those that are syncs too
- * @param syncs its syncs, including the writes that sync themselves
- * @param methods how often each method made it durable, the most frequent first; none if never
+ * @param blocks the most common allocation state of the disk blocks that were written; absent if
+ *     unknown
+ * @param writes statistics on its writes, including synchronous writes
+ * @param syncs statistics on its syncs, including synchronous writes
+ * @param methods how often each sync method was used, most frequent first; empty if the files were
+ *     never synced
  * @param writtenBytes the sum of all writes
- * @param peakSyncsPerSecond the most syncs within one whole second of the watch
- * @param concurrentSyncs the mean number of syncs in progress while there was any; 0 without syncs
+ * @param peakSyncsPerSecond the highest number of syncs in any full second of the trace
+ * @param concurrentSyncs the mean number of concurrent syncs, over the time in which at least one
+ *     was in progress; 0 without syncs
  * @param unsynced how long written data waited for a sync; absent if nothing was written
  * @param steps time series with a bucket width of {@link WatchResult#stepNs}
  */

@@ -3,8 +3,8 @@ package org.ackmark.results.watch;
 import org.ackmark.results.Checks;
 
 /**
- * Counts a traced program's renames from one file name pattern to another, and how many of them
- * lacked a sync. Immutable.
+ * Counts how often a traced program renamed files from one name pattern to another. Also counts the
+ * renames for which the program did not sync the file or its directory. Immutable.
  *
  * @param from the former name without its directory, such as {@code temp-*.rdb}
  * @param to the new name, with its directory

@@ -15,7 +15,7 @@ import org.ackmark.results.json.JsonReader;
  *
  * @param program the name of its process, without arguments, which may hold secrets
  * @param processes the number of its processes, including those that ended meanwhile
- * @param watchedNs how long it was watched; all other times of events count from {@code startedAt}
+ * @param watchedNs the duration of the trace; event times are relative to {@code startedAt}
  * @param lostEvents events that the kernel dropped; unless it is 0, counts are too low and data may
  *     seem unsynced for too long
  * @param stepNs the length of one step in the {@link FileFamily#steps} of each family

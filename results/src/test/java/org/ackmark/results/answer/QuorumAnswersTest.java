@@ -78,7 +78,7 @@ class QuorumAnswersTest {
     steady(5, 3, SYNCED, 30_000);
     assertEquals(MAJORITY, picks());
     assertSays(
-        "5/3/3 SYNCED survives 2 machines, at 300 % of the rate (not slower in every block).");
+        "5/3/3 SYNCED survives 2 machines failing, at 300 % of the recommended setting's throughput (not slower in every block).");
     List<QuorumSetting> all = QuorumChoice.candidates(observations);
     assertFalse(all.getFirst().beats(all.get(1)), all.getFirst().label());
   }
@@ -126,8 +126,8 @@ class QuorumAnswersTest {
   void shouldNotHideHalfTheRateThatWinsOneBlock() {
     steady(3, 2, SYNCED, 10_000);
     blocks(point(5, 3, SYNCED, Map.of()), 5_000, 5_000, 11_000, 5_000, 5_000);
-    assertSays(" % of the rate (not slower in every block).");
-    assertSays("5/3/3 SYNCED survives 2 machines, at 50");
+    assertSays(" % of the recommended setting's throughput (not slower in every block).");
+    assertSays("5/3/3 SYNCED survives 2 machines failing, at 50");
   }
 
   @Test

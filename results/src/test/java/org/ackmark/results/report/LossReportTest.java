@@ -40,8 +40,7 @@ class LossReportTest {
             power(CrashSamples.async(), CrashSamples.lost(900, 18)));
     Element section = page.byId("loss").orElseThrow();
     assertEquals(
-        "With 64 callbacks, p99 commit latency is 900 µs if nothing may be lost (group), 15.0 µs if"
-            + " 20 ms may be lost (async)",
+        "With 64 writes in flight, p99 commit latency is 900 µs for commits that survive a power loss (group), 15.0 µs with up to 20 ms of commits at risk (async)",
         heading(section));
     List<String> tooltips = ParsedPage.tooltips(section);
     assertTrue(tooltips.contains("sync: lost nothing, may lose nothing"), tooltips.toString());
@@ -95,7 +94,7 @@ class LossReportTest {
                 power(buffered, CrashSamples.lost(9_000, 1_200)))));
     Element section = ParsedPage.of(path).byId("loss").orElseThrow();
     assertEquals(
-        "With 1 writer, p99 commit latency is 12.0 µs if anything may be lost (buffered)",
+        "With 1 writer, p99 commit latency is 12.0 µs with all unsynced commits at risk (buffered)",
         heading(section));
     assertTrue(
         section
@@ -118,7 +117,7 @@ class LossReportTest {
     CrashResult.write(directory, List.of(CrashSamples.costing(losses, cost)));
     Element section = ParsedPage.of(directory.path()).byId("loss").orElseThrow();
     assertEquals(
-        "With 1 writer, p99 commit latency is 720 µs if nothing may be lost (sync)",
+        "With 1 writer, p99 commit latency is 720 µs for commits that survive a power loss (sync)",
         heading(section));
   }
 

@@ -195,7 +195,7 @@ class QuorumSectionTest {
     assertTrue(text.contains("3 2 2 1 10,000 600 µs 422 µs 1.20 ms"), text);
     assertTrue(text.contains("5 3 3 2 5,000 950 µs n/a[1] 1.90 ms"), text);
     assertTrue(text.contains("[1] not predicted"), text);
-    assertTrue(text.contains("\n predicted The expected median commit time"), text);
+    assertTrue(text.contains("\n predicted The predicted median commit latency"), text);
   }
 
   @Test

@@ -63,10 +63,10 @@ public class ResultTableTest {
           p50            Median commit latency, from submission to acknowledgement.
           p99            The time within which 99 in 100 commits are acknowledged.
           p99.9          The time within which 999 in 1000 commits are acknowledged.
-          syncs/commit   1: each commit has a sync of its own. 0.02: fifty commits share one.
-          efficiency     Commits/s relative to the raw disk, given one write and one sync for all writers'
-                         records. 1 is ideal. Above 1, several syncs were in flight at once, or the device
-                         was faster than when it was probed.
+          syncs/commit   Syncs per commit. A value of 0.02 means that fifty commits share one sync.
+          efficiency     Commits/s relative to an ideal log, which stores all writers' records with one
+                         write and one sync. A value above 1 means that syncs overlapped, or that the disk
+                         became faster after it was probed.
         """;
     assertEquals(text, ResultTable.of(quick()).render(TableStyle.plain()));
   }

@@ -46,7 +46,7 @@ public abstract class Chart<P> {
   static String shownOnly(List<?> shown, String which, List<?> all) {
     return shown.size() == all.size()
         ? ""
-        : "Showing the %s of %s measurements %s.".formatted(shown.size(), all.size(), which);
+        : "Showing %s of %s measurements: those %s.".formatted(shown.size(), all.size(), which);
   }
 
   /** Returns whether a drawing adds anything to the message. */

@@ -70,10 +70,7 @@ final class CostChart extends Chart<CostChart.Row> {
     super(
         "costs",
         "Device work per commit",
-        "Shorter bars mean less I/O. Below 1 sync per commit, several commits share a sync. Above 1"
-            + " byte written per record byte, the excess is headers and padding. Above 1 flush per"
-            + " sync, the file system adds flushes; below 1, concurrent syncs were merged or did"
-            + " not reach the device.");
+        "Shorter bars mean less I/O. Fewer than 1 sync per commit means that commits share syncs. Bytes written beyond the record size are headers and padding. More than 1 flush per sync means that the file system adds flushes. Fewer than 1 flush per sync means that syncs were merged or did not reach the device.");
   }
 
   @Override
@@ -100,8 +97,10 @@ final class CostChart extends Chart<CostChart.Row> {
             .min(Comparator.comparingDouble(Row::syncs));
     if (fewest.isPresent() && fewest.get().syncs() < SHARED) {
       Row row = fewest.get();
+      var point = row.point.point();
+      String load = row.load.replace(Words.load(point), Words.loadInFull(point));
       return "One sync of %s covers %s commits with %s"
-          .formatted(row.point.name(), Quantities.times(1 / row.syncs()), row.load);
+          .formatted(row.point.name(), Quantities.times(1 / row.syncs()), load);
     }
     if (rows.stream().anyMatch(row -> row.syncs() == null)) {
       return "Sync counts are missing for some measurements";

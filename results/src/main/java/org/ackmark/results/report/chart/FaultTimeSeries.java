@@ -15,8 +15,8 @@ import org.ackmark.results.report.view.LatencySeries.Interval;
  * The time series of one measurement with an injected replica fault. Times are in seconds since the
  * fault began. Periods without acknowledgements appear as intervals with a count of 0. Immutable.
  *
- * @param unreliable whether it did not run as intended
- * @param slices in order, without gaps
+ * @param unreliable whether the measurement is flagged as unreliable
+ * @param slices the time intervals, in order and without gaps
  * @param overSeconds when the fault ended; infinite if it lasted to the end
  */
 record FaultTimeSeries(int block, boolean unreliable, List<Interval> slices, double overSeconds) {

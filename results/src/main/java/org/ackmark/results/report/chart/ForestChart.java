@@ -98,10 +98,7 @@ final class ForestChart extends Chart<ForestChart.Panel> {
     super(
         "effects",
         "Candidate compared with baseline",
-        "Right is better for every metric. A square is the estimated change, and its line is the 95"
-            + " % confidence interval. The grey band is the tolerance margin, and the small ticks"
-            + " mark the smallest detectable change. Only the primary metric (bold) determines the"
-            + " verdict. Hollow squares have no verdict or compare the baseline with itself.");
+        "For every metric, improvements are plotted to the right. A square is the estimated change, and its line is the 95 % confidence interval. The grey band is the tolerance margin, and the small ticks mark the smallest detectable change. Only the primary metric (bold) determines the verdict. Hollow squares have no verdict or compare the baseline with itself.");
   }
 
   @Override

@@ -26,9 +26,9 @@ import org.ackmark.results.text.Columns;
  */
 final class LossChart extends Chart<LossChart.Data> {
   enum Kind {
-    NOTHING("loses nothing"),
-    BOUNDED("loss stays within its stated limit"),
-    UNBOUNDED("loses any data not yet on disk"),
+    NOTHING("loses no acknowledged commits"),
+    BOUNDED("may lose commits, up to a set limit"),
+    UNBOUNDED("may lose all unsynced commits"),
     BROKEN("disqualified: violates its guarantee");
 
     final String words;
@@ -61,7 +61,7 @@ final class LossChart extends Chart<LossChart.Data> {
     }
 
     Optional<PointResult> under(String load) {
-      return costs.stream().filter(cost -> Words.load(cost.point()).equals(load)).findFirst();
+      return costs.stream().filter(cost -> Words.loadInFull(cost.point()).equals(load)).findFirst();
     }
   }
 
@@ -111,9 +111,7 @@ final class LossChart extends Chart<LossChart.Data> {
     super(
         "loss",
         "Commit latency and data loss",
-        "Left: p99 commit latency. Right: the worst data loss in the power-loss tests. A vertical"
-            + " line marks the variant's guaranteed loss limit, and an arrow means unbounded loss."
-            + " The fastest variant in each group is bold.");
+        "Each row is one log variant. The left side shows its p99 commit latency, and the right side shows its worst data loss in the power-loss tests. Loss is measured as the time span of the lost commits. A vertical line marks the most that the variant is allowed to lose, and an arrow means that there is no limit. The lowest latency in each group is bold.");
   }
 
   @Override
@@ -140,7 +138,7 @@ final class LossChart extends Chart<LossChart.Data> {
         ? List.of()
         : List.of(
             new Data(
-                groups.keySet().stream().map(SharedLoad::load).toList(),
+                groups.keySet().stream().map(SharedLoad::loadInFull).toList(),
                 rows,
                 names.get(false),
                 untimed,
@@ -198,23 +196,23 @@ final class LossChart extends Chart<LossChart.Data> {
         min = row.p99Ns(load);
         boolean first = prices.length() == 0;
         prices.add(
-            "%s%s if %s may be lost (%s)"
+            "%s%s %s (%s)"
                 .formatted(
                     first ? "p99 commit latency is " : "",
                     Quantities.time(min),
-                    allowed(row),
+                    risk(row),
                     row.name));
       }
     }
     return prices.toString();
   }
 
-  private static String allowed(Row row) {
+  private static String risk(Row row) {
     Long windowNs = row.loss.log().statedWindowNs();
     return switch (row.kind()) {
-      case NOTHING -> "nothing";
-      case BOUNDED -> windowNs == null ? "a bounded amount" : Quantities.exactTime(windowNs);
-      default -> "anything";
+      case NOTHING -> "for commits that survive a power loss";
+      case BOUNDED -> windowNs == null ? "with a limited amount of data at risk" : "with up to " + Quantities.exactTime(windowNs) + " of commits at risk";
+      default -> "with all unsynced commits at risk";
     };
   }
 

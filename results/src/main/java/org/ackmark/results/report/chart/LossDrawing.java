@@ -62,10 +62,11 @@ final class LossDrawing {
     Frame loss = frames.getLast();
     lanes.grounds(canvas, bands);
     for (int i = 0; i < loads.size(); i++) {
-      head(frames.get(i), "p99 with " + loads.get(i));
+      // A narrow drawing shows only the load that the headline names.
+      head(frames.get(i), canvas.broad() ? "p99 latency, " + loads.get(i) : "p99 commit latency");
       canvas.axisBelow(frames.get(i), times, Quantities::exactTime, "");
     }
-    head(loss, "lost when power fails");
+    head(loss, canvas.broad() ? "worst data loss in power-loss tests" : "worst data loss");
     if (data.rows().stream().anyMatch(row -> window(row.loss()) > 0 || row.loss().log().statedWindowNs() != null)) {
       canvas.axisBelow(timed(loss), windows, Quantities::exactTime, "");
     }

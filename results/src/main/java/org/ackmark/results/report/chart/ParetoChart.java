@@ -76,9 +76,7 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
     super(
         "pareto",
         "Latency by durability guarantee",
-        "Further left is faster, and higher is more durable. Marker area represents throughput. The"
-            + " line joins the fastest variant of each guarantee, unless a more durable variant is"
-            + " faster. Hollow markers are unreliable measurements.");
+        "Further left is faster, and higher is more durable. Marker area represents throughput. The line joins the fastest variant of each guarantee, unless a more durable variant is faster. Hollow markers are unreliable measurements.");
   }
 
   @Override
@@ -97,7 +95,7 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
               .toList();
       List<PointResult> missing = points.stream().filter(point -> point.p99Ns() == null).toList();
       if (!timed.isEmpty()) {
-        panels.add(new Panel(load.among(groups.keySet()), load.load(), timed, missing));
+        panels.add(new Panel(load.among(groups.keySet()), load.loadInFull(), timed, missing));
       }
     });
     return panels;

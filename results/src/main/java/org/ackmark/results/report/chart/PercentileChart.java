@@ -80,9 +80,7 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
     super(
         "percentiles",
         "Tail latency",
-        "Commit latency by percentile, for all measurement blocks combined. A flat line means"
-            + " consistent latency. Each line ends at the highest percentile that at least ten"
-            + " commits exceed.");
+        "Commit latency by percentile, for all measurement blocks combined. A flat line means consistent latency. Each line ends at the highest percentile that at least ten commits exceed.");
   }
 
   @Override
@@ -146,7 +144,7 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
     return "%s with %s has the longest tail: 1 commit in %s takes %s, %s times its median"
         .formatted(
             longest.name(),
-            longest.load(),
+            Words.loadInFull(longest.point.point()),
             Quantities.number(Math.round(oneIn)),
             Quantities.time(longest.ns(oneIn)),
             Quantities.times(longest.ns(oneIn) / longest.ns(Distribution.MEDIAN)));
@@ -155,8 +153,7 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
   @Override
   public String remark(List<Panel> panels, List<Panel> all) {
     return anyFromIntendedStart(panels)
-        ? "Dashed lines show service time (from submission). Solid lines show response time (from"
-            + " the scheduled start)."
+        ? "Dashed lines show service time (from submission). Solid lines show response time (from the scheduled start)."
         : "";
   }
 

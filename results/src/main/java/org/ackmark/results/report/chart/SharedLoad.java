@@ -49,6 +49,10 @@ record SharedLoad(Work work, ThreadKind threadKind, int writers) {
     return all.stream().allMatch(other -> part.apply(other.work).equals(own)) ? "" : own;
   }
 
+  String loadInFull() {
+    return Words.loadInFull(writers, threadKind);
+  }
+
   String load() {
     return Words.load(writers, threadKind);
   }

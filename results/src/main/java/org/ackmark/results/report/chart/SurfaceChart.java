@@ -73,8 +73,7 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
     super(
         "surface",
         "Does a group commit delay help?",
-        "Rows show how long a group commit waits for more commits. Columns show the number of"
-            + " concurrent writes. A more intense colour means a higher value.");
+        "Rows show how long a group commit waits for more commits. Columns show the number of concurrent writes. A more intense colour means a higher value.");
   }
 
   private static long delayNs(PointResult point) {
@@ -122,7 +121,7 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
     int writers = surface.writers().getLast();
     List<PointResult> known =
         surface.points.stream().filter(point -> point.point().writers() == writers).toList();
-    String load = Words.load(writers, surface.threadKind);
+    String load = Words.loadInFull(writers, surface.threadKind);
     if (known.size() < 2 || known.stream().anyMatch(p -> p.p99Ns() == null || p.unreliable())) {
       return "With %s, some group commit delays have no reliable p99 measurement".formatted(load);
     }
@@ -130,7 +129,7 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
     PointResult shortest = known.getFirst();
     String shortestDelay = delay(delayNs(shortest));
     return best.equals(shortest) || best.p99Ns() * SAME > shortest.p99Ns()
-        ? "A longer delay does not help: with %s, no delay gives %s a lower p99 than a delay of %s (%s)"
+        ? "A longer delay does not help: with %s, none of the longer delays gives %s a lower p99 than a delay of %s (%s)"
             .formatted(load, surface.title, shortestDelay, Quantities.time(shortest.p99Ns()))
         : "With %s, a delay of %s reduces the p99 latency of %s from %s to %s"
             .formatted(

@@ -20,8 +20,8 @@ import org.ackmark.results.crash.Timeline.Kind;
 
 /**
  * Draws a timeline of the I/O events before a crash, with one row per file. Events are evenly
- * spaced, because their order determines the data loss and some are only microseconds apart.
- * Immutable.
+ * spaced rather than drawn to scale. Their order is what determines the data loss, and events that
+ * are microseconds apart would otherwise overlap. Immutable.
  */
 public final class TimelineDrawing {
   public static final String READING =

@@ -33,9 +33,7 @@ final class TuneChart extends Chart<TuneResult> {
     super(
         "tune",
         "Response time and possible data loss",
-        "Further left is faster, and higher loses less data. Settings above and to the left of the"
-            + " line meet the requirement. Bars show the 90 % confidence interval of the p99."
-            + " Hollow markers were measured only in short trials.");
+        "Settings further left are faster, and settings higher up can lose less data. Settings above and to the left of the line meet the requirement. Bars show the 90 % confidence interval of the p99. Hollow markers were measured only in short trials.");
   }
 
   @Override

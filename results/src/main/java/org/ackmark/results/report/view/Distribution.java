@@ -12,7 +12,7 @@ import org.ackmark.results.latency.Quantile;
  * at the median and ends at the highest quantile that at least {@link Quantile#MIN_EXCEEDANCES}
  * samples exceed. Immutable.
  *
- * @param steps from the shortest to the longest
+ * @param steps the quantiles, from the lowest latency to the highest
  */
 public record Distribution(long count, long maxNs, List<Step> steps) {
   public static final double MEDIAN = 2;

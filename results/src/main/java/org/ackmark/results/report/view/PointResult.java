@@ -19,8 +19,8 @@ import org.ackmark.results.summary.Summary;
  * The results for one log variant, workload and build: summary statistics, individual measurements
  * and latency distributions. Immutable.
  *
- * @param distributions the merged distributions of the used observations; a timing without samples
- *     is absent
+ * @param distributions the service time and response time distributions, merged over the
+ *     measurements that were used; a distribution without samples is omitted
  * @param courses the time series of each observation that recorded one
  */
 public record PointResult(

@@ -20,9 +20,9 @@ import org.ackmark.results.tune.TuneResult;
  * All data from one benchmark run that the HTML report needs. Immutable.
  *
  * @param environment the machine; empty if that file is missing
- * @param findings the doctor's findings; empty if that file is missing
- * @param probe the device probes before, between and after the blocks
- * @param points the observations, aggregated by point and arm
+ * @param findings the findings of {@code ackmark doctor}; empty if that file is missing
+ * @param probe the raw disk measurements before, between and after the measurement rounds
+ * @param points the measurements, aggregated by benchmark configuration and build
  * @param files names of the files of the run, sorted
  * @param comparisons the comparisons of its builds, if it measured several
  * @param losses the known losses of its logs

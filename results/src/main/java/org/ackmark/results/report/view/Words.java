@@ -37,6 +37,17 @@ public final class Words {
     return Quantities.count(writers, noun);
   }
 
+  /** Describes the load where there is room for more words: {@code 64 writes in flight}. */
+  public static String loadInFull(Point point) {
+    return loadInFull(point.writers(), point.threadKind());
+  }
+
+  public static String loadInFull(int writers, ThreadKind threadKind) {
+    return threadKind == ThreadKind.CALLBACKS
+        ? Quantities.count(writers, "write") + " in flight"
+        : load(writers, threadKind);
+  }
+
   /** Returns the name of a point with its offered rate or its load. */
   public static String title(PointResult measured) {
     return measured.offered() && measured.offeredPerSecond() > 0

@@ -203,15 +203,14 @@ class HeadlineTest {
 
   private static final Pattern WAITING =
       Pattern.compile(
-          "A longer delay does not help: with (.+?), no delay|With (.+?), a delay of (.+?)"
-              + " reduces");
+          "A longer delay does not help: with (.+?), none of the longer delays|With (.+?), a delay of (.+?) reduces");
 
   private void waiting(Matcher claim, RunView run, String where) {
     String load = claim.group(1) == null ? claim.group(2) : claim.group(1);
     List<PointResult> delayed =
         run.ofSingleLogs().stream()
             .filter(point -> point.name().startsWith("wait-"))
-            .filter(point -> Words.load(point.point()).equals(load))
+            .filter(point -> Words.loadInFull(point.point()).equals(load))
             .filter(point -> point.summary().measured())
             .toList();
     assertTrue(delayed.stream().allMatch(HeadlineTest::isValid), where);
@@ -244,7 +243,7 @@ class HeadlineTest {
 
   private static PointResult point(RunView run, String name, String load) {
     return run.ofSingleLogs().stream()
-        .filter(point -> point.name().equals(name) && Words.load(point.point()).equals(load))
+        .filter(point -> point.name().equals(name) && Words.loadInFull(point.point()).equals(load))
         .findFirst()
         .orElseThrow(() -> new AssertionError(name + " with " + load + " was not measured"));
   }
@@ -252,7 +251,7 @@ class HeadlineTest {
   private static Stream<PointResult> valid(RunView run, Guarantee guarantee, String load) {
     return run.ofSingleLogs().stream()
         .filter(point -> point.point().guarantee() == guarantee)
-        .filter(point -> Words.load(point.point()).equals(load))
+        .filter(point -> Words.loadInFull(point.point()).equals(load))
         .filter(HeadlineTest::isValid);
   }
 

@@ -26,7 +26,7 @@ class MessageTest {
             .add(ok("group", 1, 41_000))
             .add(ok("sync", 0, 1_000))
             .add(ok("sync", 1, 1_000)),
-        "With 64 callbacks, group commits 41 times as fast"
+        "With 64 writes in flight, group commits 41 times as fast"
             + " as sync,"
             + " at the"
             + " same"
@@ -37,7 +37,7 @@ class MessageTest {
   void shouldSayASmallLeadInPercentAndThatOneBlockProvesLittle() {
     says(
         run().add(ok("group", 0, 1_300)).add(ok("sync", 0, 1_000)),
-        "With 64 callbacks, group commits 30 % faster than sync, at the same guarantee, based on a"
+        "With 64 writes in flight, group commits 30 % faster than sync, at the same guarantee, based on a"
             + " single measurement");
   }
 
@@ -49,7 +49,7 @@ class MessageTest {
             .add(ok("group", 1, 3_000))
             .add(ok("sync", 0, 1_000))
             .add(ok("sync", 1, 1_100)),
-        "With 64 callbacks, group and sync differ only within measurement noise");
+        "With 64 writes in flight, group and sync differ only within measurement noise");
   }
 
   @Test
@@ -58,7 +58,7 @@ class MessageTest {
         run()
             .add(ok("group", 0, 900))
             .add(Samples.ok(SampleRun.point("async", Guarantee.PROCESS_CRASH, 64), 0, 90_000, 10)),
-        "group commits 900 times a second with 64 callbacks and survives a power loss");
+        "group commits 900 times a second with 64 writes in flight and survives a power loss");
   }
 
   @Test
@@ -67,7 +67,7 @@ class MessageTest {
         run()
             .add(ok("group", 0, 900))
             .add(Samples.ok(SampleRun.point("async", Guarantee.PROCESS_CRASH, 64), 0, 90, 5_000)),
-        "With 64 callbacks, surviving a power loss costs 800 µs at the 99th percentile (group), and"
+        "With 64 writes in flight, surviving a power loss costs 800 µs at the 99th percentile (group), and"
             + " surviving a process crash costs 10.0 µs (async)");
   }
 
@@ -111,7 +111,7 @@ class MessageTest {
                 Samples.observation(SampleRun.point("group", Guarantee.POWER_LOSS, 64), 0)
                     .cost(Samples.cost(900, 0.02))
                     .ok()),
-        "One sync of group covers 50 commits with 64 callbacks");
+        "One sync of group covers 50 commits with 64 writes in flight");
   }
 
   @Test
