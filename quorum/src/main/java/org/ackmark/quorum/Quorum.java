@@ -3,7 +3,9 @@ package org.ackmark.quorum;
 import org.ackmark.wal.Level;
 
 /**
- * A quorum configuration: the number of replicas, the read and write quorum sizes, and the durability level at which a replica acknowledges a write. The results of a replication experiment depend on this configuration and on the log variant that the replicas use. Immutable.
+ * A quorum configuration: the number of replicas, the read and write quorum sizes, and the
+ * durability level at which a replica acknowledges a write. The results of a replication experiment
+ * depend on this configuration and on the log variant that the replicas use. Immutable.
  *
  * @param n number of replicas
  * @param r number of replicas that must answer a read

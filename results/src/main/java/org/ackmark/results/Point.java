@@ -44,6 +44,8 @@ public record Point(
 
   /** Describes the writers. The thread kind is omitted for platform threads, the default. */
   public String writersLabel() {
-    return threadKind == ThreadKind.PLATFORM ? Integer.toString(writers) : writers + " " + threadKind.label();
+    return threadKind == ThreadKind.PLATFORM
+        ? Integer.toString(writers)
+        : writers + " " + threadKind.label();
   }
 }

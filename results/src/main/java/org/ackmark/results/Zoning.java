@@ -33,7 +33,8 @@ public record Zoning(
     int fullestReplicas) {
   /** Explains why only one leader zone is measured on real hosts. */
   public static final String ONE_PLACE =
-      "With real hosts, the leader runs inside this command, so an outage of its zone is not measured. To measure other leader zones, run this command in each zone.";
+      "With real hosts, the leader runs inside this command, so an outage of its zone is not"
+          + " measured. To measure other leader zones, run this command in each zone.";
 
   /** Warns that the measured effect of a zone outage excludes leader failover. */
   public static final String NEW_LEADER =

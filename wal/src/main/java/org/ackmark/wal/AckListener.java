@@ -6,9 +6,13 @@ import java.io.IOException;
  * A callback that is invoked once, when a log record reaches the requested durability level or can
  * no longer reach it.
  *
- * <p>Each log has one <em>completion thread</em>, which runs its listeners. Listeners that wait for the same durability level run in LSN order. Listeners do not delay commits, because other threads can write and sync while a listener runs.
+ * <p>Each log has one <em>completion thread</em>, which runs its listeners. Listeners that wait for
+ * the same durability level run in LSN order. Listeners do not delay commits, because other threads
+ * can write and sync while a listener runs.
  *
- * <p>In the group commit variants, the completion thread may perform the next sync itself. It first calls all pending listeners, so that the sync covers any records that they append. If calling the listeners takes longer than a sync, another thread performs the sync instead.
+ * <p>In the group commit variants, the completion thread may perform the next sync itself. It first
+ * calls all pending listeners, so that the sync covers any records that they append. If calling the
+ * listeners takes longer than a sync, another thread performs the sync instead.
  *
  * <p>A listener may call every method of the log. It should not block, because every later listener
  * waits for it. An exception thrown by a listener goes to the completion thread's

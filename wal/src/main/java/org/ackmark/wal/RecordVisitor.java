@@ -6,8 +6,11 @@ import java.nio.ByteBuffer;
 /**
  * Receives records during a replay, in LSN order, on the thread that replays.
  *
- * <p>A visitor may block, and may call the log to append, commit or replay records. It may also discard processed
- * records with {@link Wal#truncateBefore}. A visitor must not call {@link Wal#truncateAfter}, {@link Wal#skipTo}, {@link Wal#follow} or {@link Wal#close}. These methods would prevent the current replay from finishing, so they throw {@link IllegalStateException}. An exception thrown by the visitor ends the replay, but does not affect the log.
+ * <p>A visitor may block, and may call the log to append, commit or replay records. It may also
+ * discard processed records with {@link Wal#truncateBefore}. A visitor must not call {@link
+ * Wal#truncateAfter}, {@link Wal#skipTo}, {@link Wal#follow} or {@link Wal#close}. These methods
+ * would prevent the current replay from finishing, so they throw {@link IllegalStateException}. An
+ * exception thrown by the visitor ends the replay, but does not affect the log.
  */
 @FunctionalInterface
 public interface RecordVisitor {

@@ -99,7 +99,8 @@ final class SettingsText {
   private int count(String key, int otherwise) {
     long value = number(key, otherwise);
     if (value != (int) value) {
-      throw new IllegalArgumentException(key + "=" + value + ", must be " + (value < 0 ? "positive" : "at most 2147483647"));
+      throw new IllegalArgumentException(
+          key + "=" + value + ", must be " + (value < 0 ? "positive" : "at most 2147483647"));
     }
     return (int) value;
   }

@@ -8,15 +8,23 @@ import org.ackmark.wal.io.FileMethod;
 
 /**
  * A log variant: a named combination of a commit policy (when to sync) and a file method (how to
- * write and sync). Use {@link #GROUP} if unsure. Use {@link #ASYNC} only if it is acceptable to lose the newest writes when the kernel crashes or the power fails. {@link #GROUP_DIRECT} can be faster than
- * {@link #GROUP} on a device that completes several synced writes at the same time. The command {@code ackmark run} compares these two variants on your device.
+ * write and sync). Use {@link #GROUP} if unsure. Use {@link #ASYNC} only if it is acceptable to
+ * lose the newest writes when the kernel crashes or the power fails. {@link #GROUP_DIRECT} can be
+ * faster than {@link #GROUP} on a device that completes several synced writes at the same time. The
+ * command {@code ackmark run} compares these two variants on your device.
  *
  * <p>{@link #MEMORY}, {@link #BUFFERED}, {@link #SYNC}, {@link #SYNC_FULL}, {@link #GROUP} and
- * {@link #ASYNC} run on every system. The other variants need Linux and Java's foreign function API. The
- * memory-mapped variants also need the chronicle-bytes library (a dependency of {@code
- * ackmark-wal-mmap}) and JVM flags that open JDK packages to that library. If a requirement is not met, opening the log fails with a message that names the requirement.
+ * {@link #ASYNC} run on every system. The other variants need Linux and Java's foreign function
+ * API. The memory-mapped variants also need the chronicle-bytes library (a dependency of {@code
+ * ackmark-wal-mmap}) and JVM flags that open JDK packages to that library. If a requirement is not
+ * met, opening the log fails with a message that names the requirement.
  *
- * <p>To add a variant, add a constant to this enum. Compiler errors and test failures then point to most of the code that must change. Also update {@code .ci/check-smoke.py} and the lists in {@code wal/README.md}, which are not checked in this way. For a new commit policy, implement {@code CommitPolicy} and declare the policy's settings in the benchmarks' {@code Knob} class. For a new {@link FileMethod}, add its system calls to {@code PosixDisk} and {@code PosixFile}, and add its crash behaviour to the simulated disk.
+ * <p>To add a variant, add a constant to this enum. Compiler errors and test failures then point to
+ * most of the code that must change. Also update {@code .ci/check-smoke.py} and the lists in {@code
+ * wal/README.md}, which are not checked in this way. For a new commit policy, implement {@code
+ * CommitPolicy} and declare the policy's settings in the benchmarks' {@code Knob} class. For a new
+ * {@link FileMethod}, add its system calls to {@code PosixDisk} and {@code PosixFile}, and add its
+ * crash behaviour to the simulated disk.
  */
 public enum Variant {
   /** No file: shows the highest possible throughput and the cost of the measurement itself. */

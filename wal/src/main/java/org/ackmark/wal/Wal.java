@@ -10,20 +10,26 @@ import org.ackmark.wal.io.PosixDisk;
  * A write-ahead log. Records are appended, acknowledged when they reach the requested durability
  * level, and replayed in order after a crash.
  *
- * <p>Any number of threads may append records and wait for their acknowledgement. Log sequence numbers (LSNs) are consecutive and start at 1. An LSN is
- * reused if its record was truncated or lost in a crash; an acknowledged record is lost only in a
- * crash that {@link #guarantee} does not cover. Three watermarks track progress: {@code appendedLsn
- * >= writtenLsn >= durableLsn}; 0 means "no record yet". Records are acknowledged in LSN order.
- * {@link #durableLsn} never exceeds what is on the device, and decreases only through {@link
- * #truncateAfter} and {@link #skipTo}.
+ * <p>Any number of threads may append records and wait for their acknowledgement. Log sequence
+ * numbers (LSNs) are consecutive and start at 1. An LSN is reused if its record was truncated or
+ * lost in a crash; an acknowledged record is lost only in a crash that {@link #guarantee} does not
+ * cover. Three watermarks track progress: {@code appendedLsn >= writtenLsn >= durableLsn}; 0 means
+ * "no record yet". Records are acknowledged in LSN order. {@link #durableLsn} never exceeds what is
+ * on the device, and decreases only through {@link #truncateAfter} and {@link #skipTo}.
  *
- * <p>The first failed write or sync fails the log permanently. Calls that are waiting for an already durable record still succeed. All other waiting calls, and all later calls to append or await a record, fail with a {@link
- * WalFailedException}. No sync is retried, and nothing more is acknowledged. {@link #replay} and
- * {@link #close} still work. To append again, close the log and open it again; if the disk was
- * full, free space first. Records that were not acknowledged may then be in the log or missing.
+ * <p>The first failed write or sync fails the log permanently. Calls that are waiting for an
+ * already durable record still succeed. All other waiting calls, and all later calls to append or
+ * await a record, fail with a {@link WalFailedException}. No sync is retried, and nothing more is
+ * acknowledged. {@link #replay} and {@link #close} still work. To append again, close the log and
+ * open it again; if the disk was full, free space first. Records that were not acknowledged may
+ * then be in the log or missing.
  *
- * <p>The log can be called from any kind of thread, including virtual threads, {@code ForkJoinPool} workers and event loops. The log runs no application code except listeners and visitors. A waiting thread that is
- * interrupted gets an {@link InterruptedException}. If many threads are waiting, the exception may be delayed by up to 50 ms. An interrupt does not affect the log or its files. If a call throws an {@link Error}, for example because the heap or stack is exhausted, the log either keeps working or fails permanently with that error as the cause.
+ * <p>The log can be called from any kind of thread, including virtual threads, {@code ForkJoinPool}
+ * workers and event loops. The log runs no application code except listeners and visitors. A
+ * waiting thread that is interrupted gets an {@link InterruptedException}. If many threads are
+ * waiting, the exception may be delayed by up to 50 ms. An interrupt does not affect the log or its
+ * files. If a call throws an {@link Error}, for example because the heap or stack is exhausted, the
+ * log either keeps working or fails permanently with that error as the cause.
  */
 public interface Wal extends AutoCloseable {
 

@@ -4,9 +4,11 @@ package org.ackmark.wal;
  * An immutable snapshot of a log's operation counts since the log was opened.
  *
  * @param appends records appended
- * @param writes writes of records and of the log's control entries, by system call or through a memory mapping
+ * @param writes writes of records and of the log's control entries, by system call or through a
+ *     memory mapping
  * @param writtenBytes bytes of those writes, including headers and padding
- * @param syncs sync calls for records and control entries; with O_DSYNC, each write also counts as a sync
+ * @param syncs sync calls for records and control entries; with O_DSYNC, each write also counts as
+ *     a sync
  * @param rolls number of times that the log switched to a new segment file
  */
 public record WalCounters(long appends, long writes, long writtenBytes, long syncs, long rolls) {

@@ -11,7 +11,10 @@ import org.ackmark.wal.format.SegmentHeader;
  * The immutable configuration of a log: its variant and settings. {@link #of(Variant)} returns the
  * defaults, and each {@code with…} method returns a changed copy.
  *
- * <p>A setting has no effect on variants that do not use it. {@code groupDelayNs} and {@code groupSiblings} apply only to group commit. {@code groupsInFlight} applies only to pipelined group commit, which writes several groups concurrently. {@code intervalNs}, {@code lagNs} and {@code lagBytes} apply only to the interval policy, which syncs periodically in the background. {@link
+ * <p>A setting has no effect on variants that do not use it. {@code groupDelayNs} and {@code
+ * groupSiblings} apply only to group commit. {@code groupsInFlight} applies only to pipelined group
+ * commit, which writes several groups concurrently. {@code intervalNs}, {@code lagNs} and {@code
+ * lagBytes} apply only to the interval policy, which syncs periodically in the background. {@link
  * Variant#MEMORY} uses only {@code bufferBytes}.
  *
  * @param variant commit policy and file method
@@ -19,22 +22,27 @@ import org.ackmark.wal.format.SegmentHeader;
  *     MiB)
  * @param preallocation how a segment's blocks are allocated (default: {@link
  *     Preallocation#RECYCLED})
- * @param spareSegments how many obsolete segment files are kept for reuse. With {@link Preallocation#PREPARED}, this many files are created in advance (default: 2)
+ * @param spareSegments how many obsolete segment files are kept for reuse. With {@link
+ *     Preallocation#PREPARED}, this many files are created in advance (default: 2)
  * @param bufferBytes memory for records that are appended and not yet written; a power of two
  *     (default: 8 MiB)
  * @param groupCapBytes the maximum number of bytes that one group holds; a larger record forms its
  *     own group (default: 4 MiB)
- * @param groupDelayNs how long the group policies wait for more commits before they write a group. With 0, the default, commits are grouped without a fixed delay
- * @param groupSiblings the minimum number of waiting commits for which {@code groupDelayNs} applies (default: 5)
- * @param groupsInFlight the maximum number of concurrent writes for the pipelined policy. The policy writes only one group at a time if its own measurements show that this gives lower latency, or if the file system is copy-on-write (default: 4)
+ * @param groupDelayNs how long the group policies wait for more commits before they write a group.
+ *     With 0, the default, commits are grouped without a fixed delay
+ * @param groupSiblings the minimum number of waiting commits for which {@code groupDelayNs} applies
+ *     (default: 5)
+ * @param groupsInFlight the maximum number of concurrent writes for the pipelined policy. The
+ *     policy writes only one group at a time if its own measurements show that this gives lower
+ *     latency, or if the file system is copy-on-write (default: 4)
  * @param intervalNs how long the interval policy delays a sync after the first unsynced record; it
  *     syncs earlier when half of {@code lagNs} or {@code lagBytes} is reached (default: 10 ms)
  * @param lagNs while the oldest acknowledged and unsynced record is older than this, no further
  *     record is acknowledged (default: 20 ms)
  * @param lagBytes the maximum number of bytes that are acknowledged and not synced; a larger record
  *     is acknowledged only when it is synced (default: 4 MiB)
- * @param idleMarkNs how long the log must be idle before it writes a control entry that records its durable LSN
- *     (default: 100 ms)
+ * @param idleMarkNs how long the log must be idle before it writes a control entry that records its
+ *     durable LSN (default: 100 ms)
  * @param knownDurableLsn an LSN known to be durable from external evidence, such as a snapshot
  *     taken after the log was synced up to this LSN; a log that ends below it fails to open
  *     (default: 0, for none)

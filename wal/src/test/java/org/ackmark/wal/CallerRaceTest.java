@@ -13,6 +13,7 @@ import org.ackmark.wal.Harness.Background;
 import org.ackmark.wal.Harness.Hold;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** One caller stands still in a write, and others go on. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("concurrent")
 class CallerRaceTest {
   private final SimDisk disk = new SimDisk("sim");
 

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.ackmark.wal.Harness.Background;
 import org.ackmark.wal.format.EntryType;
 import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.Parameter;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("withFile")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("concurrent")
 class DurableClaimTest {
   private static final int THREADS = 4;
   private static final int COMMITS = 12; // of each thread

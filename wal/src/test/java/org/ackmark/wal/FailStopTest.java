@@ -34,6 +34,7 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,6 +159,7 @@ class FailStopTest {
   /** W13: after one failed write or sync nothing is acknowledged, and no sync is tried again. */
   @ParameterizedTest(name = "{0} {1} {2}")
   @MethodSource("failures")
+  @Tag("deep")
   void shouldFailForGoodAndKeepWhatItAcknowledged(Variant variant, Operation.Kind kind, int nth)
       throws Exception {
     boolean synced = variant.level() == Level.SYNCED;

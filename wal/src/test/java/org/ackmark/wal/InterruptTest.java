@@ -21,6 +21,7 @@ import org.ackmark.wal.Harness.Home;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,6 +123,7 @@ class InterruptTest {
 
   @ParameterizedTest(name = "{0} {1}")
   @MethodSource("logs")
+  @Tag("deep")
   void shouldLoseNothingWhenCommitsAreInterruptedAgainAndAgain(
       Variant variant, Home home, @TempDir Path directory) throws Exception {
     Disk disk = home.disk(directory, variant);

@@ -13,6 +13,7 @@ import org.ackmark.wal.Harness.Trace;
 import org.ackmark.wal.sim.Operation.Kind;
 import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -92,6 +93,7 @@ class IntervalKnobTest {
   /** The kernel may hold a thread up in a write for long, when too many pages are dirty. */
   @ParameterizedTest
   @EnumSource(names = {"ASYNC", "MMAP_ASYNC"})
+  @Tag("deep")
   void shouldAcknowledgeNothingThatGotTooLateWhileItWasWritten(Variant variant) throws Exception {
     long lagNs = 2_000_000_000L;
     wal = QuietLog.open(disk, Harness.small(variant).withInterval(1_000_000, lagNs, 1 << 30));

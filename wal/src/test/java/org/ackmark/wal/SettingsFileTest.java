@@ -94,7 +94,8 @@ class SettingsFileTest {
       value = {
         "lagNs: 20ms         | , line 2: lagNs=20ms, must be a whole number",
         "lagNs: 5            | , line 2: lagNs=5, must be at least intervalNs=10000000",
-        "lagMs: 5            | , line 2: lagMs is not a setting; the settings are variant, segmentBytes",
+        "lagMs: 5            | , line 2: lagMs is not a setting; the settings are variant,"
+            + " segmentBytes",
         "spareSegments: -1   | , line 2: spareSegments=-1, must be at least 0",
         "groupSiblings: 3000000000 | , line 2: groupSiblings=3000000000, must be at most",
         "preallocation: none | , line 2: preallocation=none, must be one of append, sparse",

@@ -24,6 +24,7 @@ import org.ackmark.wal.io.LogLockedException;
 import org.ackmark.wal.io.PosixDisk;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** How a log ends: what it refuses then, what it still does, and whom it lets in. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("concurrent")
 class WalCloseTest {
   private static final int ROUNDS = 10;
 

@@ -6,7 +6,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.AckListener;
 
 /**
- * Tracks the in-flight records of a third-party log, and notifies waiting threads and listeners as the log acknowledges the records, in any order. Records are identified by consecutive numbers (tokens). Tracking a record allocates no memory. Registering a listener takes one compare-and-set operation, and so does acknowledging a record. Thread-safe, except that calls to {@link #next} must be serialised.
+ * Tracks the in-flight records of a third-party log, and notifies waiting threads and listeners as
+ * the log acknowledges the records, in any order. Records are identified by consecutive numbers
+ * (tokens). Tracking a record allocates no memory. Registering a listener takes one compare-and-set
+ * operation, and so does acknowledging a record. Thread-safe, except that calls to {@link #next}
+ * must be serialised.
  */
 public final class AckTracker {
   /** The maximum number of in-flight records: twice the maximum number of writers. */

@@ -3,7 +3,10 @@ package org.ackmark.peers;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads a library's version from its Maven jar file name, because not every manifest contains a version. */
+/**
+ * Reads a library's version from its Maven jar file name, because not every manifest contains a
+ * version.
+ */
 public final class JarVersion {
   private static final Pattern NAME = Pattern.compile("-(\\d[^/]*)\\.jar$");
 

@@ -4,7 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Holds copies of the records of one group commit in a reusable, contiguous off-heap buffer. Not thread-safe.
+ * Holds copies of the records of one group commit in a reusable, contiguous off-heap buffer. Not
+ * thread-safe.
  */
 public final class RecordGroup {
   private static final int INITIAL_BYTES = 1 << 16;

@@ -1,7 +1,9 @@
 package org.ackmark.peers;
 
 /**
- * Decides whether it is worthwhile for the group commit thread to wait for more records, based on whether records arrived during its recent waits. After several unsuccessful waits in a row, waiting is retried only occasionally. Not thread-safe.
+ * Decides whether it is worthwhile for the group commit thread to wait for more records, based on
+ * whether records arrived during its recent waits. After several unsuccessful waits in a row,
+ * waiting is retried only occasionally. Not thread-safe.
  */
 final class WaitHistory {
   private static final int MAX_IN_VAIN = 4;

@@ -13,16 +13,14 @@ import org.ackmark.bench.process.Checkout;
 import org.ackmark.results.Metric;
 import org.ackmark.results.history.Annotation;
 import org.ackmark.results.history.History;
+import org.ackmark.results.history.HistoryTable;
 import org.ackmark.results.history.Series;
 import org.ackmark.results.json.JsonText;
-import org.ackmark.results.history.HistoryTable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * The {@code ackmark history} command, which shows how benchmark results changed over time.
- */
+/** The {@code ackmark history} command, which shows how benchmark results changed over time. */
 @Command(
     name = "history",
     description = "List the runs in a directory by date, and show where a metric changed.",
@@ -32,9 +30,11 @@ import picocli.CommandLine.Parameters;
       "Example: ackmark history",
       "         ackmark history nightly/ --variant group --metric p99Ns --min-change 5",
       "",
-      "Runs of different machines, methods or profiles form separate series. A change is detected only after several more runs; to check a single run, use ackmark compare.",
+      "Runs of different machines, methods or profiles form separate series. A change is detected"
+          + " only after several more runs; to check a single run, use ackmark compare.",
       "",
-      "Annotations are a JSON list: [{\"date\": \"2026-01-31\", \"text\": \"kernel 6.19\"}]. To limit an entry to one log variant, add a \"variant\" field."
+      "Annotations are a JSON list: [{\"date\": \"2026-01-31\", \"text\": \"kernel 6.19\"}]. To"
+          + " limit an entry to one log variant, add a \"variant\" field."
     })
 final class HistoryCommand extends ResultCommand {
 
@@ -50,7 +50,8 @@ final class HistoryCommand extends ResultCommand {
   @Option(
       names = "--metric",
       description =
-          "Show this metric, such as p99Ns (default: the primary metric that the profile declares for the variant).")
+          "Show this metric, such as p99Ns (default: the primary metric that the profile declares"
+              + " for the variant).")
   private Metric metric;
 
   @Option(
@@ -58,13 +59,15 @@ final class HistoryCommand extends ResultCommand {
       paramLabel = "PERCENT",
       defaultValue = "0",
       description =
-          "Ignore changes up to this percentage (default: ${DEFAULT-VALUE}, which shows all changes).")
+          "Ignore changes up to this percentage (default: ${DEFAULT-VALUE}, which shows all"
+              + " changes).")
   private String minChange;
 
   @Option(
       names = "--annotations",
       description =
-          "Show the notes in this file beside the runs (default: annotations.json in DIR, if it exists).")
+          "Show the notes in this file beside the runs (default: annotations.json in DIR, if it"
+              + " exists).")
   private Path annotations;
 
   @Override

@@ -17,12 +17,12 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.results.export.MachinesExport;
 import org.ackmark.results.files.DurableFile;
+import org.ackmark.results.machines.DiskLegend;
 import org.ackmark.results.machines.Machines;
 import org.ackmark.results.machines.MachinesReader;
+import org.ackmark.results.machines.MachinesTable;
 import org.ackmark.results.machines.Price;
 import org.ackmark.results.report.MachinesPage;
-import org.ackmark.results.machines.DiskLegend;
-import org.ackmark.results.machines.MachinesTable;
 import org.ackmark.results.text.TableStyle;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -45,7 +45,9 @@ import picocli.CommandLine.Parameters;
       "         ackmark machines db1=db1.tar.gz db2=db2.zip --prices prices.txt",
       "         ackmark machines db1/ db2/ db3/ --out disks.html",
       "",
-      "Measure each machine with the same profile, such as ackmark run quick. Disks that were measured in different ways are listed separately, and are not ranked against each other. If a disk was measured several times, only its newest run is shown.",
+      "Measure each machine with the same profile, such as ackmark run quick. Disks that were"
+          + " measured in different ways are listed separately, and are not ranked against each"
+          + " other. If a disk was measured several times, only its newest run is shown.",
       "",
       "The price file has one line per host, in any currency:",
       "  db1: 40 € a month",
@@ -56,7 +58,8 @@ final class MachinesCommand extends ResultCommand {
       arity = "1..*",
       paramLabel = "[HOST=]RUN",
       description =
-          "A run directory, a directory of runs, or an archive of either (.tar, .tar.gz or .zip). The prefix HOST= sets the machine's name in the table.")
+          "A run directory, a directory of runs, or an archive of either (.tar, .tar.gz or .zip)."
+              + " The prefix HOST= sets the machine's name in the table.")
   private List<Path> runs;
 
   @Option(
@@ -68,7 +71,8 @@ final class MachinesCommand extends ResultCommand {
       names = "--format",
       paramLabel = "FORMAT",
       description =
-          "Format to write: text, html, csv, json or markdown (default: from the file extension of --out, else text).")
+          "Format to write: text, html, csv, json or markdown (default: from the file extension of"
+              + " --out, else text).")
   @Formerly("--to")
   private String to;
 

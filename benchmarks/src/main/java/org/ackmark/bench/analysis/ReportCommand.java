@@ -11,9 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * The {@code ackmark report} command, which writes an HTML report from saved results.
- */
+/** The {@code ackmark report} command, which writes an HTML report from saved results. */
 @Command(
     name = "report",
     description = "Show one run, or two side by side, in one self-contained HTML file.",

@@ -1,11 +1,10 @@
 package org.ackmark.bench.cli;
 
-import org.ackmark.bench.command.OptionGroup;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.ackmark.bench.command.OptionGroup;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;

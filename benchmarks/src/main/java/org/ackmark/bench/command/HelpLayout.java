@@ -7,7 +7,6 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_OPTION_LIST
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_PARAMETER_LIST;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -43,7 +42,8 @@ record HelpLayout(CommandSpec command) {
   private String options(Help help) {
     return OptionGroup.of(command).stream()
         .map(group -> group.heading() + ":\n" + list(help, group.options()))
-        .collect(Collectors.joining("\n", command.positionalParameters().isEmpty() ? "" : "\n", ""));
+        .collect(
+            Collectors.joining("\n", command.positionalParameters().isEmpty() ? "" : "\n", ""));
   }
 
   private String list(Help help, List<? extends ArgSpec> arguments) {

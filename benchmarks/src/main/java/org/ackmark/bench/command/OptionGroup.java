@@ -1,9 +1,9 @@
 package org.ackmark.bench.command;
 
-import java.util.List;
-import java.util.TreeMap;
-import java.util.Map;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -27,18 +27,26 @@ public record OptionGroup(String heading, List<OptionSpec> options) {
   /** The display order. An option that is not named here ends the first group. */
   private static final List<Topic> TOPICS =
       List.of(
-          new Topic(USUAL, "--slo --rate --lose --variant --class --fs --states --time --dir --out -p --dry-run"),
-          new Topic("Workload", "--record-bytes --writers --threads --arrival --warm-up --workload"),
-          new Topic("Testing another program", "--run --prepare --check --cut-after --exec --promise --operations --cost --user"),
+          new Topic(
+              USUAL,
+              "--slo --rate --lose --variant --class --fs --states --time --dir --out -p"
+                  + " --dry-run"),
+          new Topic(
+              "Workload", "--record-bytes --writers --threads --arrival --warm-up --workload"),
+          new Topic(
+              "Testing another program",
+              "--run --prepare --check --cut-after --exec --promise --operations --cost --user"),
           new Topic("Test disk", "--size --like"),
           new Topic("Examining a saved crash state", "--replay --before --mount"),
           new Topic("Comparing builds", "--against --handicap"),
           new Topic("Your own log or setting", "--log --log-path --tuned"),
           new Topic("Replication", "--quorum --survive --level --protocol --fault --hedging"),
-          new Topic("Replica placement", "--hosts --processes --namespaces --zones --leader --failures"),
+          new Topic(
+              "Replica placement", "--hosts --processes --namespaces --zones --leader --failures"),
           new Topic("Network emulation", "--delay --loss --bandwidth"),
           new Topic("Apache Ratis", "--sync --reads --engine"),
-          new Topic("General", "--help --verbose --json --list --allow-busy --strict --resume --seed"));
+          new Topic(
+              "General", "--help --verbose --json --list --allow-busy --strict --resume --seed"));
 
   public OptionGroup {
     options = List.copyOf(options);

@@ -26,8 +26,8 @@ import org.ackmark.results.RunStatus;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.json.JsonText;
 import org.ackmark.results.crash.LossTable;
+import org.ackmark.results.json.JsonText;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import picocli.CommandLine.Command;
@@ -35,12 +35,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Implements {@code ackmark crash}, which crashes logs or programs and reports the acknowledged writes that they lose. */
+/**
+ * Implements {@code ackmark crash}, which crashes logs or programs and reports the acknowledged
+ * writes that they lose.
+ */
 @Command(
     name = CrashCommand.NAME,
     description = {
       "Crash-test logs or programs, and show which acknowledged writes are lost.",
-      "Kills processes and simulates power loss on in-memory disks. If run as root, also simulates power loss on real file systems."
+      "Kills processes and simulates power loss on in-memory disks. If run as root, also simulates"
+          + " power loss on real file systems."
     },
     exitCodeList = {
       "0:every log kept its guarantee",
@@ -86,40 +90,47 @@ public final class CrashCommand extends RecordingCommand {
       split = ",",
       paramLabel = "CLASS",
       description =
-          "Kind of crash: kill (the process), kernel, power, simulated (default: all that this machine allows). Also accepts a disk fault to inject: full, eio, stall. Repeatable.")
+          "Kind of crash: kill (the process), kernel, power, simulated (default: all that this"
+              + " machine allows). Also accepts a disk fault to inject: full, eio, stall."
+              + " Repeatable.")
   private List<CrashClass> classes = new ArrayList<>();
 
   @Option(
       names = "--fs",
       split = ",",
       description =
-          "File system for kernel crash, power loss and disk fault tests: ext4, xfs, btrfs; repeatable (default: all available).")
+          "File system for kernel crash, power loss and disk fault tests: ext4, xfs, btrfs;"
+              + " repeatable (default: all available).")
   private List<String> fileSystems = new ArrayList<>();
 
   @Option(
       names = "--like",
       paramLabel = "DIR",
       description =
-          "For kernel crash and power loss tests, format the test disk to match this directory's file system as closely as possible.")
+          "For kernel crash and power loss tests, format the test disk to match this directory's"
+              + " file system as closely as possible.")
   private Path like;
 
   @Option(
       names = "--size",
       description =
-          "Disk size for kernel crash and power loss tests, such as 1GiB (default: the minimum for each file system).")
+          "Disk size for kernel crash and power loss tests, such as 1GiB (default: the minimum for"
+              + " each file system).")
   @Within(min = "64MiB", max = "16GiB")
   private Long size;
 
   @Option(
       names = "--states",
       description =
-          "Number of crash states (or process kills) to test per log and crash class, with no time limit.")
+          "Number of crash states (or process kills) to test per log and crash class, with no time"
+              + " limit.")
   private Long states;
 
   @Option(
       names = "--time",
       description =
-          "Approximate test duration, such as 1h, as an alternative to --states. The results up to that time are saved.")
+          "Approximate test duration, such as 1h, as an alternative to --states. The results up to"
+              + " that time are saved.")
   @Within(min = "1ns", max = "8760h")
   private Long time;
 

@@ -7,7 +7,10 @@ import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashOutcome;
 
-/** The preset lengths of an {@code ackmark crash} run. Each preset determines how many crashes are tested. */
+/**
+ * The preset lengths of an {@code ackmark crash} run. Each preset determines how many crashes are
+ * tested.
+ */
 enum CrashExtent {
   /** A short test that takes minutes. */
   QUICK,

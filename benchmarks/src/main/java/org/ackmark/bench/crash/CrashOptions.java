@@ -14,15 +14,19 @@ import org.ackmark.results.crash.CrashClass;
 /**
  * The options of an {@code ackmark crash} run. Immutable.
  *
- * @param session where to record the run. The session's directory also holds the files under test and the file system images
+ * @param session where to record the run. The session's directory also holds the files under test
+ *     and the file system images
  * @param subjects the write-ahead logs to test; empty if a user's program is tested instead
  * @param driver the user's program to test instead of write-ahead logs
- * @param costNs how long to measure the program's commit performance on the real disk; 0 skips the measurement
+ * @param costNs how long to measure the program's commit performance on the real disk; 0 skips the
+ *     measurement
  * @param classes the kinds of crash to test; empty for all kinds that this machine supports
- * @param fileSystems the file systems on which to test kernel crashes and power loss; empty for all available file systems
+ * @param fileSystems the file systems on which to test kernel crashes and power loss; empty for all
+ *     available file systems
  * @param like a directory whose file system settings are copied to the test disk
  * @param diskBytes size of the test disk; empty for the minimum size that each file system allows
- * @param states number of crashes to test for each log and kind of crash; overrides the preset in {@code extent}
+ * @param states number of crashes to test for each log and kind of crash; overrides the preset in
+ *     {@code extent}
  * @param timeNs approximate duration of the whole run; overrides the preset in {@code extent}
  */
 record CrashOptions(

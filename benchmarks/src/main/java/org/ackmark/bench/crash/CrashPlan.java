@@ -17,7 +17,8 @@ import org.ackmark.results.text.TableStyle;
  *
  * @param subjects the names of the logs or the program to be tested
  * @param timeNs the total duration of all tests; null if any test has no time limit
- * @param leftOut the reason why the tests on real file systems are skipped; null if those tests will run or were not requested
+ * @param leftOut the reason why the tests on real file systems are skipped; null if those tests
+ *     will run or were not requested
  */
 record CrashPlan(List<String> subjects, List<Step> steps, Long timeNs, String leftOut) {
   /**

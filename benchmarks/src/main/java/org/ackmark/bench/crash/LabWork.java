@@ -9,9 +9,11 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 
 /**
- * One step of an {@code ackmark crash} run: a crash test method ({@link Lab}) and the logs or programs to which the method is applied.
+ * One step of an {@code ackmark crash} run: a crash test method ({@link Lab}) and the logs or
+ * programs to which the method is applied.
  *
- * @param classes the kinds of crash for which each log or program gets a row in the results; may be empty
+ * @param classes the kinds of crash for which each log or program gets a row in the results; may be
+ *     empty
  * @param fileSystem the file system name to show in those rows
  */
 record LabWork<S extends Lab.Subject>(

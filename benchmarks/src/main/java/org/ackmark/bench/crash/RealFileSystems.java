@@ -19,7 +19,8 @@ import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.results.crash.CrashClass;
 
 /**
- * Creates the power loss tests and disk fault tests for the requested file systems. By default, every file system that this machine supports is tested.
+ * Creates the power loss tests and disk fault tests for the requested file systems. By default,
+ * every file system that this machine supports is tested.
  */
 final class RealFileSystems {
   static final String LEFT_OUT = "skipping power loss tests on real file systems: ";

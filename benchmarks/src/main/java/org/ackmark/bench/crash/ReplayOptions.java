@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.command.ExitCode;
-import org.ackmark.bench.command.ThirdPartyLogOptions;
 import org.ackmark.bench.command.Terminal;
+import org.ackmark.bench.command.ThirdPartyLogOptions;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.SavedState;
 import org.ackmark.bench.crash.power.Reproducer;
@@ -21,7 +21,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * The command-line options for examining the disk contents that a failed crash test has saved. The user can either run recovery on them again or mount them.
+ * The command-line options for examining the disk contents that a failed crash test has saved. The
+ * user can either run recovery on them again or mount them.
  */
 final class ReplayOptions {
   private static final int DEPTH = 3; // of a state within the directory of a run

@@ -1,5 +1,6 @@
 /**
- * Implements {@code ackmark crash}. The command selects the kinds of crash that this machine supports, runs a test (called a lab) for each kind, and records the results.
+ * Implements {@code ackmark crash}. The command selects the kinds of crash that this machine
+ * supports, runs a test (called a lab) for each kind, and records the results.
  *
  * <pre>
  * CrashCommand ── CrashSession ── Labs, which selects tests from the subpackages:

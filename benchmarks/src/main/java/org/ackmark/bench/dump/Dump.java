@@ -26,7 +26,8 @@ import org.ackmark.wal.segment.Recovery;
  * The parsed content of a write-ahead log segment file, as printed by {@code ackmark dump}.
  *
  * @param entries the valid entries in order, and the gaps between them
- * @param runEndOffset the offset at which the first contiguous sequence of valid entries ends; replay never reads beyond this offset
+ * @param runEndOffset the offset at which the first contiguous sequence of valid entries ends;
+ *     replay never reads beyond this offset
  * @param runEnd the reason why the sequence ends at that offset
  */
 public record Dump(
@@ -178,7 +179,9 @@ public record Dump(
       long end = offset + EntryHeader.BYTES + EntryHeader.payloadBytes(head, 0);
       return end > file.sizeBytes()
           ? "the file ends inside the record of lsn " + EntryHeader.lsn(head, 0)
-          : "the header of lsn " + EntryHeader.lsn(head, 0) + " is valid, but the payload has a CRC mismatch";
+          : "the header of lsn "
+              + EntryHeader.lsn(head, 0)
+              + " is valid, but the payload has a CRC mismatch";
     }
 
     @Override

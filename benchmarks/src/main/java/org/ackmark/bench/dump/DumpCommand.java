@@ -9,7 +9,10 @@ import org.ackmark.results.json.JsonText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Implements {@code ackmark dump}, which prints a write-ahead log segment file without modifying it. */
+/**
+ * Implements {@code ackmark dump}, which prints a write-ahead log segment file without modifying
+ * it.
+ */
 @Command(
     name = "dump",
     description = "Print a log segment file, even a damaged one. The file is not modified.",

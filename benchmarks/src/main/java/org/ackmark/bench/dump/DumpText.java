@@ -19,7 +19,8 @@ final class DumpText {
     SegmentHeader header = dump.header();
     return String.format(
         Locale.ROOT,
-        "%s: segment %d of log %s, %d bytes%nfollows segment %d; epoch %d (retains records of earlier epochs up to lsn %d); low-water mark %d; writes are aligned to %d bytes%n",
+        "%s: segment %d of log %s, %d bytes%nfollows segment %d; epoch %d (retains records of"
+            + " earlier epochs up to lsn %d); low-water mark %d; writes are aligned to %d bytes%n",
         dump.name(),
         header.number(),
         header.logId(),

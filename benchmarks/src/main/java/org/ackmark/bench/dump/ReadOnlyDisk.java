@@ -12,7 +12,9 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * A disk implementation that opens files read-only. This allows reading log segments that belong to another user or are on a read-only file system. If a thread is interrupted while reading a file, that file is closed.
+ * A disk implementation that opens files read-only. This allows reading log segments that belong to
+ * another user or are on a read-only file system. If a thread is interrupted while reading a file,
+ * that file is closed.
  */
 final class ReadOnlyDisk extends ForwardingDisk {
   private final Path directory;

@@ -9,7 +9,8 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * The write-ahead log and the workload that {@code ackmark probe --variant} measures. The command compares the log with a baseline of raw writes and syncs. Immutable.
+ * The write-ahead log and the workload that {@code ackmark probe --variant} measures. The command
+ * compares the log with a baseline of raw writes and syncs. Immutable.
  *
  * @param log a built-in log
  * @param writers number of commits in flight at the same time

@@ -12,7 +12,9 @@ import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.results.latency.Timing;
 
 /**
- * Alternates, within one process, between measuring a write-ahead log and measuring a baseline of raw writes and syncs (the floor). A replicated log is also measured with syncs disabled, so that its commit latency can be split into network, sync and queueing time.
+ * Alternates, within one process, between measuring a write-ahead log and measuring a baseline of
+ * raw writes and syncs (the floor). A replicated log is also measured with syncs disabled, so that
+ * its commit latency can be split into network, sync and queueing time.
  */
 final class PairedRun {
   /** Discarded pairs that complete the log's warm-up and also warm up the raw-write code. */

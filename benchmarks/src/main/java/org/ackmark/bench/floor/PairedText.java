@@ -113,11 +113,13 @@ final class PairedText {
     }
     if (!pairing.parts().isEmpty()) {
       notes.add(
-          "network: p50 of a single commit that W replicas write without syncing; includes messaging, thread wake-ups and the writes");
+          "network: p50 of a single commit that W replicas write without syncing; includes"
+              + " messaging, thread wake-ups and the writes");
       notes.add(
           "sync: latency added when the replicas sync; queue: latency added by concurrent writers");
       notes.add(
-          "latency components are derived from adjacent time slices, so noise can make a component negative");
+          "latency components are derived from adjacent time slices, so noise can make a component"
+              + " negative");
     }
     return notes;
   }

@@ -5,10 +5,13 @@ import java.util.function.ToDoubleFunction;
 import org.ackmark.results.Quartiles;
 
 /**
- * The result of comparing a log's commit throughput with a baseline of raw writes and syncs (the floor). The log and the baseline are measured in alternating time slices.
+ * The result of comparing a log's commit throughput with a baseline of raw writes and syncs (the
+ * floor). The log and the baseline are measured in alternating time slices.
  *
- * @param pairs the measurement of each time slice of the log, paired with the adjacent baseline measurement
- * @param parts the commit latency for each pair, split into network, sync and queueing time; empty if the latency cannot be split
+ * @param pairs the measurement of each time slice of the log, paired with the adjacent baseline
+ *     measurement
+ * @param parts the commit latency for each pair, split into network, sync and queueing time; empty
+ *     if the latency cannot be split
  */
 record Pairing(List<Pair> pairs, List<CommitParts> parts) {
   Pairing {

@@ -24,7 +24,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Implements {@code ackmark probe}, which measures the disk's raw write-and-sync latency and the network round-trip time. */
+/**
+ * Implements {@code ackmark probe}, which measures the disk's raw write-and-sync latency and the
+ * network round-trip time.
+ */
 @Command(
     name = "probe",
     description =

@@ -7,7 +7,8 @@
  *   NearestName, NearestForm                         suggest a correction for a typing error
  * </pre>
  *
- * <p>Invalid input causes a {@link UsageException}. If the input came from a file, the exception includes the position in that file.
- * The program then prints a one-sentence error and exits with code 2.
+ * <p>Invalid input causes a {@link UsageException}. If the input came from a file, the exception
+ * includes the position in that file. The program then prints a one-sentence error and exits with
+ * code 2.
  */
 package org.ackmark.bench.input;

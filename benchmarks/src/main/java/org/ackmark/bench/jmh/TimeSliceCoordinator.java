@@ -65,7 +65,8 @@ public final class TimeSliceCoordinator implements AutoCloseable {
 
   private static TimeSliceCoordinator openIn(Path parent) throws IOException {
     Path folder = Files.createTempDirectory(parent, "ackmark-turns-");
-    TimeSliceCoordinator table = new TimeSliceCoordinator(folder, ServerSocketChannel.open(StandardProtocolFamily.UNIX));
+    TimeSliceCoordinator table =
+        new TimeSliceCoordinator(folder, ServerSocketChannel.open(StandardProtocolFamily.UNIX));
     try {
       table.server.bind(UnixDomainSocketAddress.of(table.socket()));
       table.server.configureBlocking(false);

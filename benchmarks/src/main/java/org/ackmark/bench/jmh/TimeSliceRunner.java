@@ -38,7 +38,8 @@ final class TimeSliceRunner implements AutoCloseable {
 
   /** Connects to the table, and blocks until all JVMs are ready. */
   static TimeSliceRunner join(Path table) throws IOException {
-    TimeSliceRunner taker = new TimeSliceRunner(SocketChannel.open(UnixDomainSocketAddress.of(table)));
+    TimeSliceRunner taker =
+        new TimeSliceRunner(SocketChannel.open(UnixDomainSocketAddress.of(table)));
     taker.say(READY);
     String word = taker.words.readLine();
     if (!BEGIN.equals(word)) {

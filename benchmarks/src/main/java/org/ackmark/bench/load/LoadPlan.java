@@ -14,9 +14,9 @@ import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
+import org.ackmark.bench.replicas.ReplicaHosts;
 import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.bench.replicas.spec.Hosts;
-import org.ackmark.bench.replicas.ReplicaHosts;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.session.Disturbance;
 import org.ackmark.bench.session.SessionOptions;
@@ -130,7 +130,8 @@ public record LoadPlan(
   public static int maxInFlight(String option, Integer asked, ThreadKind threads) {
     if (threads == ThreadKind.EVENT_LOOP) {
       throw new UsageException(
-          "--threads event-loop is only for closed-loop benchmarks; use --threads callbacks, which also sends all records from one thread");
+          "--threads event-loop is only for closed-loop benchmarks; use --threads callbacks, which"
+              + " also sends all records from one thread");
     }
     boolean callbacks = threads == ThreadKind.CALLBACKS;
     int byDefault = callbacks ? 4096 : 64;
@@ -161,7 +162,8 @@ public record LoadPlan(
     overrides.forEach(LoadPlan::requireKnob);
     if (!foreignLogs.isEmpty() && !replication.isEmpty()) {
       throw new UsageException(
-          "a log given with --log can't be replicated; omit --quorum and the other replication options");
+          "a log given with --log can't be replicated; omit --quorum and the other replication"
+              + " options");
     }
     List<String> variants = names.stream().filter(name -> !foreignLogs.contains(name)).toList();
     List<LogSpec> subjects = new ArrayList<>();
@@ -195,7 +197,8 @@ public record LoadPlan(
     ReplicaHosts.require(replication, hosts);
     if (replication.filter(each -> each.fault() != Fault.NONE).isPresent()) {
       throw new UsageException(
-          "--fault can't be combined with load, which measures a steady state; use ackmark quorum run quorum-faults");
+          "--fault can't be combined with load, which measures a steady state; use ackmark quorum"
+              + " run quorum-faults");
     }
   }
 

@@ -155,7 +155,8 @@ final class LoadText {
       if (outcome.subject().replication().isPresent()) {
         add(
             Status.OK,
-            "syncs are counted on all replicas; I/O calls and segment switches are tracked only on the leader");
+            "syncs are counted on all replicas; I/O calls and segment switches are tracked only on"
+                + " the leader");
       }
       for (RateTrial trial : outcome.trials()) {
         addPlateaus(trial);
@@ -208,7 +209,8 @@ final class LoadText {
             trial,
             String.format(
                 Locale.ROOT,
-                "throughput dropped, so its mean is misleading: %,.0f/s for %.0f s, then %,.0f/s (burst credits or a write cache ran out)",
+                "throughput dropped, so its mean is misleading: %,.0f/s for %.0f s, then %,.0f/s"
+                    + " (burst credits or a write cache ran out)",
                 first,
                 trial.count("plateauChangeAtSeconds"),
                 second));
@@ -238,7 +240,8 @@ final class LoadText {
         add(
             trial,
             Quantities.number(Math.round(givenUp))
-                + " records were never sent; only their waiting time is counted, so response times are underestimated");
+                + " records were never sent; only their waiting time is counted, so response times"
+                + " are underestimated");
       }
       if (clamped > 0) {
         add(

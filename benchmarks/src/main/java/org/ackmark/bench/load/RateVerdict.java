@@ -44,7 +44,8 @@ record RateVerdict(long ratePerSecond, long offered, long acknowledged) {
   String reason() {
     return String.format(
         Locale.ROOT,
-        "missed its rate: %.1f %% of the scheduled records were acknowledged in time (%.0f %% required); the final backlog was %,d records, or %.2f s of load",
+        "missed its rate: %.1f %% of the scheduled records were acknowledged in time (%.0f %%"
+            + " required); the final backlog was %,d records, or %.2f s of load",
         100.0 * acknowledged / Math.max(1, offered),
         100.0 * (offered - allowed()) / Math.max(1, offered),
         behind(),

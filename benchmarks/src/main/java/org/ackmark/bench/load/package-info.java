@@ -10,6 +10,9 @@
  *                                                 MachineWatch, WatchedDisk ── Attribution
  * </pre>
  *
- * <p>The fixed schedule avoids coordinated omission (G. Tene, wrk2). A load generator that waits for each response sends nothing while the log is stalled, so the stall barely appears in its results. Here, every record that was due during the stall is counted, and its latency includes the time that it waited to be sent.
+ * <p>The fixed schedule avoids coordinated omission (G. Tene, wrk2). A load generator that waits
+ * for each response sends nothing while the log is stalled, so the stall barely appears in its
+ * results. Here, every record that was due during the stall is counted, and its latency includes
+ * the time that it waited to be sent.
  */
 package org.ackmark.bench.load;

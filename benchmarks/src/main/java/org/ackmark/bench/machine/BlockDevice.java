@@ -11,7 +11,8 @@ import org.ackmark.results.environment.Device;
  * A block device and its underlying devices, as described by sysfs.
  *
  * @param recorded the device properties that are stored with benchmark results
- * @param kind the device type, such as {@code virtio}, {@code scsi}, {@code partition}, {@code dm} or {@code loop}; {@code other} if the type is not recognised
+ * @param kind the device type, such as {@code virtio}, {@code scsi}, {@code partition}, {@code dm}
+ *     or {@code loop}; {@code other} if the type is not recognised
  * @param detail function of a stacked device, such as {@code crypt} or {@code raid1}
  * @param below the underlying devices; empty for a disk
  * @param counting the {@code /sys} directories with the request and flush counters: the device's

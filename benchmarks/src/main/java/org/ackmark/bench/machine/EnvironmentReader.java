@@ -117,7 +117,10 @@ public final class EnvironmentReader {
    * may hold secrets.
    */
   static List<String> arguments(List<String> all) {
-    return all.stream().filter(EnvironmentReader::changesCode).map(EnvironmentReader::withoutPath).toList();
+    return all.stream()
+        .filter(EnvironmentReader::changesCode)
+        .map(EnvironmentReader::withoutPath)
+        .toList();
   }
 
   private static boolean changesCode(String argument) {

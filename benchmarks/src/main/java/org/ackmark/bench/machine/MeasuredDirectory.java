@@ -14,8 +14,10 @@ import org.ackmark.results.environment.Device;
 /**
  * Describes the benchmark's data directory, its file system and the underlying block devices.
  *
- * @param mount the mount that contains the directory; absent if the kernel does not report the mount
- * @param device the underlying block device; absent in containers and on file systems without a block device
+ * @param mount the mount that contains the directory; absent if the kernel does not report the
+ *     mount
+ * @param device the underlying block device; absent in containers and on file systems without a
+ *     block device
  * @param options the effective mount options, including ext4 superblock defaults that the mount
  *     table omits
  * @param journal whether ext4 keeps a journal; absent for other file systems

@@ -8,7 +8,8 @@ import org.ackmark.wal.io.PosixDisk;
 /**
  * A mounted file system, parsed from one line of {@code /proc/self/mountinfo} (proc(5)).
  *
- * @param device the device number as {@code major:minor}; a major number of 0 does not refer to a block device
+ * @param device the device number as {@code major:minor}; a major number of 0 does not refer to a
+ *     block device
  * @param root the directory of the file system that forms the root of this mount
  * @param point the mount point
  * @param type type of the file system, such as {@code ext4}

@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.ackmark.bench.process.DirectoryTrees;
 
-/** Drops files from the kernel's page cache, as a reboot would. Does not require root privileges. Thread-safe. */
+/**
+ * Drops files from the kernel's page cache, as a reboot would. Does not require root privileges.
+ * Thread-safe.
+ */
 public final class PageCache {
   /** These live in memory, or have a cache of their own that mincore(2) does not see. */
   private static final Set<String> ALWAYS_CACHED = Set.of("tmpfs", "ramfs", "zfs");

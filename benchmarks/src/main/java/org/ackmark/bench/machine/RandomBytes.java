@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Supplies incompressible benchmark payloads as successive slices of a shared 16 MiB pool of random
  * bytes. Repeating one record would favour file systems, devices and logs that compress data.
- * Generating new random bytes for each record would take as long as a fast commit. Not thread-safe; use one
- * instance per writer.
+ * Generating new random bytes for each record would take as long as a fast commit. Not thread-safe;
+ * use one instance per writer.
  */
 public final class RandomBytes {
   /** The number of bytes after which the slices repeat. */

@@ -5,7 +5,8 @@ import org.ackmark.results.Cost;
 
 /**
  * Bytes written to the device and CPU time used: either one {@link UsageCounter} reading or the
- * difference between two readings. When two instances are added or subtracted, a value that is unknown in either instance is unknown in the result.
+ * difference between two readings. When two instances are added or subtracted, a value that is
+ * unknown in either instance is unknown in the result.
  *
  * @param deviceBytes bytes written to the block device
  * @param cpuNs CPU time, user and system

@@ -14,6 +14,7 @@
  * </pre>
  *
  * <p>To add a way of sending records, implement {@link org.ackmark.bench.measure.Load}. All
- * measured code must also run during the warm-up. Otherwise that code would be JIT-compiled during the measurement.
+ * measured code must also run during the warm-up. Otherwise that code would be JIT-compiled during
+ * the measurement.
  */
 package org.ackmark.bench.measure;

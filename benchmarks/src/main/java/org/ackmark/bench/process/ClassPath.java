@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 
 /**
  * Adds extra jars and directories to the class path of Ackmark and of every JVM that Ackmark
- * starts. This is needed because {@code java -jar} ignores both the {@code -cp} option and the {@code CLASSPATH} variable. Thread-safe.
+ * starts. This is needed because {@code java -jar} ignores both the {@code -cp} option and the
+ * {@code CLASSPATH} variable. Thread-safe.
  */
 public final class ClassPath {
   /** All code that builds the command line of another JVM reads this property, including JMH. */

@@ -18,8 +18,9 @@ import org.ackmark.bench.process.ToolException.Reason;
  * Runs an external program, such as git or mkfs, to completion with a timeout. The program's
  * standard input is empty. Not thread-safe.
  *
- * <p>The program and all its descendants are killed if the timeout expires, if the program prints too much output, or if the calling thread is interrupted. Orphaned processes are no longer descendants, so they are neither killed nor waited
- * for.
+ * <p>The program and all its descendants are killed if the timeout expires, if the program prints
+ * too much output, or if the calling thread is interrupted. Orphaned processes are no longer
+ * descendants, so they are neither killed nor waited for.
  */
 public final class Tool {
   /** Far more than any tool here prints; bounds the memory that a runaway tool can take. */

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.Fields;
-import org.ackmark.bench.input.SourceLocation;
 import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.input.SourceLocation;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Mapping;
@@ -95,7 +95,8 @@ public final class ProfileReader {
     }
   }
 
-  private static void requireNoCycle(List<ProfileSource> chain, ProfileSource base, SourceLocation place) {
+  private static void requireNoCycle(
+      List<ProfileSource> chain, ProfileSource base, SourceLocation place) {
     if (chain.contains(base)) {
       String cycle =
           Stream.concat(chain.stream(), Stream.of(base))

@@ -102,7 +102,8 @@ final class WorkloadFileReader {
             "blocks",
             Rule.constant(Blocks.class)
                 .demanding(
-                    are -> !mapped || are == Blocks.OVERWRITTEN, "must be 'overwritten' with msync"),
+                    are -> !mapped || are == Blocks.OVERWRITTEN,
+                    "must be 'overwritten' with msync"),
             Blocks.OVERWRITTEN);
     Rule<Long> writeBytes = Rule.between("1B", MAX_BYTES);
     if (sync == null) {

@@ -12,10 +12,10 @@ import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.PlacementOptions;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
-import org.ackmark.bench.replicas.spec.Placement;
-import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.ReplicaHosts;
 import org.ackmark.bench.replicas.Replicas;
+import org.ackmark.bench.replicas.spec.Placement;
+import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.quorum.check.BadHistoryException;
 import org.ackmark.quorum.check.History;
@@ -173,8 +173,7 @@ final class CheckCommand extends AckmarkCommand {
       }
     }
     long each = operations / (changes + 1) + 1;
-    try (FailoverStore store =
-        new FailoverStore(asked, options, folder, PosixDisk::new, each)) {
+    try (FailoverStore store = new FailoverStore(asked, options, folder, PosixDisk::new, each)) {
       return historyWithChanges(asked, workload, store);
     }
   }

@@ -1,11 +1,5 @@
 package org.ackmark.bench.quorum;
 
-import org.ackmark.bench.replicas.node.Closing;
-import org.ackmark.bench.replicas.Disks;
-import org.ackmark.bench.replicas.LocalNodes;
-import org.ackmark.bench.replicas.Replicas;
-import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.bench.replicas.node.ReplicaConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +15,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
+import org.ackmark.bench.replicas.Disks;
+import org.ackmark.bench.replicas.LocalNodes;
+import org.ackmark.bench.replicas.Replicas;
+import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.replicas.node.ReplicaConfig;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.log.DeposedException;
 import org.ackmark.quorum.log.LogCluster;

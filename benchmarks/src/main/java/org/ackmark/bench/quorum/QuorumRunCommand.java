@@ -6,7 +6,8 @@ import picocli.CommandLine.Command;
 @Command(
     name = RunCommand.NAME,
     description =
-        "Compare performance and data loss across replica counts (N), write quorums (W) and acknowledgement levels. Same as ackmark run, but the default profile is quorum.",
+        "Compare performance and data loss across replica counts (N), write quorums (W) and"
+            + " acknowledgement levels. Same as ackmark run, but the default profile is quorum.",
     exitCodeList = {
       "0:measured",
       "4:the environment checks (ackmark doctor) blocked the run",

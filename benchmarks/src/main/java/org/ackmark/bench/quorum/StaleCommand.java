@@ -14,11 +14,11 @@ import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
+import org.ackmark.bench.replicas.ReplicaHosts;
 import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.bench.replicas.spec.Link;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Protocol;
-import org.ackmark.bench.replicas.ReplicaHosts;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.results.json.JsonText;
@@ -32,7 +32,9 @@ import picocli.CommandLine.Option;
     name = "stale",
     description = {
       "Measure how often reads miss an acknowledged write.",
-      "A client writes to replicated registers and reads them a given time after the acknowledgement. The table shows the predicted and measured share of stale reads. If R + W > N, no read may miss the write."
+      "A client writes to replicated registers and reads them a given time after the"
+          + " acknowledgement. The table shows the predicted and measured share of stale reads. If"
+          + " R + W > N, no read may miss the write."
     },
     exitCodeList = {
       "0:measured",
@@ -46,7 +48,11 @@ import picocli.CommandLine.Option;
       "         ackmark quorum stale --lag 2ms --json",
       "         ackmark quorum stale --hosts hosts.yaml",
       "",
-      "The client is not a replica. Registers use last writer wins with a single writer, and no read repair. \"Predicted\" is computed from the replica timings measured at the next shorter and longer --after delays. \"Independent\" is the probabilistically bounded staleness (PBS) model, which assumes independent message delays. Both predictions use each replica's own clock to determine when a value became readable."
+      "The client is not a replica. Registers use last writer wins with a single writer, and no"
+          + " read repair. \"Predicted\" is computed from the replica timings measured at the next"
+          + " shorter and longer --after delays. \"Independent\" is the probabilistically bounded"
+          + " staleness (PBS) model, which assumes independent message delays. Both predictions use"
+          + " each replica's own clock to determine when a value became readable."
     })
 final class StaleCommand extends ResultCommand {
   private static final int DEFAULT_REPLICAS = 3;
@@ -60,7 +66,8 @@ final class StaleCommand extends ResultCommand {
       names = "--quorum",
       paramLabel = "N/R/W",
       description =
-          "Number of replicas, read quorum and write quorum (default: N/1/1, with N from --processes, --namespaces or --hosts, else 3).")
+          "Number of replicas, read quorum and write quorum (default: N/1/1, with N from"
+              + " --processes, --namespaces or --hosts, else 3).")
   private String quorum;
 
   @Option(
@@ -68,7 +75,8 @@ final class StaleCommand extends ResultCommand {
       paramLabel = "LEVEL",
       defaultValue = "synced",
       description =
-          "Level at which a replica acknowledges a write and makes it visible to reads: received, written or synced (default: ${DEFAULT-VALUE}).")
+          "Level at which a replica acknowledges a write and makes it visible to reads: received,"
+              + " written or synced (default: ${DEFAULT-VALUE}).")
   private Level level;
 
   @Option(
@@ -89,7 +97,8 @@ final class StaleCommand extends ResultCommand {
       split = ",",
       defaultValue = "0us,100us,300us,1ms,3ms,10ms",
       description =
-          "Begin reads this long after the acknowledgement; repeatable (default: ${DEFAULT-VALUE}).")
+          "Begin reads this long after the acknowledgement; repeatable (default:"
+              + " ${DEFAULT-VALUE}).")
   @Within(min = "0ns", max = "1s")
   private List<Long> afters = new ArrayList<>();
 

@@ -1,15 +1,5 @@
 package org.ackmark.bench.quorum;
 
-import org.ackmark.bench.replicas.spec.Hosts;
-import org.ackmark.bench.replicas.Nodes;
-import org.ackmark.bench.replicas.node.Closing;
-import org.ackmark.bench.replicas.ReplicaStarter;
-import org.ackmark.bench.replicas.Disks;
-import org.ackmark.bench.replicas.Replicas;
-import org.ackmark.bench.replicas.node.NodeException;
-import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.bench.replicas.node.StampMessage;
-import org.ackmark.bench.replicas.node.ReplicaConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -29,6 +19,16 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.ackmark.bench.machine.RandomBytes;
+import org.ackmark.bench.replicas.Disks;
+import org.ackmark.bench.replicas.Nodes;
+import org.ackmark.bench.replicas.ReplicaStarter;
+import org.ackmark.bench.replicas.Replicas;
+import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.replicas.node.NodeException;
+import org.ackmark.bench.replicas.node.ReplicaConfig;
+import org.ackmark.bench.replicas.node.StampMessage;
+import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.quorum.net.LocalTimer;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.Network;
@@ -87,7 +87,8 @@ final class StaleRegisters implements AutoCloseable {
     opened.push(timer);
     opened.push(nodes);
     openAll(
-        new ReplicaConfig(ReplicaConfig.Role.REGISTERS, options, replication.quorum().level(), false));
+        new ReplicaConfig(
+            ReplicaConfig.Role.REGISTERS, options, replication.quorum().level(), false));
     Network links = Replicas.emulated(replication.link(), nodes.network(), timer);
     NodeId first = nodes.elsewhere().getFirst();
     network = new TimedNetwork(lagNs == 0 ? links : new LaggingReplica(links, timer, first, lagNs));

@@ -1,13 +1,13 @@
 package org.ackmark.bench.quorum;
 
-import org.ackmark.bench.replicas.spec.Hosts;
-import org.ackmark.bench.replicas.spec.Replication;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.stats.BinomialShare;

@@ -1,11 +1,11 @@
 package org.ackmark.bench.quorum;
 
-import org.ackmark.bench.replicas.node.NodeException;
-import org.ackmark.bench.replicas.node.StampMessage;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.replicas.node.NodeException;
+import org.ackmark.bench.replicas.node.StampMessage;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;

@@ -1,8 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.node.ControlMessage;
-import org.ackmark.bench.replicas.node.SyncProbe;
-import org.ackmark.bench.replicas.node.NodeException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.ToLongFunction;
 import org.ackmark.bench.machine.RandomBytes;
+import org.ackmark.bench.replicas.node.ControlMessage;
+import org.ackmark.bench.replicas.node.NodeException;
+import org.ackmark.bench.replicas.node.SyncProbe;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
@@ -21,8 +21,9 @@ import org.ackmark.quorum.predict.OrderStatistic;
 import org.ackmark.quorum.predict.Times;
 
 /**
- * Predicts the latency of a replicated commit. To collect the data for the prediction, all replicas concurrently write and sync a payload
- * to a scratch file, bypassing their logs, and each replica's latency is recorded. Not thread-safe.
+ * Predicts the latency of a replicated commit. To collect the data for the prediction, all replicas
+ * concurrently write and sync a payload to a scratch file, bypassing their logs, and each replica's
+ * latency is recorded. Not thread-safe.
  */
 final class Forecaster {
   /** The first rounds are not measured, because their code is not compiled yet. */

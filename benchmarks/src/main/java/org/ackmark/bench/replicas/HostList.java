@@ -1,12 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.spec.Hosts;
-import org.ackmark.bench.replicas.node.ControlMessage;
-import org.ackmark.bench.replicas.node.Closing;
-import org.ackmark.bench.replicas.node.NodeException;
-import org.ackmark.bench.replicas.node.NodeServer;
-import org.ackmark.bench.replicas.node.NodeProcess;
-import org.ackmark.bench.replicas.node.Names;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -20,6 +13,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.process.DirectoryTrees;
+import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.replicas.node.ControlMessage;
+import org.ackmark.bench.replicas.node.Names;
+import org.ackmark.bench.replicas.node.NodeException;
+import org.ackmark.bench.replicas.node.NodeProcess;
+import org.ackmark.bench.replicas.node.NodeServer;
+import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Hosts.Host;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.tcp.Secret;

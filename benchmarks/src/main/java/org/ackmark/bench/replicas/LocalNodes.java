@@ -1,14 +1,14 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.node.RunningReplica;
-import org.ackmark.bench.replicas.node.Closing;
-import org.ackmark.bench.replicas.node.Names;
-import org.ackmark.bench.replicas.node.ReplicaConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.replicas.node.Names;
+import org.ackmark.bench.replicas.node.ReplicaConfig;
+import org.ackmark.bench.replicas.node.RunningReplica;
 import org.ackmark.quorum.net.LocalNetwork;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service;

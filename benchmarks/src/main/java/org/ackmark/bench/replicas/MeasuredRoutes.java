@@ -1,9 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.spec.Hosts;
-import org.ackmark.bench.replicas.node.ControlMessage;
-import org.ackmark.bench.replicas.spec.Route;
-import org.ackmark.bench.replicas.spec.Zones;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,6 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.ackmark.bench.replicas.node.ControlMessage;
+import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.replicas.spec.Route;
+import org.ackmark.bench.replicas.spec.Zones;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.results.Latency;
 import org.ackmark.results.ProbePoint;

@@ -1,7 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.node.ControlMessage;
-import org.ackmark.bench.replicas.node.EchoMessage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,6 +8,8 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.machine.RandomBytes;
+import org.ackmark.bench.replicas.node.ControlMessage;
+import org.ackmark.bench.replicas.node.EchoMessage;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.tcp.TcpNetwork;
 import org.ackmark.results.ProbePoint;

@@ -1,8 +1,8 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.node.ReplicaConfig;
 import java.io.IOException;
 import java.util.List;
+import org.ackmark.bench.replicas.node.ReplicaConfig;
 import org.ackmark.quorum.log.Workers;
 import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;

@@ -1,9 +1,9 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.spec.Fault;
 import java.io.IOException;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
+import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.quorum.net.NodeId;
 
 /**

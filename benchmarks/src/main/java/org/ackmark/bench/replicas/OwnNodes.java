@@ -1,7 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.node.Closing;
-import org.ackmark.bench.replicas.node.NodeProcess;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -9,6 +7,8 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.replicas.node.NodeProcess;
 import org.ackmark.quorum.net.NodeId;
 
 /**

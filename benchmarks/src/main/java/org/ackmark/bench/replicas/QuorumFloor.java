@@ -1,13 +1,13 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.node.ControlMessage;
-import org.ackmark.bench.replicas.node.SyncProbe;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.ackmark.bench.replicas.node.ControlMessage;
+import org.ackmark.bench.replicas.node.SyncProbe;
 
 /**
  * Measures a lower bound on the time needed to send a batch of records to all replicas and sync it

@@ -1,10 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.node.ControlMessage;
-import org.ackmark.bench.replicas.node.Closing;
-import org.ackmark.bench.replicas.node.NodeException;
-import org.ackmark.bench.replicas.node.NodeServer;
-import org.ackmark.bench.replicas.node.ReplicaConfig;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;
@@ -22,6 +17,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.ackmark.bench.machine.CompilerTime;
+import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.replicas.node.ControlMessage;
+import org.ackmark.bench.replicas.node.NodeException;
+import org.ackmark.bench.replicas.node.NodeServer;
+import org.ackmark.bench.replicas.node.ReplicaConfig;
 import org.ackmark.quorum.log.Workers;
 import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;

@@ -1,8 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.spec.Hosts;
-import org.ackmark.bench.replicas.spec.Placement;
-import org.ackmark.bench.replicas.spec.Replication;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +15,9 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.replicas.HostList.Described;
+import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.replicas.spec.Placement;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.files.RunDirectory;

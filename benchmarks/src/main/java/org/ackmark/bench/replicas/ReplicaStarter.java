@@ -1,15 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.spec.Hosts;
-import org.ackmark.bench.replicas.spec.Protocol;
-import org.ackmark.bench.replicas.spec.Link;
-import org.ackmark.bench.replicas.node.ReservedPort;
-import org.ackmark.bench.replicas.node.Namespace;
-import org.ackmark.bench.replicas.spec.Placement;
-import org.ackmark.bench.replicas.node.NodeServer;
-import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.bench.replicas.node.NodeProcess;
-import org.ackmark.bench.replicas.node.Names;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -17,6 +7,16 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SortedMap;
+import org.ackmark.bench.replicas.node.Names;
+import org.ackmark.bench.replicas.node.Namespace;
+import org.ackmark.bench.replicas.node.NodeProcess;
+import org.ackmark.bench.replicas.node.NodeServer;
+import org.ackmark.bench.replicas.node.ReservedPort;
+import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.replicas.spec.Link;
+import org.ackmark.bench.replicas.spec.Placement;
+import org.ackmark.bench.replicas.spec.Protocol;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.tcp.Secret;
 import org.ackmark.quorum.tcp.TcpOptions;
@@ -36,7 +36,8 @@ public final class ReplicaStarter {
    *
    * @param count number of nodes: the replicas, and the client if it is not one of them
    */
-  public static Nodes nodes(Replication replication, int count, Path directory, Disks disks, Hosts hosts)
+  public static Nodes nodes(
+      Replication replication, int count, Path directory, Disks disks, Hosts hosts)
       throws IOException, InterruptedException {
     if (replication.protocol() == Protocol.ETCD) { // its servers are not nodes of this program
       return new LocalNodes(1, directory, disks);

@@ -1,20 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.node.RunningReplica;
-import org.ackmark.bench.replicas.spec.Fault;
-import org.ackmark.bench.replicas.spec.Hosts;
-import org.ackmark.bench.replicas.node.Closing;
-import org.ackmark.bench.replicas.etcd.EtcdCluster;
-import org.ackmark.bench.replicas.spec.Protocol;
-import org.ackmark.bench.replicas.spec.Link;
-import org.ackmark.bench.replicas.node.RatisGroupConfig;
-import org.ackmark.bench.replicas.spec.Layout;
-import org.ackmark.bench.replicas.node.SyncProbe;
-import org.ackmark.bench.replicas.node.NodeException;
-import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.bench.replicas.etcd.EtcdProgram;
-import org.ackmark.bench.replicas.node.Names;
-import org.ackmark.bench.replicas.node.ReplicaConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,6 +12,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import org.ackmark.bench.machine.CompilerTime;
+import org.ackmark.bench.replicas.etcd.EtcdCluster;
+import org.ackmark.bench.replicas.etcd.EtcdProgram;
+import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.replicas.node.Names;
+import org.ackmark.bench.replicas.node.NodeException;
+import org.ackmark.bench.replicas.node.RatisGroupConfig;
+import org.ackmark.bench.replicas.node.ReplicaConfig;
+import org.ackmark.bench.replicas.node.RunningReplica;
+import org.ackmark.bench.replicas.node.SyncProbe;
+import org.ackmark.bench.replicas.spec.Fault;
+import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.replicas.spec.Layout;
+import org.ackmark.bench.replicas.spec.Link;
+import org.ackmark.bench.replicas.spec.Protocol;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.log.LogCluster;
 import org.ackmark.quorum.log.LogOptions;
@@ -286,14 +286,16 @@ public final class Replicas implements AutoCloseable {
     EtcdProgram program =
         EtcdProgram.installed().orElseThrow(() -> new NodeException(EtcdProgram.MISSING));
     etcd =
-        EtcdCluster.start(program, folders(directory, replication.quorum().n()), ELECTION_TIMEOUT, TIMEOUT);
+        EtcdCluster.start(
+            program, folders(directory, replication.quorum().n()), ELECTION_TIMEOUT, TIMEOUT);
     opened.push(etcd);
     return etcd.store();
   }
 
   /** Opens a store on Ratis, with the leader in this process like that of a log. */
   private KeyValue ratis() throws IOException, InterruptedException {
-    RatisGroupConfig group = RatisGroupConfig.onLoopback(nodes.all().size(), replication.ratis().sync());
+    RatisGroupConfig group =
+        RatisGroupConfig.onLoopback(nodes.all().size(), replication.ratis().sync());
     ReplicaConfig part =
         new ReplicaConfig(
             ReplicaConfig.Role.RATIS, options, replication.quorum().level(), false, group);
@@ -358,7 +360,8 @@ public final class Replicas implements AutoCloseable {
 
   private KeyValue registers() throws IOException, InterruptedException {
     openAll(
-        new ReplicaConfig(ReplicaConfig.Role.REGISTERS, options, replication.quorum().level(), false));
+        new ReplicaConfig(
+            ReplicaConfig.Role.REGISTERS, options, replication.quorum().level(), false));
     nodes.serve(own.service());
     Network counting =
         (from, to, request, listener) -> {

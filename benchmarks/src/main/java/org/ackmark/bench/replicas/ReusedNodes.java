@@ -1,10 +1,10 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.spec.Link;
-import org.ackmark.bench.replicas.node.Namespace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.ackmark.bench.replicas.node.Namespace;
+import org.ackmark.bench.replicas.spec.Link;
 
 /**
  * Caches replica node processes between measurements, so that their JIT-compiled code is reused.

@@ -1,11 +1,11 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.spec.Route;
-import org.ackmark.bench.replicas.spec.Layout;
-import org.ackmark.bench.replicas.node.NodeServer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.ackmark.bench.replicas.node.NodeServer;
+import org.ackmark.bench.replicas.spec.Layout;
+import org.ackmark.bench.replicas.spec.Route;
 import org.ackmark.quorum.net.Codec;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.MessageTooLargeException;

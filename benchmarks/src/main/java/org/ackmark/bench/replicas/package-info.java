@@ -9,10 +9,11 @@
  *   NicProbe, QuorumFloor                 measure raw network and sync latency
  * </pre>
  *
- * <p>The subpackage {@code spec} describes the replication settings, {@code node} hosts one replica, and {@code etcd} runs a cluster of etcd.
+ * <p>The subpackage {@code spec} describes the replication settings, {@code node} hosts one
+ * replica, and {@code etcd} runs a cluster of etcd.
  *
  * <p>A node is the process {@code ackmark quorum node}. A node serves any number of sessions, one
- * per measured log or store. The node does not configure its logs itself. The benchmark process sends it the log settings in
- * a {@code ControlMessage}.
+ * per measured log or store. The node does not configure its logs itself. The benchmark process
+ * sends it the log settings in a {@code ControlMessage}.
  */
 package org.ackmark.bench.replicas;

@@ -12,8 +12,8 @@ import org.ackmark.results.Observation;
 
 /**
  * Runs the two phases of {@code ackmark run}: performance measurements, then simulated power cuts.
- * The simulation runs last so that the JIT compilation and garbage collection that it causes can't disturb the measurements.
- * Not thread-safe; single use.
+ * The simulation runs last so that the JIT compilation and garbage collection that it causes can't
+ * disturb the measurements. Not thread-safe; single use.
  */
 final class CostAndLoss implements Experiment {
   private final RunPlan plan;

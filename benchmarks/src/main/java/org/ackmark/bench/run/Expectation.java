@@ -29,7 +29,9 @@ final class Expectation {
         .orElseGet(() ->
             String.format(
                 Locale.ROOT,
-                "measurement noise is not calibrated for this machine, profile and method, so changes of up to %.0f %% are treated as no change; ackmark calibrate measures the smallest detectable change",
+                "measurement noise is not calibrated for this machine, profile and method, so"
+                    + " changes of up to %.0f %% are treated as no change; ackmark calibrate"
+                    + " measures the smallest detectable change",
                 Margin.DEFAULT.percent()));
   }
 
@@ -45,7 +47,8 @@ final class Expectation {
             .collect(Collectors.joining(", "));
     return String.format(
         Locale.ROOT,
-        "calibrated on %s: with %d measurement blocks, the smallest change that is detected with %.0f %% probability is: %s",
+        "calibrated on %s: with %d measurement blocks, the smallest change that is detected with"
+            + " %.0f %% probability is: %s",
         calibration.takenAt().atZone(ZoneOffset.UTC).toLocalDate(),
         blocks,
         100 * Rules.STANDARD.power(),

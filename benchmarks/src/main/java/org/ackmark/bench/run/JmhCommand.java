@@ -6,7 +6,9 @@ import org.openjdk.jmh.Main;
 import picocli.CommandLine.Command;
 
 /**
- * The {@code ackmark jmh} command, which exposes JMH's own command line. This class exists only so that the command appears in the help. Ackmark's entry point passes the command's arguments directly to JMH, without parsing them.
+ * The {@code ackmark jmh} command, which exposes JMH's own command line. This class exists only so
+ * that the command appears in the help. Ackmark's entry point passes the command's arguments
+ * directly to JMH, without parsing them.
  */
 @Command(
     name = "jmh",

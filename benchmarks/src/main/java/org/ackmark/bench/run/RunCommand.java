@@ -34,9 +34,9 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.systems.MeasuredSystems;
+import org.ackmark.results.systems.SystemsTable;
 import org.ackmark.results.table.OpenLoadTable;
 import org.ackmark.results.table.ResultTable;
-import org.ackmark.results.systems.SystemsTable;
 import org.ackmark.results.table.WorkingVariants;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -78,21 +78,28 @@ public class RunCommand extends RecordingCommand {
       arity = "0..1",
       paramLabel = "PROFILE",
       description =
-          "Profile to run: smoke, quick, gate, peers (third-party logs), quorum, quorum-peers (compared with Apache Ratis and etcd), quorum-ratis, quorum-faults, quorum-hedging, quorum-zones, standard, full, quorum-full, or a YAML file (default: quick; quorum for ackmark quorum run; quorum-ratis with --engine).")
+          "Profile to run: smoke, quick, gate, peers (third-party logs), quorum, quorum-peers"
+              + " (compared with Apache Ratis and etcd), quorum-ratis, quorum-faults,"
+              + " quorum-hedging, quorum-zones, standard, full, quorum-full, or a YAML file"
+              + " (default: quick; quorum for ackmark quorum run; quorum-ratis with --engine).")
   private String profile;
 
   @Option(
       names = "--against",
       paramLabel = "JAR|REF",
       description =
-          "Also measure another build, alternating with this one. Specify an ackmark.jar, or a Git commit, tag or branch. The other build is measured twice, to estimate measurement noise.")
+          "Also measure another build, alternating with this one. Specify an ackmark.jar, or a Git"
+              + " commit, tag or branch. The other build is measured twice, to estimate measurement"
+              + " noise.")
   private String against;
 
   @Option(
       names = "--handicap",
       paramLabel = "NAME:HANDICAP",
       description =
-          "Also measure a deliberately slowed copy of this build, to test whether the comparison detects the slowdown: slow:syncDelay=40us spins after each sync, slow:appendCopy=4KiB copies an extra 4KiB per record; repeatable.")
+          "Also measure a deliberately slowed copy of this build, to test whether the comparison"
+              + " detects the slowdown: slow:syncDelay=40us spins after each sync,"
+              + " slow:appendCopy=4KiB copies an extra 4KiB per record; repeatable.")
   private List<String> handicaps = new ArrayList<>();
 
   @Option(
@@ -252,7 +259,8 @@ public class RunCommand extends RecordingCommand {
     RunCommand stopped = stopped(RunCommand.class);
     if (LoadPlan.isLoad(resumedRun())) {
       throw new UsageException(
-          "the open-loop phase of a comparison with third-party logs can't be resumed; repeat the whole run");
+          "the open-loop phase of a comparison with third-party logs can't be resumed; repeat the"
+              + " whole run");
     }
     stopped.profile = profile == null ? stopped.profile : profile;
     stopped.doctor.add(doctor);

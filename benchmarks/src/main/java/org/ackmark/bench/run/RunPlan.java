@@ -136,7 +136,9 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
         .distinct()
         .forEach(why -> notes.add("skipped: " + why));
     if (profile.openLoadPercent() > 0 && rivals().isEmpty()) {
-      notes.add("the open-loop test is skipped: its rate is derived from a third-party log, and this run has none");
+      notes.add(
+          "the open-loop test is skipped: its rate is derived from a third-party log, and this run"
+              + " has none");
     }
     return notes;
   }

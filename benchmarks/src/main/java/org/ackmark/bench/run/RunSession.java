@@ -87,7 +87,9 @@ final class RunSession implements Experiment {
     if (hosts.compatible()) {
       console
           .notes()
-          .println("for a fair comparison with an older build, all builds are measured with a fixed warm-up and identical records");
+          .println(
+              "for a fair comparison with an older build, all builds are measured with a fixed"
+                  + " warm-up and identical records");
     }
     return hosts.arms();
   }

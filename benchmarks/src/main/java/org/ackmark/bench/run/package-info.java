@@ -28,6 +28,8 @@
  *     Section, Cells, Grid            print the row of the table
  * </pre>
  *
- * <p>Each measurement, called an observation, is one run of JMH in a newly forked or a reused JVM ({@code JvmReuse}). When several Ackmark builds are compared, their JVMs are alive at the same time and take turns in short time slices.
+ * <p>Each measurement, called an observation, is one run of JMH in a newly forked or a reused JVM
+ * ({@code JvmReuse}). When several Ackmark builds are compared, their JVMs are alive at the same
+ * time and take turns in short time slices.
  */
 package org.ackmark.bench.run;

@@ -21,7 +21,8 @@ import org.ackmark.results.Quartiles;
  * differ from the run's median by a minimum amount:
  *
  * <ul>
- *   <li>30 % for the disk latency just before or after the measurement, which is compared on a logarithmic scale;
+ *   <li>30 % for the disk latency just before or after the measurement, which is compared on a
+ *       logarithmic scale;
  *   <li>5 percentage points for the share of CPU time that the benchmark lost to other processes;
  *   <li>20 for the number of syncs that other processes made per 100 syncs of the log.
  * </ul>
@@ -106,7 +107,8 @@ public final class UsualConditions {
     if (!diskNs(conditions).allMatch(ns -> disk.holds(Math.log(ns)))) {
       return String.format(
           Locale.ROOT,
-          "the disk did %,.0f syncs/s before the measurement and %,.0f after; %,.0f to %,.0f is typical in this run",
+          "the disk did %,.0f syncs/s before the measurement and %,.0f after; %,.0f to %,.0f is"
+              + " typical in this run",
           1e9 / conditions.diskBeforeP50Ns(),
           1e9 / conditions.diskAfterP50Ns(),
           1e9 / Math.exp(disk.max),
@@ -116,7 +118,8 @@ public final class UsualConditions {
     if (lost != null && !lostCpu.holds(lost)) {
       return String.format(
           Locale.ROOT,
-          "%.0f %% of the requested CPU time went to other processes; up to %.0f %% is typical in this run",
+          "%.0f %% of the requested CPU time went to other processes; up to %.0f %% is typical in"
+              + " this run",
           lost,
           lostCpu.max);
     }
@@ -124,7 +127,8 @@ public final class UsualConditions {
     if (others.isPresent() && others.getAsDouble() > foreign.max) {
       return String.format(
           Locale.ROOT,
-          "other processes used the disk: %,.0f syncs per 100 log syncs; up to %,.0f is typical in this run",
+          "other processes used the disk: %,.0f syncs per 100 log syncs; up to %,.0f is typical in"
+              + " this run",
           others.getAsDouble(),
           foreign.max);
     }

@@ -69,7 +69,8 @@ final class CodeVersion {
         return hash(files.getPath("/" + folder));
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("the class files that accompany " + one.getName() + " can't be read", e);
+      throw new UncheckedIOException(
+          "the class files that accompany " + one.getName() + " can't be read", e);
     } catch (URISyntaxException e) {
       throw new IllegalStateException(one.getName() + " was not loaded from a file", e);
     }

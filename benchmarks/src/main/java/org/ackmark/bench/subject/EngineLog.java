@@ -77,7 +77,12 @@ record EngineLog(Replication group) implements LogSpec {
   }
 
   private static Parameters knobs(EtcdProgram etcd) {
-    return Parameters.of(Map.of(ThirdPartyComparison.VERSION, version(etcd), ThirdPartyComparison.SETTINGS, EtcdProgram.QUOTA));
+    return Parameters.of(
+        Map.of(
+            ThirdPartyComparison.VERSION,
+            version(etcd),
+            ThirdPartyComparison.SETTINGS,
+            EtcdProgram.QUOTA));
   }
 
   /** A program that does not run fails its own observations, and must not end the whole run. */

@@ -66,7 +66,8 @@ record PluginLog(LogProvider plugin) implements LogSpec {
 
   @Override
   public Parameters knobs() {
-    Map<String, Object> stated = new TreeMap<>(Map.of(ThirdPartyComparison.RIVAL, !plugin.isControl()));
+    Map<String, Object> stated =
+        new TreeMap<>(Map.of(ThirdPartyComparison.RIVAL, !plugin.isControl()));
     plugin.version().ifPresent(text -> stated.put(ThirdPartyComparison.VERSION, text));
     plugin.settings().ifPresent(text -> stated.put(ThirdPartyComparison.SETTINGS, text));
     plugin.adapterWork().ifPresent(text -> stated.put(ThirdPartyComparison.ADAPTER_WORK, text));

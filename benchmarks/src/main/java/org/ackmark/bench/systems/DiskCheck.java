@@ -68,7 +68,8 @@ final class DiskCheck {
                     pattern, new Probe(directory, plan(totalNs)).run(progress), directory),
                 directory,
                 findings);
-    return result.withLimit(new BottleneckTrial(directory).run(BottleneckTrial.plan(pattern, totalNs)));
+    return result.withLimit(
+        new BottleneckTrial(directory).run(BottleneckTrial.plan(pattern, totalNs)));
   }
 
   /**
@@ -185,7 +186,8 @@ final class DiskCheck {
                     .formatted(alone.latency().percentilesSkipped())
                 : String.format(
                     Locale.ROOT,
-                    "measurement rounds differ by %.0f %%, and the result is too close to the requirement to decide",
+                    "measurement rounds differ by %.0f %%, and the result is too close to the"
+                        + " requirement to decide",
                     carried.driftPercent()));
   }
 

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.EnvironmentReader;
+import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.answer.CandidateLog;
@@ -39,7 +39,8 @@ record LocalCosts(Path runs, Environment here) {
   LocalCosts(Path runs, Path directory) {
     this(
         runs,
-        EnvironmentReader.read(KernelFiles.live(), List.of(directory.toAbsolutePath()), Instant.now()));
+        EnvironmentReader.read(
+            KernelFiles.live(), List.of(directory.toAbsolutePath()), Instant.now()));
   }
 
   /** Returns the measured variants by name. Blocks while it reads stored runs. */

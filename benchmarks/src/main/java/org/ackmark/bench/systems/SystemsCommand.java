@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.bench.command.DirectoryOption;
 import org.ackmark.bench.command.ExitCode;
-import org.ackmark.bench.command.ThirdPartyLogOptions;
 import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.ResultCommand;
+import org.ackmark.bench.command.ThirdPartyLogOptions;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.UsageException;
@@ -42,8 +42,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "systems",
     description = {
-      "Show measured performance and data loss for the durability settings of PostgreSQL, SQLite, Redis and others.",
-      "Data loss is measured in power-loss and disk-fault tests, and shown next to the documented limit."
+      "Show measured performance and data loss for the durability settings of PostgreSQL, SQLite,"
+          + " Redis and others.",
+      "Data loss is measured in power-loss and disk-fault tests, and shown next to the documented"
+          + " limit."
     },
     exitCodeList = {
       "0:success",
@@ -80,13 +82,15 @@ public final class SystemsCommand extends ResultCommand {
       names = "--measure",
       paramLabel = "TIME",
       description =
-          "Before showing results, spend about this long on crash tests that have not run yet. Requires root, and takes a few minutes per setting and file system.")
+          "Before showing results, spend about this long on crash tests that have not run yet."
+              + " Requires root, and takes a few minutes per setting and file system.")
   @Within(min = "1s", max = "8760h")
   private Long measureNs;
 
   @Option(
       names = "--cost",
-      description = "Before showing results, benchmark the unmeasured settings in --dir (3 s each).")
+      description =
+          "Before showing results, benchmark the unmeasured settings in --dir (3 s each).")
   private boolean cost;
 
   @Option(
@@ -106,7 +110,8 @@ public final class SystemsCommand extends ResultCommand {
       split = ",",
       paramLabel = "CLASS",
       description =
-          "With --measure, the failures to test: power, or the disk faults full, eio and stall (default: power).")
+          "With --measure, the failures to test: power, or the disk faults full, eio and stall"
+              + " (default: power).")
   private List<CrashClass> classes = new ArrayList<>();
 
   @Option(
@@ -120,7 +125,8 @@ public final class SystemsCommand extends ResultCommand {
       names = "--out",
       paramLabel = "DIR",
       description =
-          "Results directory (default: results/runs/systems in the checkout). Without --out, the results bundled with Ackmark are also shown.")
+          "Results directory (default: results/runs/systems in the checkout). Without --out, the"
+              + " results bundled with Ackmark are also shown.")
   private Path out;
 
   @Override

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.EnvironmentReader;
+import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.session.RunConsole;
@@ -137,7 +137,8 @@ final class SystemsMeasurement {
     return true;
   }
 
-  private boolean losses(CrashClass crashClass, FileSystemType type, RunPriority urgency, long endNs)
+  private boolean losses(
+      CrashClass crashClass, FileSystemType type, RunPriority urgency, long endNs)
       throws IOException, InterruptedException {
     String kernel = here.kernel().name() + " " + here.kernel().release();
     while (System.nanoTime() - endNs < 0) {

@@ -166,7 +166,9 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
 
   private static String groupCommit(Grouped grouped) {
     Long p50Ns = grouped.writeAndSync().p50Ns();
-    return ("With group commit and enough clients, a program adapts to a slower disk by using fewer, larger syncs, at higher commit latency. With %s syncs merged into one (%s%s), this disk sustains %s times the workload.")
+    return ("With group commit and enough clients, a program adapts to a slower disk by using"
+            + " fewer, larger syncs, at higher commit latency. With %s syncs merged into one"
+            + " (%s%s), this disk sustains %s times the workload.")
         .formatted(
             grouped.factor(),
             Quantities.size(grouped.bytesPerSync()),

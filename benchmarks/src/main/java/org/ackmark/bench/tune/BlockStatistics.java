@@ -52,7 +52,8 @@ final class BlockStatistics {
     return missed.low() > HALF ? Outcome.NOT_MET : Outcome.INCONCLUSIVE;
   }
 
-  private static double[] values(List<LoadTestResult> blocks, ToDoubleFunction<LoadTestResult> value) {
+  private static double[] values(
+      List<LoadTestResult> blocks, ToDoubleFunction<LoadTestResult> value) {
     return blocks.stream().mapToDouble(value).toArray();
   }
 }

@@ -40,7 +40,8 @@ final class ConfirmedBounds {
 
   private static Slo.Term raised(Slo.Term term, VerifiedSetting setting) {
     long worstNs =
-        Stream.concat(PooledLatency.measured(setting.loads()).stream(), setting.sharedStalls().stream())
+        Stream.concat(
+                PooledLatency.measured(setting.loads()).stream(), setting.sharedStalls().stream())
             .mapToLong(load -> load.ns(term.statistic()))
             .max()
             .orElse(0);

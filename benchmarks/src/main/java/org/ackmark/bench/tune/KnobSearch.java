@@ -15,7 +15,8 @@ import org.ackmark.wal.Level;
  * thread-safe; single use.
  *
  * <ol>
- *   <li>Tests the most promising log variant with parameter values that span several orders of magnitude.
+ *   <li>Tests the most promising log variant with parameter values that span several orders of
+ *       magnitude.
  *   <li>Tries the other log variants with the best parameter values found so far.
  *   <li>Bisects the parameter ranges around the best configuration, and retests the top candidates,
  *       until results stop improving or time runs out.

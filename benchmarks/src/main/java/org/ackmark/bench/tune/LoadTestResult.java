@@ -39,7 +39,8 @@ record LoadTestResult(
   private static final int STALL_FACTOR = 4;
 
   /** Creates a load without interference and without a histogram. */
-  LoadTestResult(int number, long ratePerSecond, Latency response, String problem, boolean disturbed) {
+  LoadTestResult(
+      int number, long ratePerSecond, Latency response, String problem, boolean disturbed) {
     this(number, ratePerSecond, response, problem, disturbed, null, null);
   }
 
@@ -92,7 +93,8 @@ record LoadTestResult(
   LoadTestResult under(Slo looser) {
     return !failed()
             && isAllowedStall((double) ns(Slo.Statistic.MAX), response, Optional.of(looser))
-        ? new LoadTestResult(number, ratePerSecond, response, null, disturbed, interference, histogram)
+        ? new LoadTestResult(
+            number, ratePerSecond, response, null, disturbed, interference, histogram)
         : this;
   }
 

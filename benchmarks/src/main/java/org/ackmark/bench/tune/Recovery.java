@@ -72,7 +72,8 @@ record Recovery(long withinNs, double bytesPerSecond, int recordBytes, boolean c
             .formatted(Quantities.size((long) bytes), Quantities.exactTime(withinNs))
         + (cold
             ? " (measured with a cold page cache)"
-            : ", if the disk is as fast as cached reads (the log could not be evicted from the page cache)")
+            : ", if the disk is as fast as cached reads (the log could not be evicted from the page"
+                + " cache)")
         + ". At %s/s the log grows by that amount in %s, so take a snapshot at least that often."
             .formatted(Quantities.number(ratePerSecond), Quantities.time(seconds * 1e9));
   }

@@ -158,7 +158,8 @@ record SearchSpace(Requirement requirement, Candidates.Facts facts, List<Candida
     }
     if ((knob == SearchKnob.DELAY || knob == SearchKnob.IN_FLIGHT) && isSparse()) {
       return Optional.of(
-          "commits rarely overlap at this rate, because a sync takes only " + Quantities.time(facts.syncNs()));
+          "commits rarely overlap at this rate, because a sync takes only "
+              + Quantities.time(facts.syncNs()));
     }
     return knob == SearchKnob.PREALLOCATION && facts.overwritesInPlace()
         ? Optional.of("recycled segments need no metadata writes on this file system")

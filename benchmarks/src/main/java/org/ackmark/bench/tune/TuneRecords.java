@@ -279,7 +279,8 @@ final class TuneRecords {
           .formatted(best.disturbed(), made);
     }
     Optional<Slo.Term> open =
-        best.tightest().filter(term -> BlockStatistics.outcome(best.blocks(), term) == Outcome.INCONCLUSIVE);
+        best.tightest()
+            .filter(term -> BlockStatistics.outcome(best.blocks(), term) == Outcome.INCONCLUSIVE);
     long blocks = open.map(term -> neededBlocks(best, term)).orElse(2L * best.blocks().size());
     if (blocks > MAX_BLOCKS) {
       return "The result is too close to the latency limit for a verdict. Adjust --slo slightly.";

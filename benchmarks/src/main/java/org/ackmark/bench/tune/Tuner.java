@@ -10,7 +10,9 @@ import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.tune.SettingTrials.Stage;
 
 /**
- * Finds a log configuration that meets the user's requirement. It searches with short load tests, and then verifies the two best configurations with further tests. It accesses logs, the disk and the clock only through {@link TimedTrials}. Not thread-safe; single use.
+ * Finds a log configuration that meets the user's requirement. It searches with short load tests,
+ * and then verifies the two best configurations with further tests. It accesses logs, the disk and
+ * the clock only through {@link TimedTrials}. Not thread-safe; single use.
  */
 final class Tuner {
   /** Among settings that differ by less than this factor, the one nearest the defaults wins. */

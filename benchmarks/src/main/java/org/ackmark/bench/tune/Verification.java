@@ -130,7 +130,8 @@ final class Verification {
                     (double) block.get(favourite.finalist()).p99Ns()
                         / block.get(rival.finalist()).p99Ns()))
             .toArray();
-    return SignedRank.centerInterval(logRatios, BlockStatistics.CONFIDENCE).high() > Math.log(TOLERANCE);
+    return SignedRank.centerInterval(logRatios, BlockStatistics.CONFIDENCE).high()
+        > Math.log(TOLERANCE);
   }
 
   /**
@@ -169,7 +170,8 @@ final class Verification {
     return verified.stream().map(each -> SharedStalls.addedTo(each, verified)).toList();
   }
 
-  private static List<LoadTestResult> loads(Finalist finalist, List<Map<Finalist, LoadTestResult>> from) {
+  private static List<LoadTestResult> loads(
+      Finalist finalist, List<Map<Finalist, LoadTestResult>> from) {
     return from.stream().map(block -> block.get(finalist)).filter(Objects::nonNull).toList();
   }
 }

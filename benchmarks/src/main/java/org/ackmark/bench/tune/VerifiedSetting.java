@@ -102,8 +102,8 @@ record VerifiedSetting(
     }
     double share =
         terms()
-            .mapToDouble(
-                term -> (double) BlockStatistics.centerNs(blocks, term.statistic()) / term.limitNs())
+            .mapToDouble(term ->
+                (double) BlockStatistics.centerNs(blocks, term.statistic()) / term.limitNs())
             .max()
             .orElse(0);
     return outcome() == Outcome.MET
@@ -141,7 +141,9 @@ record VerifiedSetting(
     List<LoadTestResult> measured = PooledLatency.measured(blocks);
     return measured.isEmpty()
         ? Long.MAX_VALUE
-        : Math.max(BlockStatistics.centerNs(measured, statistic), PooledLatency.ns(counted(statistic), statistic));
+        : Math.max(
+            BlockStatistics.centerNs(measured, statistic),
+            PooledLatency.ns(counted(statistic), statistic));
   }
 
   /**

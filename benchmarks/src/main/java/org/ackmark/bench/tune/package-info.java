@@ -18,8 +18,9 @@
  *   TuneSession               runs these steps and saves the results (LoadTrials, LossCheck)
  * </pre>
  *
- * <p>A configuration can do well in short tests by chance (see TUNA, EuroSys 2025). The verdict therefore
- * comes only from a separate verification, which retests the best configurations on new files and in alternating order. The
- * tuner does not access logs, disks or clocks directly, so tests can simulate them.
+ * <p>A configuration can do well in short tests by chance (see TUNA, EuroSys 2025). The verdict
+ * therefore comes only from a separate verification, which retests the best configurations on new
+ * files and in alternating order. The tuner does not access logs, disks or clocks directly, so
+ * tests can simulate them.
  */
 package org.ackmark.bench.tune;

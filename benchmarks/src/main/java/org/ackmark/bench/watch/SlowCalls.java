@@ -7,7 +7,8 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.results.watch.SlowCall.Waited;
 
 /**
- * Retains the slowest traced system calls. One stall delays many calls, so calls that are close together in time are treated as a group, and only the slowest call of each group is retained.
+ * Retains the slowest traced system calls. One stall delays many calls, so calls that are close
+ * together in time are treated as a group, and only the slowest call of each group is retained.
  */
 final class SlowCalls {
   static final int MAX_CALLS = 10;

@@ -8,7 +8,9 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.results.watch.SyncMethod;
 
 /**
- * Measures how long the data that a traced program writes remains unsynced. Each write is tracked until its file is synced or deleted. The elapsed time is then added to the statistics for the file's group of similarly named files ({@link Family}).
+ * Measures how long the data that a traced program writes remains unsynced. Each write is tracked
+ * until its file is synced or deleted. The elapsed time is then added to the statistics for the
+ * file's group of similarly named files ({@link Family}).
  */
 final class UnsyncedFiles {
   static final int MAX_FILES = 20_000;

@@ -11,11 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.wal.Variant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("quick")
 class AckmarkIT {
   @ParameterizedTest
   @ValueSource(strings = {"run", "doctor", "probe", "dump"})

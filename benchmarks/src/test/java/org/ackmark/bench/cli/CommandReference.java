@@ -1,14 +1,13 @@
 package org.ackmark.bench.cli;
 
-import org.ackmark.bench.command.OptionGroup;
-import java.util.StringJoiner;
 import java.util.HashMap;
-import java.util.Map;
 import java.util.LinkedHashMap;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ackmark.bench.command.OptionGroup;
 import org.ackmark.results.text.Wrapping;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -58,7 +57,7 @@ final class CommandReference {
     StringBuilder text = new StringBuilder("\n## " + command.qualifiedName() + "\n\n");
     text.append(prose(command.usageMessage().description())).append('\n');
     text.append(arguments(command));
- String footer =
+    String footer =
         Stream.concat(Stream.of(command.usageMessage().footer()), exitCodes(command))
             .flatMap(CommandReference::wrapped)
             .collect(Collectors.joining("\n"))
@@ -69,13 +68,16 @@ final class CommandReference {
   private String arguments(CommandSpec command) {
     StringBuilder rows = new StringBuilder();
     Map<String, StringJoiner> repeated = new LinkedHashMap<>();
-    for (ArgSpec argument : Stream.<ArgSpec>concat(command.positionalParameters().stream(), options(command)).toList()) {
+    for (ArgSpec argument :
+        Stream.<ArgSpec>concat(command.positionalParameters().stream(), options(command))
+            .toList()) {
       String row = "| `" + name(argument) + "` | " + prose(argument.description()) + " |\n";
       CommandSpec first = firstUse.putIfAbsent(row, command);
       if (first == null) {
         rows.append(row);
       } else {
-        String name = argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
+        String name =
+            argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
         repeated.computeIfAbsent(link(first), _ -> new StringJoiner(", ")).add("`" + name + "`");
       }
     }
@@ -94,9 +96,9 @@ final class CommandReference {
   }
 
   private static Stream<OptionSpec> options(CommandSpec command) {
-    return OptionGroup.of(command).stream().flatMap(group -> group.options().stream())
-        .filter(option -> !IN_EVERY_COMMAND.contains(option.longestName()))
-        ;
+    return OptionGroup.of(command).stream()
+        .flatMap(group -> group.options().stream())
+        .filter(option -> !IN_EVERY_COMMAND.contains(option.longestName()));
   }
 
   private static String name(ArgSpec argument) {

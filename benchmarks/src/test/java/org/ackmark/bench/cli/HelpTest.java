@@ -1,8 +1,5 @@
 package org.ackmark.bench.cli;
 
-import org.ackmark.bench.command.OptionGroup;
-import picocli.CommandLine.Model.OptionSpec;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,12 +10,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.command.CommandLines;
 import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.OptionGroup;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.wal.Variant;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** Checks the layout and the wording rules of every command's help. */
 class HelpTest {
@@ -44,7 +43,8 @@ class HelpTest {
   @Test
   void shouldNotMixReplicaOptionsWithTheUsualOnes() {
     String help = Invocation.of("run", "--help").out();
-    assertTrue(help.matches("(?s).*\nOptions:\n  --variant .*\n\nReplication:\n  --quorum .*"), help);
+    assertTrue(
+        help.matches("(?s).*\nOptions:\n  --variant .*\n\nReplication:\n  --quorum .*"), help);
   }
 
   @Test
@@ -54,7 +54,8 @@ class HelpTest {
       assertEquals(
           names(line.getCommandSpec().options().stream().filter(option -> !option.hidden())),
           names(groups.stream().flatMap(group -> group.options().stream())));
-      groups.forEach(group -> assertTrue(group.options().size() <= 10, line.getCommandName() + ": " + group.heading()));
+      groups.forEach(group ->
+          assertTrue(group.options().size() <= 10, line.getCommandName() + ": " + group.heading()));
     }
   }
 

@@ -55,8 +55,8 @@ class WorkloadOptionTest {
       value = {
         "load              | is 17 MiB, but the maximum record size is 16 MiB; specify"
             + " --record-bytes",
-        "check etcd        | leave out the system",
-        "check --rate 1k/s | leave out --rate",
+        "check etcd        | remove the system",
+        "check --rate 1k/s | remove --rate",
       })
   void shouldRefuseWhatDoesNotFitTheFile(String command, String sentence) throws IOException {
     Invocation refused = with(command, "1/s", "17MiB");

@@ -11,6 +11,7 @@ import org.ackmark.bench.floor.FioReport.FioComparison;
 import org.ackmark.bench.machine.probe.BuildDirectory;
 import org.ackmark.results.Quartiles;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FioCheckTest {
@@ -85,6 +86,7 @@ class FioCheckTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldCompareWithFioWhereItIsInstalled() throws IOException {
     try (BuildDirectory directory = new BuildDirectory()) {
       FioReport report = FioCheck.run(directory.path(), 20, 1);

@@ -14,6 +14,7 @@ import java.util.List;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.run.DiskFolder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LoadCommandIT {
@@ -27,6 +28,7 @@ class LoadCommandIT {
   }
 
   @Test
+  @Tag("quick")
   void shouldEndWithOneWhereNoRateMeetsTheObjective() throws IOException {
     try (DiskFolder folder = new DiskFolder()) {
       Invocation invocation =

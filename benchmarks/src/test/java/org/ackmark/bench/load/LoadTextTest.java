@@ -175,7 +175,7 @@ class LoadTextTest {
             trial(20_000, 100_000, slow, List.of()),
             missed);
     assertTrue(text.contains("Bottleneck at 20,000/s (also at 10,000): a paused machine."), text);
-    assertTrue(text.contains("waited for: paused machine 93, device 7."), text);
+    assertTrue(text.contains("14.0 ms or more: paused machine 93, device 7."), text);
     assertEquals(Limit.Cause.SYNC_TIME, missed.observation().limit().cause());
   }
 

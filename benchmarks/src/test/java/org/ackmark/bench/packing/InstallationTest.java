@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.BuildStep;
 import org.ackmark.bench.process.DirectoryTrees;
@@ -69,8 +70,8 @@ class InstallationTest {
   void shouldRemoveWhatItInstalledAndNothingElse() throws Exception {
     installation.install(archive("1"));
     Path other = Files.writeString(installation.command().resolveSibling("other"), "");
-
-    installation.remove();
+    Invocation removal = Invocation.of("package", "--remove", installation.prefix().toString());
+    assertEquals(0, removal.code(), removal::toString);
 
     assertFalse(Files.exists(installation.command()));
     assertFalse(Files.exists(installation.prefix().resolve("lib/ackmark")));

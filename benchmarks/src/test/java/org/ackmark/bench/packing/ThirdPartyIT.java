@@ -1,16 +1,20 @@
 package org.ackmark.bench.packing;
 
-import java.util.jar.JarFile;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.io.IOException;
-import java.util.List;
-import org.junit.jupiter.api.Tag;
-import java.util.regex.Pattern;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-/** Compares THIRD-PARTY.md with the jars in {@code target/lib}, from which the archives are built. */
+
+/**
+ * Compares THIRD-PARTY.md with the jars in {@code target/lib}, from which the archives are built.
+ */
 @Tag("quick")
 class ThirdPartyIT {
   private static final Pattern ARTIFACT = Pattern.compile("`([^`]+)`");
@@ -40,13 +44,19 @@ class ThirdPartyIT {
   void shouldReportAnUnlistedJarAndAStaleEntry() {
     assertEquals(
         List.of("not listed: jna-platform-5.jar", "not shipped: asm"),
-        differences(List.of("jna", "asm", "netty-*"), List.of("jna-5.jar", "jna-platform-5.jar", "netty-common-4.jar")));
+        differences(
+            List.of("jna", "asm", "netty-*"),
+            List.of("jna-5.jar", "jna-platform-5.jar", "netty-common-4.jar")));
   }
 
   private static List<String> differences(List<String> listed, List<String> jars) {
     return Stream.concat(
-            jars.stream().filter(jar -> listed.stream().noneMatch(name -> matches(name, jar))).map("not listed: "::concat),
-            listed.stream().filter(name -> jars.stream().noneMatch(jar -> matches(name, jar))).map("not shipped: "::concat))
+            jars.stream()
+                .filter(jar -> listed.stream().noneMatch(name -> matches(name, jar)))
+                .map("not listed: "::concat),
+            listed.stream()
+                .filter(name -> jars.stream().noneMatch(jar -> matches(name, jar)))
+                .map("not shipped: "::concat))
         .toList();
   }
 

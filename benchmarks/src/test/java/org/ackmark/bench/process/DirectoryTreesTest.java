@@ -38,6 +38,7 @@ class DirectoryTreesTest {
 
   @Test
   void shouldNoticeThatTheFolderItselfIsMissing() {
-    assertThrows(NoSuchFileException.class, () -> DirectoryTrees.sync(folder.resolve("elsewhere"), true));
+    assertThrows(
+        NoSuchFileException.class, () -> DirectoryTrees.sync(folder.resolve("elsewhere"), true));
   }
 }

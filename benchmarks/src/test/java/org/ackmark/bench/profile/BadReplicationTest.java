@@ -74,8 +74,10 @@ class BadReplicationTest {
             "2:68: 'reads' has no effect on benchmark 'store-put'"),
         Refusals.of(
             "reads of Ratis' under another protocol",
-            "variants: [sync]\n"
-                + "workloads: [{benchmark: store-get, quorum: 3/2/2, reads: default}]\n",
+            """
+            variants: [sync]
+            workloads: [{benchmark: store-get, quorum: 3/2/2, reads: default}]
+            """,
             "2:51: 'reads' has no effect without protocol 'ratis'"),
         Refusals.of(
             "hedged reads of a log",
@@ -124,8 +126,8 @@ class BadReplicationTest {
         Refusals.of(
             "a level that memory never gets to",
             "variants: [memory]\nworkloads: [{benchmark: commit, quorum: 3/2/2}]\n",
-            "2:33: variant 'memory' has no files, so it can't acknowledge at level 'synced'; choose another"
-                + " variant or level"),
+            "2:33: variant 'memory' has no files, so it can't acknowledge at level 'synced'; choose"
+                + " another variant or level"),
         Refusals.of(
             "a quorum under a benchmark that reads none",
             "variants: [sync]\nworkloads: [{benchmark: recovery, quorum: 3/2/2}]\n",

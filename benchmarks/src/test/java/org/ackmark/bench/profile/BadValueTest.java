@@ -25,7 +25,8 @@ class BadValueTest {
         Refusals.of(
             "unknown thread kind",
             "extends: quick\nworkloads: [{benchmark: commit, threadKind: [virtual, fibre]}]\n",
-            "2:55: 'threadKind' can't be 'fibre'; valid values: platform, virtual, callbacks, event-loop"),
+            "2:55: 'threadKind' can't be 'fibre'; valid values: platform, virtual, callbacks,"
+                + " event-loop"),
         Refusals.of(
             "callbacks of a store",
             "extends: quick\nworkloads: [{benchmark: store-get, threadKind: callbacks}]\n",
@@ -89,11 +90,13 @@ class BadValueTest {
         Refusals.of(
             "recovery of what has no files",
             "extends: quick\nworkloads:\n  - {benchmark: recovery}\n",
-            "3:5: benchmark 'recovery' needs files, but variant 'memory' writes none; list only the other variants under 'variants'"),
+            "3:5: benchmark 'recovery' needs files, but variant 'memory' writes none; list only the"
+                + " other variants under 'variants'"),
         Refusals.of(
             "label that fits no file name",
             "extends: quick\nvariants: [{variant: sync, label: a/b}]\n",
-            "2:35: 'label' must be at most 64 lowercase letters, digits, dots and hyphens, but is 'a/b'"),
+            "2:35: 'label' must be at most 64 lowercase letters, digits, dots and hyphens, but is"
+                + " 'a/b'"),
         Refusals.of(
             "label that is another variant's name",
             "extends: quick\nvariants: [{variant: async, label: sync}]\n",

@@ -1,11 +1,5 @@
 package org.ackmark.bench.quorum;
 
-import org.ackmark.bench.replicas.spec.Fault;
-import org.ackmark.bench.replicas.spec.Protocol;
-import org.ackmark.bench.replicas.spec.Link;
-import org.ackmark.bench.replicas.Disks;
-import org.ackmark.bench.replicas.spec.Placement;
-import org.ackmark.bench.replicas.spec.Replication;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -13,6 +7,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.ackmark.bench.replicas.Disks;
+import org.ackmark.bench.replicas.spec.Fault;
+import org.ackmark.bench.replicas.spec.Link;
+import org.ackmark.bench.replicas.spec.Placement;
+import org.ackmark.bench.replicas.spec.Protocol;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;

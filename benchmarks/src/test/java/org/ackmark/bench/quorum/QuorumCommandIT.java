@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.run.DiskFolder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,6 +148,7 @@ class QuorumCommandIT {
   }
 
   @Test
+  @Tag("quick")
   void shouldPrintAReadableAmnesiaTable() {
     Invocation amnesia =
         Invocation.of("quorum", "amnesia", "--replicas", "3", "--level", "written");
@@ -211,6 +213,7 @@ class QuorumCommandIT {
   }
 
   @Test
+  @Tag("quick")
   void shouldFindRegistersLinearizable() throws IOException {
     try (DiskFolder folder = new DiskFolder()) {
       Path history = folder.path().resolve("history.json");

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.run.DiskFolder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests reads with quorums that overlap, and with quorums that do not. */
@@ -31,6 +32,7 @@ class StaleCommandIT {
   }
 
   @Test
+  @Tag("quick")
   void shouldMissNoWriteWithOverlappingQuorums() throws IOException {
     JsonNode tree = tree(stale("--quorum 3/2/2 --samples 20 --after 0us,1ms --lag 20ms --json"));
     assertEquals("none", tree.path("readRepair").asText());

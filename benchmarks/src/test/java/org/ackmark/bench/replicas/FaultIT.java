@@ -1,9 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.node.ControlMessage;
-import org.ackmark.bench.replicas.node.Namespace;
-import org.ackmark.bench.quorum.RecordedClients;
-import org.ackmark.bench.replicas.node.NodeException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -22,6 +18,10 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.ackmark.bench.quorum.RecordedClients;
+import org.ackmark.bench.replicas.node.ControlMessage;
+import org.ackmark.bench.replicas.node.Namespace;
+import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.check.History;
 import org.ackmark.quorum.check.MissingWrites;

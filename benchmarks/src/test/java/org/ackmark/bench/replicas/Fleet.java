@@ -1,11 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.node.Closing;
-import org.ackmark.bench.replicas.node.ReservedPort;
-import org.ackmark.bench.replicas.node.Namespace;
-import org.ackmark.bench.replicas.node.NodeProcess;
-import org.ackmark.bench.replicas.node.Names;
-import org.ackmark.bench.replicas.node.ReplicaConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -17,6 +11,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.replicas.node.Names;
+import org.ackmark.bench.replicas.node.Namespace;
+import org.ackmark.bench.replicas.node.NodeProcess;
+import org.ackmark.bench.replicas.node.ReplicaConfig;
+import org.ackmark.bench.replicas.node.ReservedPort;
 import org.ackmark.bench.run.DiskFolder;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.log.LogCluster;

@@ -1,9 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.spec.Hosts;
-import org.ackmark.bench.replicas.node.NodeException;
-import org.ackmark.bench.replicas.node.NodeServer;
-import org.ackmark.bench.replicas.node.Names;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,6 +13,10 @@ import java.security.KeyStore;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.replicas.node.Names;
+import org.ackmark.bench.replicas.node.NodeException;
+import org.ackmark.bench.replicas.node.NodeServer;
+import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.quorum.tcp.TcpOptions;
 import org.ackmark.quorum.tcp.Tls;
 import org.junit.jupiter.api.Test;

@@ -1,11 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.spec.Hosts;
-import org.ackmark.bench.replicas.node.ReservedPort;
-import org.ackmark.bench.replicas.node.NodeException;
-import org.ackmark.bench.replicas.node.NodeServer;
-import org.ackmark.bench.replicas.node.Names;
-import org.ackmark.bench.replicas.node.ReplicaConfig;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,6 +15,12 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.replicas.node.Names;
+import org.ackmark.bench.replicas.node.NodeException;
+import org.ackmark.bench.replicas.node.NodeServer;
+import org.ackmark.bench.replicas.node.ReplicaConfig;
+import org.ackmark.bench.replicas.node.ReservedPort;
+import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Hosts.Host;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.tcp.TcpOptions;

@@ -1,7 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.node.ReservedPort;
-import org.ackmark.bench.replicas.node.NodeServer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.replicas.node.NodeServer;
+import org.ackmark.bench.replicas.node.ReservedPort;
 import org.ackmark.bench.run.DiskFolder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

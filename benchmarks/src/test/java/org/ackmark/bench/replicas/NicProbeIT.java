@@ -1,7 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.node.EchoMessage;
-import org.ackmark.bench.replicas.node.EchoCodec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +11,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.ackmark.bench.replicas.node.EchoCodec;
+import org.ackmark.bench.replicas.node.EchoMessage;
 import org.ackmark.quorum.net.BadMessageException;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.WireIn;

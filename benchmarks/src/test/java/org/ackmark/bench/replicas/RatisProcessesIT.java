@@ -1,17 +1,17 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.spec.Fault;
-import org.ackmark.bench.replicas.spec.Protocol;
-import org.ackmark.bench.replicas.spec.Link;
-import org.ackmark.bench.replicas.spec.Placement;
-import org.ackmark.bench.quorum.RecordedClients;
-import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.bench.replicas.spec.RatisModes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.quorum.RecordedClients;
+import org.ackmark.bench.replicas.spec.Fault;
+import org.ackmark.bench.replicas.spec.Link;
+import org.ackmark.bench.replicas.spec.Placement;
+import org.ackmark.bench.replicas.spec.Protocol;
+import org.ackmark.bench.replicas.spec.RatisModes;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.run.DiskFolder;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.check.History;

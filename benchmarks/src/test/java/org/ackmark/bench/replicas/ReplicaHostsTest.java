@@ -1,7 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.node.ControlMessage;
-import org.ackmark.bench.replicas.node.Names;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +8,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.replicas.HostList.Described;
+import org.ackmark.bench.replicas.node.ControlMessage;
+import org.ackmark.bench.replicas.node.Names;
 import org.ackmark.results.Finding;
 import org.junit.jupiter.api.Test;
 

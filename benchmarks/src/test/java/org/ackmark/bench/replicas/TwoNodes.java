@@ -1,7 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.node.Closing;
-import org.ackmark.bench.replicas.node.NodeServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -9,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.replicas.node.NodeServer;
 import org.ackmark.quorum.tcp.Secret;
 import org.ackmark.quorum.tcp.TcpOptions;
 

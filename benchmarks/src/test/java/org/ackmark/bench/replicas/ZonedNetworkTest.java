@@ -1,9 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.replicas.spec.Route;
-import org.ackmark.bench.replicas.spec.Layout;
-import org.ackmark.bench.replicas.node.EchoMessage;
-import org.ackmark.bench.replicas.node.Names;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,7 +11,11 @@ import java.util.LongSummaryStatistics;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.replicas.node.EchoMessage;
+import org.ackmark.bench.replicas.node.Names;
+import org.ackmark.bench.replicas.spec.Layout;
 import org.ackmark.bench.replicas.spec.Layout.Seat;
+import org.ackmark.bench.replicas.spec.Route;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.MessageTooLargeException;
 import org.ackmark.quorum.net.Network;

@@ -54,7 +54,9 @@ class PeersTest {
             OptionalLong.empty());
 
     assertEquals(
-        List.of("the open-loop test is skipped: its rate is derived from a third-party log, and this run has none"),
+        List.of(
+            "the open-loop test is skipped: its rate is derived from a third-party log, and this"
+                + " run has none"),
         plan.notes());
   }
 

@@ -35,7 +35,8 @@ class RaceLoadTest {
             List.of(),
             new ArmChoice(Optional.empty(), List.of(), false),
             OptionalLong.of(1));
-    ThirdPartyComparison.Peak peak = new ThirdPartyComparison.Peak(200_000, 1024, Set.of("group", "group-growing"));
+    ThirdPartyComparison.Peak peak =
+        new ThirdPartyComparison.Peak(200_000, 1024, Set.of("group", "group-growing"));
     return RaceLoad.plan(race, peak, 50, RESULTS);
   }
 

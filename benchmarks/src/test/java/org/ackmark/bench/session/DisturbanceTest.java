@@ -11,14 +11,18 @@ class DisturbanceTest {
   void shouldMarkASlowerDevice() {
     Disturbance slower = Disturbance.between(1000L, 1500L, 30);
     assertTrue(slower.exceedsLimit());
-    assertEquals("the device became 50 % slower during this round of measurements (limit 30 %)", slower.reason());
+    assertEquals(
+        "the device became 50 % slower during this round of measurements (limit 30 %)",
+        slower.reason());
   }
 
   @Test
   void shouldJudgeAFasterDeviceLikeASlowerOne() {
     Disturbance faster = Disturbance.between(1500L, 1000L, 30);
     assertTrue(faster.exceedsLimit());
-    assertEquals("the device became 50 % faster during this round of measurements (limit 30 %)", faster.reason());
+    assertEquals(
+        "the device became 50 % faster during this round of measurements (limit 30 %)",
+        faster.reason());
   }
 
   @Test

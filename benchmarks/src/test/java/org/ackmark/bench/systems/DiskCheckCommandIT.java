@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.run.DiskFolder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ class DiskCheckCommandIT {
 
   /** A script reads the exit code, and a person one line. */
   @Test
+  @Tag("quick")
   void shouldSayNoByItsExitCode() throws IOException {
     try (DiskFolder folder = new DiskFolder()) {
       Invocation check =

@@ -147,7 +147,14 @@ class LossRunsTest {
   private int controlsOn(String kernel) {
     CrashNotes fresh = new CrashNotes(stage -> {}, detail -> {});
     new LossRuns(
-            CrashClass.POWER, FileSystemType.EXT4, RunPriority.LOSING, folder, WORK, kernel, 0, fresh)
+            CrashClass.POWER,
+            FileSystemType.EXT4,
+            RunPriority.LOSING,
+            folder,
+            WORK,
+            kernel,
+            0,
+            fresh)
         .addControls(measured());
     return fresh.controls().size();
   }

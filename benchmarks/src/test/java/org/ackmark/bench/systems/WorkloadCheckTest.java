@@ -69,17 +69,24 @@ class WorkloadCheckTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "200000 | 3    | 5   |          | YES, this disk is fast enough for db. At full speed the disk sustains 4.0 times",
-        "200000 | 1.05 | 1.2 |          | YES, this disk is fast enough for db, with little headroom.",
-        "200000 | 1.05 | 1.2 |          | too slow for the program's busiest second, with 1,800 syncs.",
-        "200000 | 0.9  | 1.1 |          | INCONCLUSIVE whether this disk is fast enough for db: the disk has almost no",
+        "200000 | 3    | 5   |          | YES, this disk is fast enough for db. At full speed the"
+            + " disk sustains 4.0 times",
+        "200000 | 1.05 | 1.2 |          | YES, this disk is fast enough for db, with little"
+            + " headroom.",
+        "200000 | 1.05 | 1.2 |          | too slow for the program's busiest second, with 1,800"
+            + " syncs.",
+        "200000 | 0.9  | 1.1 |          | INCONCLUSIVE whether this disk is fast enough for db: the"
+            + " disk has almost no",
         "200000 | 0.8  | 0.9 |          | INCONCLUSIVE",
         "       | 0.8  | 0.9 |          | NO, this disk is too slow for db.",
         "200000 | 0.5  | 0.6 |          | NO, this disk is too slow for db.",
-        "200000 | 0.5  | 9   |          | INCONCLUSIVE whether this disk is fast enough for db: some measurement rounds",
+        "200000 | 0.5  | 9   |          | INCONCLUSIVE whether this disk is fast enough for db:"
+            + " some measurement rounds",
         "200000 | 3    | 3.1 | p99<2ms  | YES",
-        "200000 | 3    | 3.1 | p99<1ms  | NO, this disk is too slow for db: write+sync latency does not meet",
-        "200000 | 3    | 9   | p99<2ms  | measurement rounds differ by 200 %, and the result is too close to p99<2ms to decide",
+        "200000 | 3    | 3.1 | p99<1ms  | NO, this disk is too slow for db: write+sync latency does"
+            + " not meet",
+        "200000 | 3    | 9   | p99<2ms  | measurement rounds differ by 200 %, and the result is too"
+            + " close to p99<2ms to decide",
       })
   void shouldSayNoOnlyIfTheDiskIsClearlyTooSlow(
       Long watchedP50Ns, double slowest, double fastest, String slo, String sentence) {
@@ -121,7 +128,8 @@ class WorkloadCheckTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "2900 | 1800 | 2   | INCONCLUSIVE whether this disk is fast enough for db: in the fixed-rate test, wal reached only 62",
+        "2900 | 1800 | 2   | INCONCLUSIVE whether this disk is fast enough for db: in the"
+            + " fixed-rate test, wal reached only 62",
         "2900 | 2700 | 2   | YES",
         "2900 | 1500 | 0.5 | NO",
         "0.9  | 0.66 | 2   | YES",

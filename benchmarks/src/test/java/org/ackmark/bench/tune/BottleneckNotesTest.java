@@ -31,7 +31,8 @@ class BottleneckNotesTest {
                     .limit(new Limit(cause, "Evidence.", null))
                     .ok())
             .toList();
-    return BottleneckNotes.of(List.of(new LoadTestResult(0, 1000, Latency.none(), null, false)), all);
+    return BottleneckNotes.of(
+        List.of(new LoadTestResult(0, 1000, Latency.none(), null, false)), all);
   }
 
   @Test

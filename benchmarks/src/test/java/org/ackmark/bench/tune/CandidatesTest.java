@@ -145,14 +145,15 @@ class CandidatesTest {
     Recovery fast = new Recovery(1_000_000_000, 100 << 20, 1072);
     assertEquals(null, fast.objection(WalOptions.of(Variant.GROUP)));
     assertTrue(fast.note(10_000).contains("100 MiB of log in 1 s"), fast.note(10_000));
-    assertTrue(fast.note(10_000).contains("written in 9.78 s"), fast.note(10_000));
+    assertTrue(fast.note(10_000).contains("that amount in 9.78 s"), fast.note(10_000));
   }
 
   @Test
   void shouldSkipDelaysIfTooFewCommitsWait() {
     Candidates few = of("p99<2ms,9k/s", new Candidates.Facts(SYNC_NS, null, 4), Optional.empty());
     assertEquals(
-        Optional.of("the group delay needs at least 5 concurrent commits, but the writer limit is 4"),
+        Optional.of(
+            "the group delay needs at least 5 concurrent commits, but the writer limit is 4"),
         few.space().objection(SearchKnob.DELAY));
     assertFalse(few.space().knobs(few.likeliest()).contains(SearchKnob.DELAY));
   }

@@ -21,7 +21,8 @@ class HighestRateTest {
   private VerifiedSetting verify(long rate) {
     tried.add(rate);
     long ns = rate <= HELD ? 1_000_000 : 90_000_000;
-    LoadTestResult block = new LoadTestResult(0, rate, new Latency(ns, ns, ns, ns, null), null, false);
+    LoadTestResult block =
+        new LoadTestResult(0, rate, new Latency(ns, ns, ns, ns, null), null, false);
     return new VerifiedSetting(
         new Finalist(Candidate.of(WalOptions.of(Variant.GROUP)), rate),
         Optional.of(Slo.parse("p99<10ms")),

@@ -13,6 +13,7 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,6 +56,7 @@ class KnobSearchTest {
 
   @ParameterizedTest
   @ValueSource(ints = {150_000, 400_000, 700_000, 1_500_000})
+  @Tag("deep")
   void shouldComeNearTheBestDelayWhereverItLies(int enoughNs) {
     ToDoubleFunction<WalOptions> model = pausingHost(enoughNs);
     double bestNs = bestOfAllDelays(model);
@@ -176,6 +178,7 @@ class KnobSearchTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"p99<10ms,20k/s", "p99<2ms,20k/s", "p99<200ms,500/s", "p99<10ms"})
+  @Tag("deep")
   void shouldKeepTheBudgetOnASlowMachine(String requirement) {
     for (int overheadS : new int[] {2, 5, 12, 40}) {
       for (long budgetNs : new long[] {120 * SECOND_NS, BUDGET_NS}) {

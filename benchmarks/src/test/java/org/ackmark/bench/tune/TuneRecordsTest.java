@@ -76,7 +76,9 @@ class TuneRecordsTest {
                 + " the power fails it loses nothing (promised)."),
         text);
     assertTrue(
-        text.contains("If 20 ms and 4 MiB may be lost: async, p99 about 40.0 µs (one short trial)"),
+        text.contains(
+            "If you can accept losing 20 ms and 4 MiB, consider async: its p99 was about 40.0 µs in"
+                + " one short trial"),
         text);
     assertTrue(text.contains("us), runner-up "), text);
     assertTrue(text.contains("slower in the search: p99 50.0 ms"), text);

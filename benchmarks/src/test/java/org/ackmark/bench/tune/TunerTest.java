@@ -11,6 +11,7 @@ import org.ackmark.bench.objective.Requirement;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TunerTest {
@@ -61,6 +62,7 @@ class TunerTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldRarelyAcceptASettingThatMissesTheObjective() {
     int wrong = 0;
     for (int seed = 0; seed < 200; seed++) {

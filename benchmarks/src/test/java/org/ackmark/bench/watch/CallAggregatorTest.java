@@ -35,7 +35,8 @@ class CallAggregatorTest {
   private static final long EINTR = -4;
   private static final long EIO = -5;
 
-  private final CallAggregator ledger = new CallAggregator(Redactor.standard().hidingName("db7.example", "host"));
+  private final CallAggregator ledger =
+      new CallAggregator(Redactor.standard().hidingName("db7.example", "host"));
   private final Map<String, Long> numbers = new HashMap<>();
   private long lastNumber;
 
@@ -101,7 +102,8 @@ class CallAggregatorTest {
   }
 
   private WatchResult end(long atMs, Ending ending) {
-    return new WatchResultBuilder(ledger).result("db", new WatchResultBuilder.End(ending, START_NS + atMs * MS, 1, 0, 0));
+    return new WatchResultBuilder(ledger)
+        .result("db", new WatchResultBuilder.End(ending, START_NS + atMs * MS, 1, 0, 0));
   }
 
   private WatchResult end(long atMs) {

@@ -25,6 +25,7 @@ import org.ackmark.results.watch.WatchResult;
 import org.ackmark.results.watch.WatchResult.Ending;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -150,6 +151,7 @@ class WatchIT {
   }
 
   @Test
+  @Tag("quick")
   void shouldKeepWhatItSawButFailIfTheCommandFails() throws IOException {
     Path out = Files.createDirectory(folder.resolve("out")); // the command writes there too
     String script =

@@ -4,11 +4,14 @@ import java.util.Optional;
 import org.ackmark.quorum.Quorum;
 
 /**
- * One result of {@link AmnesiaTable}: whether a quorum configuration loses an acknowledged write when k replicas crash and lose their unsynced data. It holds both the prediction and the observed outcome. Immutable.
+ * One result of {@link AmnesiaTable}: whether a quorum configuration loses an acknowledged write
+ * when k replicas crash and lose their unsynced data. It holds both the prediction and the observed
+ * outcome. Immutable.
  *
  * @param quorum N, R, W and the level of the acknowledgements
  * @param forgetful k, the number of replicas that crashed and restarted simultaneously
- * @param tried number of cases tested; each case is one choice of the k replicas that restart and the R replicas that answer the read
+ * @param tried number of cases tested; each case is one choice of the k replicas that restart and
+ *     the R replicas that answer the read
  * @param missed number of these cases in which the read missed the acknowledged write
  * @param loss an example case in which the read missed the write; empty if there is no such case
  */

@@ -24,7 +24,7 @@ public final class AmnesiaText {
         level,
         MinReads.render("k", cells.stream().map(AmnesiaText::result).toList()),
         level == Level.SYNCED ? "R + W > N" : "R + W - k > N",
-cells.stream().filter(AmnesiaCell::asPredicted).count(),
+        cells.stream().filter(AmnesiaCell::asPredicted).count(),
         cells.size(),
         cells.stream().filter(cell -> !cell.foundSafe()).count(),
         cells.stream().mapToLong(AmnesiaCell::tried).sum());

@@ -1,12 +1,15 @@
 package org.ackmark.quorum.amnesia;
 
 /**
- * One result of {@link BlackoutTable}: whether a quorum configuration loses an acknowledged write when all replicas lose power simultaneously. It holds both the prediction and the observed outcome. Immutable.
+ * One result of {@link BlackoutTable}: whether a quorum configuration loses an acknowledged write
+ * when all replicas lose power simultaneously. It holds both the prediction and the observed
+ * outcome. Immutable.
  *
  * @param n number of replicas
  * @param r number of replicas that answer the read
  * @param w number of replicas that acknowledged the write
- * @param synced D, the number of acknowledging replicas that had synced the write; the other acknowledging replicas had written it without a sync
+ * @param synced D, the number of acknowledging replicas that had synced the write; the other
+ *     acknowledging replicas had written it without a sync
  * @param tried number of read quorums (sets of R replicas) that were tested
  * @param missed number of tested read quorums that missed the write
  */

@@ -6,7 +6,11 @@ import java.util.stream.IntStream;
 import org.ackmark.wal.Level;
 
 /**
- * Tests whether an acknowledged write survives a simultaneous power loss on all replicas. It covers every replica count N up to a limit, every read quorum R and every write quorum W. It also varies D, the number of acknowledging replicas that have synced the write. For example, D = 1 describes the durable write of Amazon's Dynamo, which W replicas hold in memory and one replica also holds on disk.
+ * Tests whether an acknowledged write survives a simultaneous power loss on all replicas. It covers
+ * every replica count N up to a limit, every read quorum R and every write quorum W. It also varies
+ * D, the number of acknowledging replicas that have synced the write. For example, D = 1 describes
+ * the durable write of Amazon's Dynamo, which W replicas hold in memory and one replica also holds
+ * on disk.
  */
 public final class BlackoutTable {
   private BlackoutTable() {}

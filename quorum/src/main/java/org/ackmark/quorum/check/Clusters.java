@@ -4,9 +4,15 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Groups the operations on one key by value, for the linearizability check. Each group, called a cluster, consists of one write and the reads that returned its value. Cluster 0 stands for the initial value, which is treated as written at time −∞, and contains the reads that found no value.
+ * Groups the operations on one key by value, for the linearizability check. Each group, called a
+ * cluster, consists of one write and the reads that returned its value. Cluster 0 stands for the
+ * initial value, which is treated as written at time −∞, and contains the reads that found no
+ * value.
  *
- * <p>Only successful operations and indeterminate writes (writes whose outcome is unknown) are included. If the value of an indeterminate write was never read, the write is treated as ending at time +∞. Such a write does not constrain the order of the other values, because it may never have taken effect.
+ * <p>Only successful operations and indeterminate writes (writes whose outcome is unknown) are
+ * included. If the value of an indeterminate write was never read, the write is treated as ending
+ * at time +∞. Such a write does not constrain the order of the other values, because it may never
+ * have taken effect.
  *
  * <p>Not thread-safe while it is built; immutable afterwards.
  */

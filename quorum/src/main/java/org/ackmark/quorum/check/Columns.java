@@ -4,8 +4,8 @@ import java.util.Arrays;
 
 /**
  * Columnar storage for an operation history, in primitive arrays with 34 bytes per operation. Not
- * thread-safe. {@link HistoryRecorder} makes a row visible to other threads by writing its {@code state} column last. {@link History} never
- * changes the columns.
+ * thread-safe. {@link HistoryRecorder} makes a row visible to other threads by writing its {@code
+ * state} column last. {@link History} never changes the columns.
  */
 final class Columns {
   /** The states of a row. 0, the value in a new array, is a row that is not filled yet. */

@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Writes the history of one key in the EDN format that the Knossos and Jepsen checkers read. Each key needs its own file, which is checked with {@code knossos --model register FILE}.
+ * Writes the history of one key in the EDN format that the Knossos and Jepsen checkers read. Each
+ * key needs its own file, which is checked with {@code knossos --model register FILE}.
  *
  * <pre>
  *   {:process 1, :type :invoke, :f :write, :value 7, :time 10}
@@ -24,10 +25,11 @@ import java.util.stream.Stream;
  * <p>The output meets the requirements of those tools:
  *
  * <ul>
- *   <li>A process has at most one open operation, and starts no further operation after an indeterminate result ({@code :info}). A client
- *       that continues after a timeout, or has several open operations, appears as several
- *       processes.
- *   <li>Operations whose events have the same time count as concurrent, so invocations are written before completions with the same timestamp.
+ *   <li>A process has at most one open operation, and starts no further operation after an
+ *       indeterminate result ({@code :info}). A client that continues after a timeout, or has
+ *       several open operations, appears as several processes.
+ *   <li>Operations whose events have the same time count as concurrent, so invocations are written
+ *       before completions with the same timestamp.
  *   <li>A read of {@code nil} matches every state in Knossos. So process 0 first writes 0, and a
  *       read that found nothing is written as a read of 0.
  * </ul>

@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Writes and reads an operation history as JSON for the Porcupine linearizability checker. A Go program can decode each line into Porcupine's {@code Operation} type, and only has to define the input and output types. Reading a written file gives the same history.
+ * Writes and reads an operation history as JSON for the Porcupine linearizability checker. A Go
+ * program can decode each line into Porcupine's {@code Operation} type, and only has to define the
+ * input and output types. Reading a written file gives the same history.
  *
  * <pre>
  *   {"clientId":0,"input":{"key":"x","op":"write","value":7},"call":10,"output":{"outcome":"ok"},"return":20}
@@ -28,8 +30,12 @@ import java.util.Locale;
  *   {"clientId":0,"input":{"key":"x","op":"write","value":8},"call":40,"output":{"outcome":"info","completed":50},"return":91}
  * </pre>
  *
- * <p>To check the file, give Porcupine the following model. The history is partitioned by key. The state of each key is initially 0, and a read that found no value is recorded as returning 0. A write that did not fail sets the state. A read with the outcome
- * ok must return the state. All other operations are legal and change nothing. An operation with an unknown outcome is given a return time later than all other operations. Porcupine can then place it at any point after its call, including the very end, where no read observes it.
+ * <p>To check the file, give Porcupine the following model. The history is partitioned by key. The
+ * state of each key is initially 0, and a read that found no value is recorded as returning 0. A
+ * write that did not fail sets the state. A read with the outcome ok must return the state. All
+ * other operations are legal and change nothing. An operation with an unknown outcome is given a
+ * return time later than all other operations. Porcupine can then place it at any point after its
+ * call, including the very end, where no read observes it.
  */
 public final class HistoryJson {
   private static final ObjectMapper MAPPER = new ObjectMapper();

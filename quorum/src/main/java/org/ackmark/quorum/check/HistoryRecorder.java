@@ -14,7 +14,9 @@ import java.util.function.LongUnaryOperator;
 /**
  * Records client reads and writes as a {@link History} for consistency checking. Each operation
  * costs two clock readings and one atomic increment, without locks or allocation. Thread-safe; one
- * thread may invoke an operation and another complete it. Memory is allocated in chunks, each twice as large as the previous chunk. A short history therefore needs little memory, and a long history leaves at most half of its memory unused. A history can hold at most 2^30 operations.
+ * thread may invoke an operation and another complete it. Memory is allocated in chunks, each twice
+ * as large as the previous chunk. A short history therefore needs little memory, and a long history
+ * leaves at most half of its memory unused. A history can hold at most 2^30 operations.
  *
  * <pre>
  *   long id = recorder.invoke(alice, "x", Kind.WRITE, 17); // record the start of the operation
@@ -91,7 +93,8 @@ public final class HistoryRecorder {
   /** Records that a write has succeeded. */
   public void ok(long ticket) {
     if (!chunkOf(ticket).write[rowOf(ticket)]) {
-      throw new IllegalArgumentException("ticket=" + ticket + ": the operation is a read, so ok() needs the value that was read");
+      throw new IllegalArgumentException(
+          "ticket=" + ticket + ": the operation is a read, so ok() needs the value that was read");
     }
     complete(ticket, Outcome.OK, chunkOf(ticket).value[rowOf(ticket)]);
   }
@@ -101,7 +104,8 @@ public final class HistoryRecorder {
    */
   public void ok(long ticket, long value) {
     if (chunkOf(ticket).write[rowOf(ticket)]) {
-      throw new IllegalArgumentException("value=" + value + ": the operation is a write, which returns no value");
+      throw new IllegalArgumentException(
+          "value=" + value + ": the operation is a write, which returns no value");
     }
     complete(ticket, Outcome.OK, value);
   }

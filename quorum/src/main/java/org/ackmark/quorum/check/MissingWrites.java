@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * The acknowledged writes that are missing after a crash. A write counts as lost only if the value found under its key after the crash is provably older than the write. That is the case if the value found had already been stored before the write began. If a key was written only once and the write was acknowledged, its value must therefore be found. Immutable.
+ * The acknowledged writes that are missing after a crash. A write counts as lost only if the value
+ * found under its key after the crash is provably older than the write. That is the case if the
+ * value found had already been stored before the write began. If a key was written only once and
+ * the write was acknowledged, its value must therefore be found. Immutable.
  *
  * @param acknowledged number of writes that had been acknowledged
  * @param lost the acknowledged writes that are missing, in the order of their completion

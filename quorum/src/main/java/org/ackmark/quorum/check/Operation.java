@@ -11,7 +11,8 @@ import java.util.Locale;
  *     a read that found nothing or did not succeed
  * @param invokedNs a time not later than the actual beginning, on a clock that all clients share
  * @param completedNs a time not earlier than the actual end, or the time when the client gave up;
- *     {@link #NEVER} if the client is still waiting. An operation with an unknown outcome may take effect even after this time
+ *     {@link #NEVER} if the client is still waiting. An operation with an unknown outcome may take
+ *     effect even after this time
  */
 public record Operation(
     int client,

@@ -10,12 +10,13 @@ import java.util.function.Predicate;
 
 /**
  * Searches for a legal order of operations on registers by trying every order. This is the search
- * of Wing and Gong ("Testing and verifying concurrent objects", 1993), extended with a cache so that no state is visited twice (Lowe, "Testing for linearizability", 2017). Its time is exponential in the number of
- * operations that may be concurrent. It is independent of the algorithm in {@link RegisterChecker},
- * so it can verify that checker.
+ * of Wing and Gong ("Testing and verifying concurrent objects", 1993), extended with a cache so
+ * that no state is visited twice (Lowe, "Testing for linearizability", 2017). Its time is
+ * exponential in the number of operations that may be concurrent. It is independent of the
+ * algorithm in {@link RegisterChecker}, so it can verify that checker.
  *
- * <p>A successful operation must appear in the order. A write with an unknown outcome may appear or be omitted. All other
- * operations are ignored.
+ * <p>A successful operation must appear in the order. A write with an unknown outcome may appear or
+ * be omitted. All other operations are ignored.
  */
 final class OrderSearch {
   private final List<Operation> operations;

@@ -11,13 +11,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Checks whether every register of a history is linearizable. The check takes O(n log n) time, which is seconds for millions of operations. Linearizability is local (Herlihy and Wing, 1990): the store is linearizable if and only if every key is linearizable, so each key is checked separately. The values must be unique among the writes of a
- * key.
+ * Checks whether every register of a history is linearizable. The check takes O(n log n) time,
+ * which is seconds for millions of operations. Linearizability is local (Herlihy and Wing, 1990):
+ * the store is linearizable if and only if every key is linearizable, so each key is checked
+ * separately. The values must be unique among the writes of a key.
  *
- * <p>This class uses the zone algorithm of Gibbons and Korach ("Testing shared memories", SIAM J. Comput.
- * 26(4), 1997). For each value, take its write and the reads that returned it. Let f be the earliest finish time and s the latest start time of these operations. Value 1 must be older than value 2 exactly when f₁ &lt; s₂. Two values conflict if each must be older than the other. The history is linearizable if no read ends before its write begins and no two values conflict. Checking pairs is sufficient, because every longer cycle of values contains a conflicting pair.
+ * <p>This class uses the zone algorithm of Gibbons and Korach ("Testing shared memories", SIAM J.
+ * Comput. 26(4), 1997). For each value, take its write and the reads that returned it. Let f be the
+ * earliest finish time and s the latest start time of these operations. Value 1 must be older than
+ * value 2 exactly when f₁ &lt; s₂. Two values conflict if each must be older than the other. The
+ * history is linearizable if no read ends before its write begins and no two values conflict.
+ * Checking pairs is sufficient, because every longer cycle of values contains a conflicting pair.
  *
- * <p>The zone of a value is the time interval between f and s. A zone is called <em>forward</em> if f &lt; s, and <em>backward</em> otherwise. Two values conflict in exactly these two cases:
+ * <p>The zone of a value is the time interval between f and s. A zone is called <em>forward</em> if
+ * f &lt; s, and <em>backward</em> otherwise. Two values conflict in exactly these two cases:
  *
  * <pre>
  *   two forward zones overlap               a backward zone lies inside a forward one
@@ -25,7 +32,9 @@ import java.util.stream.Stream;
  *            f2=========s2                          s2-----f2
  * </pre>
  *
- * <p>An indeterminate write (a write with an unknown outcome) is treated as ending at time +∞. If its value was never read, it has no influence on the order. A failed write has not taken effect. The initial value is treated as written at time −∞. Failed and indeterminate reads are ignored.
+ * <p>An indeterminate write (a write with an unknown outcome) is treated as ending at time +∞. If
+ * its value was never read, it has no influence on the order. A failed write has not taken effect.
+ * The initial value is treated as written at time −∞. Failed and indeterminate reads are ignored.
  *
  * <p>Immutable and thread-safe.
  */

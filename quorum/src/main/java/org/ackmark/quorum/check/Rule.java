@@ -1,7 +1,8 @@
 package org.ackmark.quorum.check;
 
 /**
- * The rules that a register's history can violate. A history is linearizable exactly when it violates none of them.
+ * The rules that a register's history can violate. A history is linearizable exactly when it
+ * violates none of them.
  */
 public enum Rule {
   /** A read returned a value that was never written, or whose write certainly did not happen. */

@@ -6,8 +6,8 @@ import java.util.function.BiPredicate;
  * Checks whether a short history is sequentially consistent (Lamport, 1979): whether there is a
  * legal order that keeps the order of each client's own operations, regardless of real-time order
  * between clients. This is weaker than linearizability: a client may read old values as long as it
- * never goes back to older ones. Sequential consistency can't be checked one key at a time, so all keys are searched together.
- * Thread-safe.
+ * never goes back to older ones. Sequential consistency can't be checked one key at a time, so all
+ * keys are searched together. Thread-safe.
  */
 public final class SequentialChecker {
   /**

@@ -8,14 +8,21 @@ import java.util.stream.LongStream;
 
 /**
  * Measures the staleness of the reads in an operation history. Quorums with R + W ≤ N guarantee no
- * bound on staleness. This class counts only provable staleness, and takes O(n log n) time. It uses the two measures defined in "Probabilistically bounded staleness" (Bailis et al., VLDB 2012):
+ * bound on staleness. This class counts only provable staleness, and takes O(n log n) time. It uses
+ * the two measures defined in "Probabilistically bounded staleness" (Bailis et al., VLDB 2012):
  *
  * <ul>
- *   <li>Versions: a read is k versions behind if it missed k acknowledged writes. A write counts as missed if it completed before the read began and is provably newer than the value returned.
- *   <li>Time: t is the time from the completion of the newest acknowledged write to the start of the read. The fraction of up-to-date reads at a given t estimates the probability that a write is visible after that time.
+ *   <li>Versions: a read is k versions behind if it missed k acknowledged writes. A write counts as
+ *       missed if it completed before the read began and is provably newer than the value returned.
+ *   <li>Time: t is the time from the completion of the newest acknowledged write to the start of
+ *       the read. The fraction of up-to-date reads at a given t estimates the probability that a
+ *       write is visible after that time.
  * </ul>
  *
- * <p>A write is provably newer than a value if it began after an operation that wrote or read that value had ended. Concurrent writes therefore never make a read stale. A stale read always violates linearizability, but a history without stale reads may violate it too. Immutable and thread-safe.
+ * <p>A write is provably newer than a value if it began after an operation that wrote or read that
+ * value had ended. Concurrent writes therefore never make a read stale. A stale read always
+ * violates linearizability, but a history without stale reads may violate it too. Immutable and
+ * thread-safe.
  */
 public final class Staleness {
   private final long reads;

@@ -18,8 +18,8 @@ import org.ackmark.wal.commit.Watermarks;
 
 /**
  * Tracks the threads and listeners that wait for a replicated log to acknowledge records, and
- * enforces their timeout. Listeners run on an executor provided by {@link Workers}. Listeners that wait for the same durability level are called in LSN order.
- * Thread-safe.
+ * enforces their timeout. Listeners run on an executor provided by {@link Workers}. Listeners that
+ * wait for the same durability level are called in LSN order. Thread-safe.
  */
 final class Acknowledgements {
   /** The log's watermarks, and callbacks for awaited records. */

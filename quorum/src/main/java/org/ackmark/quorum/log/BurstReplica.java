@@ -13,8 +13,9 @@ import org.ackmark.wal.io.Uninterrupted;
 
 /**
  * A replica wrapper that performs group commit on the network thread, with one write and sync for
- * all requests that arrived together. This avoids thread handoffs, which take considerable time compared with a sync on machines with few CPUs. The thread reads no requests during a sync, so the
- * next batch accumulates in the network buffers. Not thread-safe.
+ * all requests that arrived together. This avoids thread handoffs, which take considerable time
+ * compared with a sync on machines with few CPUs. The thread reads no requests during a sync, so
+ * the next batch accumulates in the network buffers. Not thread-safe.
  */
 final class BurstReplica implements Service {
   private record Awaited(long lsn, Level level, AckListener.Brief reached) {}

@@ -8,8 +8,8 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalClosedException;
 
 /**
- * Discards old log records in the background by raising the log's low-water mark (the first LSN to keep). At most one
- * truncation runs at a time. Thread-safe.
+ * Discards old log records in the background by raising the log's low-water mark (the first LSN to
+ * keep). At most one truncation runs at a time. Thread-safe.
  */
 final class Cleaner {
   private final Wal log;

@@ -10,7 +10,8 @@ import java.util.OptionalLong;
  * LSN at which both have the same term (the log matching property of Ongaro and Ousterhout). The
  * terms of records that were discarded from the start of the log may be unknown. Immutable.
  *
- * @param runs the LSN range of each term, in ascending order; ranges that would begin after the end of the log are removed
+ * @param runs the LSN range of each term, in ascending order; ranges that would begin after the end
+ *     of the log are removed
  * @param lastLsn LSN of the last record
  */
 record History(List<TermRun> runs, long lastLsn) {

@@ -12,7 +12,9 @@ import org.ackmark.wal.store.SnapshotCopies;
 
 /**
  * Reads and installs the snapshots that bring a replica up to date when the required log records
- * have been deleted. Snapshots exist only if the log backs a key-value store. For any other log, the replica simply skips the deleted records. Used by one thread at a time, except for {@link #snapshotLsn}.
+ * have been deleted. Snapshots exist only if the log backs a key-value store. For any other log,
+ * the replica simply skips the deleted records. Used by one thread at a time, except for {@link
+ * #snapshotLsn}.
  */
 final class Installer {
   /** The result of {@link #replacedLsn} without a store: every record may be deleted. */

@@ -13,9 +13,9 @@ import org.ackmark.wal.commit.Epoch;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * The leader of a replicated log. One instance can serve several successive terms, until it fails or is closed. It accepts
- * records, limits the amount of unacknowledged data, and notifies waiting threads and listeners.
- * Thread-safe.
+ * The leader of a replicated log. One instance can serve several successive terms, until it fails
+ * or is closed. It accepts records, limits the amount of unacknowledged data, and notifies waiting
+ * threads and listeners. Thread-safe.
  */
 final class Leader implements Acknowledgements.Source {
   /**

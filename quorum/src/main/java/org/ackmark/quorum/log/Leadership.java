@@ -14,8 +14,10 @@ import org.ackmark.wal.WalFailedException;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * The state of a replicated log's leader during one term. It is created when the leader's local replica is up to date and has adopted the term. It passes records to the local log and to the followers in parallel, and
- * tracks each replica's progress. Thread-safe. Only {@link #append} can block, and it does so only if the local log blocks.
+ * The state of a replicated log's leader during one term. It is created when the leader's local
+ * replica is up to date and has adopted the term. It passes records to the local log and to the
+ * followers in parallel, and tracks each replica's progress. Thread-safe. Only {@link #append} can
+ * block, and it does so only if the local log blocks.
  */
 final class Leadership {
   /**

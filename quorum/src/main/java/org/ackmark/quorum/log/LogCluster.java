@@ -11,7 +11,9 @@ import org.ackmark.quorum.net.Timer;
  * and options.
  *
  * @param self the leader's own node
- * @param members all replicas, including {@code self}. Each replica has a unique node number, which is included in the terms that it starts as leader. The members must be the same for every leader of this log
+ * @param members all replicas, including {@code self}. Each replica has a unique node number, which
+ *     is included in the terms that it starts as leader. The members must be the same for every
+ *     leader of this log
  * @param quorum the number of members N, the write quorum W, and the acknowledgement level
  * @param workers the worker threads, which are closed with the log
  */

@@ -8,7 +8,8 @@ import java.time.Duration;
  * @param timeout how long a caller waits for a write quorum (W replicas) before it gets an error
  * @param retry the time without a reply after which a request to a replica is retried; should be
  *     longer than a sync takes
- * @param bufferBytes the maximum total size of the records that a write quorum has not yet written; an append waits while this limit is exceeded
+ * @param bufferBytes the maximum total size of the records that a write quorum has not yet written;
+ *     an append waits while this limit is exceeded
  * @param tailBytes the maximum number of bytes of records kept in memory until every replica has
  *     written them; at least {@code bufferBytes}
  * @param windowBytes the maximum number of bytes of records in flight to one replica

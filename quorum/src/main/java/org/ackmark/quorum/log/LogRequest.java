@@ -5,7 +5,8 @@ import org.ackmark.quorum.net.Message;
 import org.ackmark.wal.Level;
 
 /**
- * A leader's request to a replica. A request may arrive twice, late, or after later ones. A replica refuses the request if it has already accepted a leader with a higher term.
+ * A leader's request to a replica. A request may arrive twice, late, or after later ones. A replica
+ * refuses the request if it has already accepted a leader with a higher term.
  */
 sealed interface LogRequest extends Message {
   Term term();

@@ -22,15 +22,22 @@ import org.ackmark.wal.commit.Epoch;
 import org.ackmark.wal.store.LogOpener;
 
 /**
- * A replicated write-ahead log with N replicas and write quorum W. The node that opens this object is the log's leader.
- * LSNs and record contents match the leader's local log. Each watermark (the written or durable
- * LSN) is the W-th largest of the replicas' watermarks, including the leader's. So a record is
- * acknowledged when the fastest W replicas have it, and a slow or failed replica adds no latency
- * while W replicas answer.
+ * A replicated write-ahead log with N replicas and write quorum W. The node that opens this object
+ * is the log's leader. LSNs and record contents match the leader's local log. Each watermark (the
+ * written or durable LSN) is the W-th largest of the replicas' watermarks, including the leader's.
+ * So a record is acknowledged when the fastest W replicas have it, and a slow or failed replica
+ * adds no latency while W replicas answer.
  *
- * <p><b>Durability.</b> {@link #guarantee} describes what survives a fault that hits all replicas at once. If records are acknowledged at {@link Level#SYNCED}, replication adds three guarantees. The log stays available while up to N − W replicas are down. No restart loses an acknowledged record. An acknowledged record survives the permanent loss of any W − 1 disks. If records are acknowledged at a lower level, a replica can lose its copy by crashing before the sync. For that record, such a crash is equivalent to the loss of a disk.
+ * <p><b>Durability.</b> {@link #guarantee} describes what survives a fault that hits all replicas
+ * at once. If records are acknowledged at {@link Level#SYNCED}, replication adds three guarantees.
+ * The log stays available while up to N − W replicas are down. No restart loses an acknowledged
+ * record. An acknowledged record survives the permanent loss of any W − 1 disks. If records are
+ * acknowledged at a lower level, a replica can lose its copy by crashing before the sync. For that
+ * record, such a crash is equivalent to the loss of a disk.
  *
- * <p><b>There is no election.</b> While the leader is down, nothing is written. An operator must restart the leader or start another node as leader. Two leaders at once are harmless: the newer leader deposes the older leader, which then fails permanently with a {@link DeposedException} as
+ * <p><b>There is no election.</b> While the leader is down, nothing is written. An operator must
+ * restart the leader or start another node as leader. Two leaders at once are harmless: the newer
+ * leader deposes the older leader, which then fails permanently with a {@link DeposedException} as
  * the cause. A deposed leader acknowledges nothing, but may serve stale reads until it detects the
  * new leader.
  *
@@ -38,7 +45,10 @@ import org.ackmark.wal.store.LogOpener;
  * the timeout, and the log stays usable. An append also blocks, up to the timeout, while the buffer
  * of unacknowledged records is full.
  *
- * <p>With {@link Workers#onNetwork}, listeners run on the network thread, which must never wait for replicas. On that thread, {@code append} fails immediately if the buffer is full, {@code close} closes the log without waiting, and other blocking calls throw an {@link IllegalStateException}. Thread-safe.
+ * <p>With {@link Workers#onNetwork}, listeners run on the network thread, which must never wait for
+ * replicas. On that thread, {@code append} fails immediately if the buffer is full, {@code close}
+ * closes the log without waiting, and other blocking calls throw an {@link IllegalStateException}.
+ * Thread-safe.
  */
 public final class QuorumWal implements Wal {
   /** The maximum number of bytes of a request that brings one record, without the record. */

@@ -100,7 +100,8 @@ final class Reads {
         if (visitedLsn + 1 >= own.firstLsn()) {
           throw e;
         }
-        throw new IOException("lsn=" + (visitedLsn + 1) + " was removed from the log before it was read", e);
+        throw new IOException(
+            "lsn=" + (visitedLsn + 1) + " was removed from the log before it was read", e);
       }
     }
 

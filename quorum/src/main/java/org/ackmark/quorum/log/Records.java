@@ -7,7 +7,8 @@ import java.util.List;
  * A batch of consecutive log records for replication. Several threads may send the same instance,
  * so the bytes and the buffers' positions must not be changed.
  *
- * @param firstLsn LSN of the first record; for an empty batch, the LSN of the next record in the log
+ * @param firstLsn LSN of the first record; for an empty batch, the LSN of the next record in the
+ *     log
  */
 record Records(long firstLsn, List<ByteBuffer> payloads) {
   static Records noneAfter(long lastLsn) {

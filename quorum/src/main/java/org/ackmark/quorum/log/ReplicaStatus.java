@@ -7,8 +7,10 @@ import org.ackmark.wal.Level;
  * order. For the same restart count ({@code opening}) and adopted term, the report with the higher
  * LSNs is newer.
  *
- * @param promised the highest term that the replica has accepted; it refuses requests with lower terms
- * @param adopted the latest term in which the replica caught up with all records that the leader had at the start of the term
+ * @param promised the highest term that the replica has accepted; it refuses requests with lower
+ *     terms
+ * @param adopted the latest term in which the replica caught up with all records that the leader
+ *     had at the start of the term
  * @param opening how often the replica has been opened; records reported before the latest restart
  *     may be lost
  * @param firstLsn the replica's low-water mark

@@ -7,10 +7,12 @@ import java.util.Optional;
 
 /**
  * The leader's in-memory cache of recent log records, used to serve up-to-date followers. A record
- * is evicted when every replica has written it. If a replica lags and the cache exceeds its size limit, the oldest records are evicted sooner. Such records must first have been written to the leader's log, so that they can be read back for the lagging replica. Thread-safe.
+ * is evicted when every replica has written it. If a replica lags and the cache exceeds its size
+ * limit, the oldest records are evicted sooner. Such records must first have been written to the
+ * leader's log, so that they can be read back for the lagging replica. Thread-safe.
  *
- * <p>Records are evicted as soon as possible to keep garbage collection pauses short: cached records are in the young
- * generation and are copied in each collection.
+ * <p>Records are evicted as soon as possible to keep garbage collection pauses short: cached
+ * records are in the young generation and are copied in each collection.
  */
 final class Tail {
   private static final int INITIAL_SLOTS = 256;

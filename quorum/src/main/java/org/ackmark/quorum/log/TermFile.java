@@ -17,9 +17,9 @@ import org.ackmark.wal.io.WholeFile;
 
 /**
  * Persists a replica's {@link TermState} in its log directory. The file is always synced,
- * regardless of the log variant, because a replica that lost the record of its highest accepted term could accept an
- * older leader again. Each change replaces the file atomically, using {@link WholeFile}. Not thread-safe;
- * the caller holds the log's lock.
+ * regardless of the log variant, because a replica that lost the record of its highest accepted
+ * term could accept an older leader again. Each change replaces the file atomically, using {@link
+ * WholeFile}. Not thread-safe; the caller holds the log's lock.
  *
  * <pre>
  *   0        8         12      16             28            40
@@ -31,7 +31,8 @@ import org.ackmark.wal.io.WholeFile;
  *   40         48               56                          56 + 20 * runs
  * </pre>
  *
- * All fields are little-endian. A run is the range of LSNs written in one term. A term is stored as its counter (8 bytes) followed by its leader's node number (4 bytes).
+ * All fields are little-endian. A run is the range of LSNs written in one term. A term is stored as
+ * its counter (8 bytes) followed by its leader's node number (4 bytes).
  */
 record TermFile(Disk disk) {
   static final String NAME = "terms";
@@ -93,7 +94,11 @@ record TermFile(Disk disk) {
   void store(TermState state) throws IOException {
     if (state.runs().size() > MAX_RUNS) {
       throw new IOException(
-          "runs=" + state.runs().size() + " in " + NAME + ": the log spans too many leader terms; discard old records with truncateBefore");
+          "runs="
+              + state.runs().size()
+              + " in "
+              + NAME
+              + ": the log spans too many leader terms; discard old records with truncateBefore");
     }
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment content = encode(state, arena);

@@ -6,9 +6,12 @@ import java.util.List;
  * The persistent metadata of a replica: leader terms, restart count and any pending snapshot
  * installation. Immutable. {@link ReplicaStatus} describes {@code promised} and {@code adopted}.
  *
- * @param openings the number of times that the replica has been opened; log positions that it reported before the latest opening are no longer valid
- * @param installingLsn the LSN up to which a received snapshot must still replace the replica's records; 0 if no snapshot installation is pending
- * @param runs the LSN range of each term in the replica's log; the ranges may extend beyond the log's end
+ * @param openings the number of times that the replica has been opened; log positions that it
+ *     reported before the latest opening are no longer valid
+ * @param installingLsn the LSN up to which a received snapshot must still replace the replica's
+ *     records; 0 if no snapshot installation is pending
+ * @param runs the LSN range of each term in the replica's log; the ranges may extend beyond the
+ *     log's end
  */
 record TermState(
     Term promised, Term adopted, long openings, long installingLsn, List<TermRun> runs) {

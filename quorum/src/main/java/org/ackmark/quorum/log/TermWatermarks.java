@@ -8,7 +8,9 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.Level;
 
 /**
- * Tracks the LSNs that a write quorum has received, written and synced during one leader term. For a write quorum of size W, each of these three watermarks is the W-th largest LSN reported by the replicas that have adopted the term. A watermark never decreases. Thread-safe.
+ * Tracks the LSNs that a write quorum has received, written and synced during one leader term. For
+ * a write quorum of size W, each of these three watermarks is the W-th largest LSN reported by the
+ * replicas that have adopted the term. A watermark never decreases. Thread-safe.
  */
 final class TermWatermarks {
   private final Term term;

@@ -13,9 +13,9 @@ import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * A replica's log together with its persistent leader terms. Updates to the log and to the term file are ordered so that
- * a crash at any point is recoverable. Changes are guarded by the replica's monitor; any thread may
- * read.
+ * A replica's log together with its persistent leader terms. Updates to the log and to the term
+ * file are ordered so that a crash at any point is recoverable. Changes are guarded by the
+ * replica's monitor; any thread may read.
  */
 final class TermedLog {
   private final Wal log;

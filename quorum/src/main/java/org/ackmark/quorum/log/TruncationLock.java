@@ -5,7 +5,9 @@ import org.ackmark.wal.io.Uninterrupted;
 
 /**
  * A shared/exclusive lock for the replicated log. Replays and the removal of old records share the
- * lock, and tail truncation holds it exclusively. A tail truncation starts a new leader term, and that start-up must finish within a timeout. The truncation therefore first waits for all running replays, which could otherwise make the start-up time out. Thread-safe.
+ * lock, and tail truncation holds it exclusively. A tail truncation starts a new leader term, and
+ * that start-up must finish within a timeout. The truncation therefore first waits for all running
+ * replays, which could otherwise make the start-up time out. Thread-safe.
  */
 final class TruncationLock {
   /** A thread that has run out of stack can't notify, so those that wait also poll. */

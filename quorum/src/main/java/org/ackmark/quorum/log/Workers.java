@@ -5,7 +5,8 @@ import org.ackmark.quorum.net.Timer;
 
 /**
  * The executors on which a replicated log runs listeners and background work, to keep that work off
- * the network and log threads. The protocol itself starts no thread, so it can run either on real threads or on the single thread of a simulation.
+ * the network and log threads. The protocol itself starts no thread, so it can run either on real
+ * threads or on the single thread of a simulation.
  */
 public interface Workers extends AutoCloseable {
   /** Calls listeners, one after another, on one thread. */

@@ -6,8 +6,9 @@ import java.util.SplittableRandom;
 /**
  * A network wrapper that injects message delay and loss. Each request and each reply is delayed by
  * a random time, or dropped. Results measured over it must be labelled as emulated, because the
- * delays come from this machine's timers and not from a real network. The same seed gives the same sequence of delays, which are applied to messages in sending order. With several threads, the sending order can differ between runs.
- * Thread-safe.
+ * delays come from this machine's timers and not from a real network. The same seed gives the same
+ * sequence of delays, which are applied to messages in sending order. With several threads, the
+ * sending order can differ between runs. Thread-safe.
  */
 public final class EmulatedLinks implements Network {
   private final Network network;

@@ -8,8 +8,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Connects nodes within one process. Each node has one thread, which handles incoming requests and replies one at a time, in the order in which they were sent. A message to
- * a node that has not joined, or whose inbox is full, is lost. Thread-safe.
+ * Connects nodes within one process. Each node has one thread, which handles incoming requests and
+ * replies one at a time, in the order in which they were sent. A message to a node that has not
+ * joined, or whose inbox is full, is lost. Thread-safe.
  */
 public final class LocalNetwork implements Network, AutoCloseable {
   /** The maximum number of messages that wait for one node; further messages are lost. */

@@ -8,8 +8,11 @@ import java.util.stream.IntStream;
 import org.ackmark.quorum.Quorum;
 
 /**
- * Predicts how often a read misses the newest acknowledged write when read and write quorums need not overlap (R + W ≤ N). The prediction is a function of the time between the acknowledgement and the read. This is the WARS model of Bailis and others,
- * "Probabilistically bounded staleness for practical partial quorums" (VLDB 5(8), 2012), applied to measured one-way message latencies. The model does not include read repair or overlapping writes. Immutable.
+ * Predicts how often a read misses the newest acknowledged write when read and write quorums need
+ * not overlap (R + W ≤ N). The prediction is a function of the time between the acknowledgement and
+ * the read. This is the WARS model of Bailis and others, "Probabilistically bounded staleness for
+ * practical partial quorums" (VLDB 5(8), 2012), applied to measured one-way message latencies. The
+ * model does not include read repair or overlapping writes. Immutable.
  *
  * @param quorum N, R and W
  * @param links the measured one-way latencies to and from each replica

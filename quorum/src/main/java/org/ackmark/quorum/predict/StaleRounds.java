@@ -6,7 +6,11 @@ import org.ackmark.quorum.predict.StaleReads.Way;
 
 /**
  * Predicts the fraction of stale reads from correlated latency samples. Each sample holds the
- * latencies of all replicas for one write and the following read. In contrast, {@link StaleReads} assumes that these latencies are independent, which overestimates stale reads for two reasons. First, replicas that share a disk or CPUs are slow at the same time. Second, a replica that is still busy with the write also answers the read late, so another replica answers first. Immutable.
+ * latencies of all replicas for one write and the following read. In contrast, {@link StaleReads}
+ * assumes that these latencies are independent, which overestimates stale reads for two reasons.
+ * First, replicas that share a disk or CPUs are slow at the same time. Second, a replica that is
+ * still busy with the write also answers the read late, so another replica answers first.
+ * Immutable.
  *
  * @param quorum N, R and W
  * @param rounds for each write and its read, the times of each of the N replicas

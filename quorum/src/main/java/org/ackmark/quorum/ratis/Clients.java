@@ -93,7 +93,8 @@ final class Clients implements Route {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return CompletableFuture.failedFuture(new InterruptedIOException("interrupted before the request was sent"));
+      return CompletableFuture.failedFuture(
+          new InterruptedIOException("interrupted before the request was sent"));
     }
     RaftClient used = current.get();
     return begin(call, used, message)

@@ -23,7 +23,8 @@ import org.apache.ratis.util.JavaUtils;
 
 /**
  * Submits requests directly to the in-process Ratis server while that server is the leader, and
- * otherwise sends them over the network. The Apache IoTDB database uses the same technique. Thread-safe.
+ * otherwise sends them over the network. The Apache IoTDB database uses the same technique.
+ * Thread-safe.
  */
 final class LocalRoute implements Route {
   /**
@@ -90,7 +91,8 @@ final class LocalRoute implements Route {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return CompletableFuture.failedFuture(new InterruptedIOException("interrupted before the request was sent"));
+      return CompletableFuture.failedFuture(
+          new InterruptedIOException("interrupted before the request was sent"));
     }
     CompletableFuture<Message> outcome = new CompletableFuture<>();
     RaftClientRequest request = request(type, message);

@@ -19,7 +19,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 /**
  * Encodes the requests and replies of the key-value store on Apache Ratis. A write uses the store's
  * log record format. A read result uses the same format, with one entry for each key found, and is
- * empty if no key was found. All other fields are big-endian. In the diagram, a number after a field name is the field's size in bytes, and {@code from} and {@code to} are the bounds of the scanned key range.
+ * empty if no key was found. All other fields are big-endian. In the diagram, a number after a
+ * field name is the field's size in bytes, and {@code from} and {@code to} are the bounds of the
+ * scanned key range.
  *
  * <pre>
  *   read   | 1 | key |                                     reply  | record, or nothing |

@@ -11,9 +11,11 @@ import java.time.Duration;
  *     deleted; has no effect under {@link RatisSync#IN_MEMORY}
  * @param notesCommits whether Ratis writes an entry for each advance of the commit index, as it
  *     does by default. This entry is synced like any other, so a single commit costs two syncs on
- *     each replica instead of one. Its only benefit is that a restarted replica can recover the commit index from its own log
+ *     each replica instead of one. Its only benefit is that a restarted replica can recover the
+ *     commit index from its own log
  * @param election time without a message from the leader after which a replica starts an election;
- *     the actual time varies up to twice this value. Must be longer than the delays that syncs and JVM pauses cause
+ *     the actual time varies up to twice this value. Must be longer than the delays that syncs and
+ *     JVM pauses cause
  * @param trustedNetwork whether addresses other than loopback addresses are accepted
  */
 public record RatisOptions(

@@ -23,13 +23,22 @@ import org.apache.ratis.util.function.CheckedFunction;
  * Supports all operations of {@link KeyValue}, including conditional writes, batches and scans,
  * because writes are totally ordered.
  *
- * <p>A write is acknowledged when a majority of the replicas have logged it and the leader has applied it. Each replica's {@link RatisSync} mode determines how durable the logged write is at that point.
+ * <p>A write is acknowledged when a majority of the replicas have logged it and the leader has
+ * applied it. Each replica's {@link RatisSync} mode determines how durable the logged write is at
+ * that point.
  *
- * <p>An operation needs a leader that can reach a majority of the replicas. The client retries the operation on every replica until it succeeds or the timeout expires. After the timeout, the operation fails with an {@link IOException}. A write that fails in this way may or may not have taken effect.
+ * <p>An operation needs a leader that can reach a majority of the replicas. The client retries the
+ * operation on every replica until it succeeds or the timeout expires. After the timeout, the
+ * operation fails with an {@link IOException}. A write that fails in this way may or may not have
+ * taken effect.
  *
- * <p>A retried write normally takes effect only once, because all attempts carry the same request ID and replicas cache request IDs for one minute. However, a replica loses this cache when it restarts from a snapshot or installs a snapshot. A write that is retried after the cache was lost may take effect twice.
+ * <p>A retried write normally takes effect only once, because all attempts carry the same request
+ * ID and replicas cache request IDs for one minute. However, a replica loses this cache when it
+ * restarts from a snapshot or installs a snapshot. A write that is retried after the cache was lost
+ * may take effect twice.
  *
- * <p>Thread-safe. Asynchronous operations complete on a Ratis thread or a timer thread, which must not be blocked.
+ * <p>Thread-safe. Asynchronous operations complete on a Ratis thread or a timer thread, which must
+ * not be blocked.
  */
 public final class RatisStore implements KeyValue {
   /** The largest batch: 4 MiB as a record, because an entry must fit into Ratis' write buffer. */
@@ -175,7 +184,12 @@ public final class RatisStore implements KeyValue {
   private IOException plain(Throwable failure) {
     return failure instanceof TimeoutException
         ? new IOException(
-            "group=" + group.name() + ": the request timed out after " + timeout + "; check that the group has a leader and that a majority of its replicas are reachable")
+            "group="
+                + group.name()
+                + ": the request timed out after "
+                + timeout
+                + "; check that the group has a leader and that a majority of its replicas are"
+                + " reachable")
         : new IOException("group=" + group.name() + ": " + failure.getMessage(), failure);
   }
 

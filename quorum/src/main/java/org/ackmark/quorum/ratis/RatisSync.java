@@ -4,16 +4,27 @@ import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
 
 /**
- * The sync modes of the Apache Ratis log, and their durability guarantees. Each mode has a durability level, which a write has reached on a majority of the replicas by the time it is acknowledged. The mode names come from Ratis and do not reliably indicate the level. The levels were determined by experiments that counted and delayed the sync calls.
+ * The sync modes of the Apache Ratis log, and their durability guarantees. Each mode has a
+ * durability level, which a write has reached on a majority of the replicas by the time it is
+ * acknowledged. The mode names come from Ratis and do not reliably indicate the level. The levels
+ * were determined by experiments that counted and delayed the sync calls.
  *
  * <ul>
- *   <li>{@code FORCED} acknowledges a write after syncing it (level {@code SYNCED}). The write survives a power loss.
- *   <li>{@code ASYNC_FLUSH} acknowledges a write after a sync, but that sync may have begun before the write (level {@code WRITTEN}). The write survives a process crash. A power loss can lose the data written during that sync. A failed sync is not reported, and after such a failure the possible loss is unbounded.
- *   <li>{@code UNSAFE_FLUSH} acknowledges a write as soon as its sync is queued (level {@code WRITTEN}). The write survives a process crash. A power loss can lose all writes whose syncs are still queued, and the queue is unbounded.
- *   <li>{@code IN_MEMORY} acknowledges a write as soon as it is in memory (level {@code RECEIVED}). Any crash loses all writes since the replica started.
+ *   <li>{@code FORCED} acknowledges a write after syncing it (level {@code SYNCED}). The write
+ *       survives a power loss.
+ *   <li>{@code ASYNC_FLUSH} acknowledges a write after a sync, but that sync may have begun before
+ *       the write (level {@code WRITTEN}). The write survives a process crash. A power loss can
+ *       lose the data written during that sync. A failed sync is not reported, and after such a
+ *       failure the possible loss is unbounded.
+ *   <li>{@code UNSAFE_FLUSH} acknowledges a write as soon as its sync is queued (level {@code
+ *       WRITTEN}). The write survives a process crash. A power loss can lose all writes whose syncs
+ *       are still queued, and the queue is unbounded.
+ *   <li>{@code IN_MEMORY} acknowledges a write as soon as it is in memory (level {@code RECEIVED}).
+ *       Any crash loses all writes since the replica started.
  * </ul>
  *
- * <p>These losses apply to a single replica. The group as a whole loses a write only if so many replicas lose it that a replica without the write can be elected leader.
+ * <p>These losses apply to a single replica. The group as a whole loses a write only if so many
+ * replicas lose it that a replica without the write can be elected leader.
  */
 public enum RatisSync {
   /**

@@ -36,7 +36,8 @@ import org.apache.ratis.util.MD5FileUtil;
  *               make its final name durable, and then write its digest
  * </pre>
  *
- * <p>Ratis uses a single thread to apply entries and to save and load snapshots. Queries may run on any thread.
+ * <p>Ratis uses a single thread to apply entries and to save and load snapshots. Queries may run on
+ * any thread.
  */
 final class StoreMachine extends BaseStateMachine {
   private final StateMachine state = new StateMachine();

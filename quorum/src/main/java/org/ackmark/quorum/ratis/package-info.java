@@ -2,7 +2,10 @@
  * Ackmark's key-value store replicated with Apache Ratis, a Raft implementation with leader
  * election.
  *
- * <p>Each server is a {@link org.ackmark.quorum.ratis.RatisReplica}. Any number of {@link org.ackmark.quorum.ratis.RatisStore} clients, in any process, send requests to the leader. The leader logs each write and forwards it to the followers. When a majority of the replicas have logged the write, the leader applies it and replies.
+ * <p>Each server is a {@link org.ackmark.quorum.ratis.RatisReplica}. Any number of {@link
+ * org.ackmark.quorum.ratis.RatisStore} clients, in any process, send requests to the leader. The
+ * leader logs each write and forwards it to the followers. When a majority of the replicas have
+ * logged the write, the leader applies it and replies.
  *
  * <p>Ratis provides consensus, log, transport and membership. This package provides the state and
  * its snapshots ({@link org.ackmark.wal.store.StateMachine}), the format of the log records ({@link

@@ -7,7 +7,9 @@ import org.ackmark.quorum.net.NodeId;
 
 /**
  * The settings for hinted handoff. If a replica does not acknowledge a write in time, a fallback
- * node stores the write as a hint and delivers it when the replica is back. A hint message is a few bytes larger than the original write. No hint is stored if that message would exceed the network's size limit.
+ * node stores the write as a hint and delivers it when the replica is back. A hint message is a few
+ * bytes larger than the original write. No hint is stored if that message would exceed the
+ * network's size limit.
  *
  * @param mode whether hints are kept, and whether they count towards the write quorum
  * @param fallbacks the nodes that store hints, assigned to the late replicas in round-robin order

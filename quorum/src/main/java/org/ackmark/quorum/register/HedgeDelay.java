@@ -3,8 +3,9 @@ package org.ackmark.quorum.register;
 import java.util.Arrays;
 
 /**
- * Computes the delay for hedged requests. A hedged request goes first to just a quorum of replicas, and goes to the remaining replicas if the quorum has not answered after this delay. The delay is either
- * fixed, or a periodically updated percentile of recent response times. Thread-safe.
+ * Computes the delay for hedged requests. A hedged request goes first to just a quorum of replicas,
+ * and goes to the remaining replicas if the quorum has not answered after this delay. The delay is
+ * either fixed, or a periodically updated percentile of recent response times. Thread-safe.
  */
 final class HedgeDelay {
   /** Large enough that several response times lie above the 99th percentile. */

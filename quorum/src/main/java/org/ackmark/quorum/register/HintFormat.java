@@ -5,7 +5,8 @@ import java.util.Optional;
 import org.ackmark.wal.store.Bytes;
 
 /**
- * The storage format of a hint, which is a write saved for an unavailable replica. Numbers are big-endian, so that the hints for one replica are adjacent and sorted by version tag.
+ * The storage format of a hint, which is a write saved for an unavailable replica. Numbers are
+ * big-endian, so that the hints for one replica are adjacent and sorted by version tag.
  *
  * <pre>
  *   key    | replica number (4 bytes) | version tag (8 bytes) | register key |

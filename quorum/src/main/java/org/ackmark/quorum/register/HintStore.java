@@ -22,11 +22,13 @@ import org.ackmark.wal.store.KeyValue;
 
 /**
  * Implements hinted handoff on a fallback node. It saves writes (hints) for unavailable replicas in
- * a dedicated store, and delivers them when the replicas are back. A hint is deleted when the target replica has stored the write. Hints are as durable as the store that holds them. A hint may be sent
- * twice, or after newer writes; this is harmless, because a replica keeps only the write with the highest version tag.
+ * a dedicated store, and delivers them when the replicas are back. A hint is deleted when the
+ * target replica has stored the write. Hints are as durable as the store that holds them. A hint
+ * may be sent twice, or after newer writes; this is harmless, because a replica keeps only the
+ * write with the highest version tag.
  *
- * <p>Thread-safe. A call blocks only if a read from the underlying store blocks. Keeps at most about {@link
- * #MAX_HINTS} hints and refuses more.
+ * <p>Thread-safe. A call blocks only if a read from the underlying store blocks. Keeps at most
+ * about {@link #MAX_HINTS} hints and refuses more.
  */
 public final class HintStore implements Service, Closeable {
   /** The maximum number of hints that are kept; their keys are in memory. */
@@ -103,7 +105,8 @@ public final class HintStore implements Service, Closeable {
     if (closed || size() >= MAX_HINTS || !targets.containsKey(hint.target().number())) {
       replier.reply(
           new RegisterMessage.Refused(
-              "the hinted handoff store is full, closed, or not configured for replica " + hint.target()));
+              "the hinted handoff store is full, closed, or not configured for replica "
+                  + hint.target()));
       return;
     }
     Bytes key = HintFormat.key(hint);

@@ -6,9 +6,11 @@ import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.LogStore;
 
 /**
- * A durable restart counter (incarnation number) for a coordinator of replicated registers. The number is part of the version tags that the coordinator gives its writes. A coordinator that crashed may have left a
- * write on a few replicas. Without a new incarnation number, the restarted coordinator could reuse that write's version
- * tag for another value, and replicas would disagree permanently.
+ * A durable restart counter (incarnation number) for a coordinator of replicated registers. The
+ * number is part of the version tags that the coordinator gives its writes. A coordinator that
+ * crashed may have left a write on a few replicas. Without a new incarnation number, the restarted
+ * coordinator could reuse that write's version tag for another value, and replicas would disagree
+ * permanently.
  */
 public final class Incarnation {
   private static final Bytes KEY = Bytes.utf8("incarnation");

@@ -4,7 +4,8 @@ import java.io.IOException;
 
 /**
  * Thrown when too few replicas answer within the timeout, or so many refuse the request that a
- * quorum is impossible. A failed write is <em>not</em> rolled back. If {@link #mayHaveTakenEffect} is true, later reads may still return its value.
+ * quorum is impossible. A failed write is <em>not</em> rolled back. If {@link #mayHaveTakenEffect}
+ * is true, later reads may still return its value.
  */
 public class QuorumNotReachedException extends IOException {
   private static final long serialVersionUID = 1L;

@@ -13,11 +13,13 @@ import org.ackmark.quorum.net.NodeId;
  * @param replicas the N nodes that hold every key, in order of preference
  * @param quorum how many replicas must answer
  * @param protocol how writes are ordered
- * @param repair the read repair mode; must be {@link ReadRepair#WRITE_BACK} if the protocol is {@link Protocol#ABD}
+ * @param repair the read repair mode; must be {@link ReadRepair#WRITE_BACK} if the protocol is
+ *     {@link Protocol#ABD}
  * @param handoff the hinted handoff settings, for writes that a replica has missed
  * @param hedging whether all replicas are asked at once
  * @param timeout the time after which an operation fails if it has not ended
- * @param retry time without an answer after which a replica is asked again. Zero disables retries, so a lost message is not sent again
+ * @param retry time without an answer after which a replica is asked again. Zero disables retries,
+ *     so a lost message is not sent again
  */
 public record RegisterOptions(
     List<NodeId> replicas,
@@ -49,7 +51,8 @@ public record RegisterOptions(
             || handoff.fallbacks().stream().noneMatch(replicas::contains),
         "fallbacks="
             + handoff.fallbacks()
-            + ": a sloppy quorum's fallback must not be a replica, because its hint would not be an extra copy");
+            + ": a sloppy quorum's fallback must not be a replica, because its hint would not be an"
+            + " extra copy");
   }
 
   private static void require(boolean valid, String message) {

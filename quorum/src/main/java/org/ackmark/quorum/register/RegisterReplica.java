@@ -11,7 +11,10 @@ import org.ackmark.wal.store.Versioned;
 
 /**
  * One replica of a set of quorum-replicated registers. For each key, a local key-value store holds
- * the value with the highest version tag received. The replica acknowledges a write after the local store has acknowledged it. The store's durability level ({@link org.ackmark.wal.store.StoreOptions#withLevel}) therefore determines how durable a quorum write is. Reads return only values that have reached that level.
+ * the value with the highest version tag received. The replica acknowledges a write after the local
+ * store has acknowledged it. The store's durability level ({@link
+ * org.ackmark.wal.store.StoreOptions#withLevel}) therefore determines how durable a quorum write
+ * is. Reads return only values that have reached that level.
  *
  * <p>Thread-safe. A call blocks only if a read from the local store blocks.
  */

@@ -20,18 +20,27 @@ import org.ackmark.wal.store.Versioned;
 
 /**
  * A leaderless key-value store that coordinates quorum reads and writes on N replicas. Each key is
- * a register, replicated either by the ABD (Attiya, Bar-Noy and Dolev) protocol or by the last-writer-wins (LWW) protocol.
+ * a register, replicated either by the ABD (Attiya, Bar-Noy and Dolev) protocol or by the
+ * last-writer-wins (LWW) protocol.
  *
- * <p>A write first chooses a version tag. With ABD, it queries R replicas and chooses a tag higher than all tags returned. With LWW, it takes the tag from the wall clock. The write is then sent to all replicas, and completes when W replicas have acknowledged it. A read queries R replicas and returns the value with the highest tag. If read repair is enabled, the read also updates stale replicas.
+ * <p>A write first chooses a version tag. With ABD, it queries R replicas and chooses a tag higher
+ * than all tags returned. With LWW, it takes the tag from the wall clock. The write is then sent to
+ * all replicas, and completes when W replicas have acknowledged it. A read queries R replicas and
+ * returns the value with the highest tag. If read repair is enabled, the read also updates stale
+ * replicas.
  *
  * <p>Every operation ends within the timeout. If too few replicas answer, it fails with a {@link
- * QuorumNotReachedException}. A write that fails like this may still take effect, unless the exception reports that the value was never sent. Under LWW, even a write that succeeded may have
+ * QuorumNotReachedException}. A write that fails like this may still take effect, unless the
+ * exception reports that the value was never sent. Under LWW, even a write that succeeded may have
  * been dropped in favour of an older one; see {@link Protocol#LWW}.
  *
- * <p>Read/write registers can't implement consensus (Herlihy, TOPLAS 13(1), 1991), so a write can't depend atomically on the previous value. Conditional writes, batches of several keys and scans therefore throw {@link
- * UnsupportedOperationException}.
+ * <p>Read/write registers can't implement consensus (Herlihy, TOPLAS 13(1), 1991), so a write can't
+ * depend atomically on the previous value. Conditional writes, batches of several keys and scans
+ * therefore throw {@link UnsupportedOperationException}.
  *
- * <p>Thread-safe. It starts no thread. Asynchronous calls never block. They complete on a network thread or a timer thread, which callbacks must not block. The blocking methods depend on those threads, and so must not be called on them.
+ * <p>Thread-safe. It starts no thread. Asynchronous calls never block. They complete on a network
+ * thread or a timer thread, which callbacks must not block. The blocking methods depend on those
+ * threads, and so must not be called on them.
  */
 public final class RegisterStore implements KeyValue {
   /** The longest key in bytes; it must fit into a hint. */

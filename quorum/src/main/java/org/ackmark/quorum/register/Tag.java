@@ -2,14 +2,19 @@ package org.ackmark.quorum.register;
 
 /**
  * A version tag that orders the writes to a replicated key. The write with the higher tag wins on
- * every replica. A tag is packed into a 63-bit version number. Its layout depends on the cluster's protocol, which is either {@link Protocol#ABD} or last writer wins (LWW). ABD chooses a sequence number higher than any that a read quorum holds. LWW uses the writer's clock.
+ * every replica. A tag is packed into a 63-bit version number. Its layout depends on the cluster's
+ * protocol, which is either {@link Protocol#ABD} or last writer wins (LWW). ABD chooses a sequence
+ * number higher than any that a read quorum holds. LWW uses the writer's clock.
  *
  * <pre>
  *   ABD   | sequence number (35 bits) | incarnation (16 bits) | writer number (12 bits) |
  *   LWW   | wall clock in microseconds (51 bits)              | writer number (12 bits) |
  * </pre>
  *
- * <p>Two writers never create the same tag, because their writer numbers differ. While a writer runs, a counter prevents it from creating the same tag twice. With ABD, the writer's restart count ({@link Incarnation}) also keeps tags unique across restarts. LWW relies on the clock for that purpose, so it can repeat a tag if the clock is set back during a restart.
+ * <p>Two writers never create the same tag, because their writer numbers differ. While a writer
+ * runs, a counter prevents it from creating the same tag twice. With ABD, the writer's restart
+ * count ({@link Incarnation}) also keeps tags unique across restarts. LWW relies on the clock for
+ * that purpose, so it can repeat a tag if the clock is set back during a restart.
  *
  * @param version the packed form; 0 for {@link #NONE}
  */

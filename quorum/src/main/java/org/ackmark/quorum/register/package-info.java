@@ -1,5 +1,7 @@
 /**
- * Leaderless read/write registers on N replicas. Each key is read and written independently, using a read quorum of R replicas and a write quorum of W replicas. Writes are ordered by version tags, using either the ABD (Attiya, Bar-Noy and Dolev) protocol or last writer wins (LWW).
+ * Leaderless read/write registers on N replicas. Each key is read and written independently, using
+ * a read quorum of R replicas and a write quorum of W replicas. Writes are ordered by version tags,
+ * using either the ABD (Attiya, Bar-Noy and Dolev) protocol or last writer wins (LWW).
  *
  * <pre>
  *   RegisterStore    coordinates reads and writes, using these four classes:

@@ -7,7 +7,8 @@ import org.ackmark.wal.Level;
  * The write and sync latency of a simulated node's disk. Syncs of one log run one after another;
  * syncs requested at the same time end at the same time.
  *
- * @param writeNs the time that a record takes to reach {@link Level#WRITTEN}; reaching {@link Level#RECEIVED} takes no time
+ * @param writeNs the time that a record takes to reach {@link Level#WRITTEN}; reaching {@link
+ *     Level#RECEIVED} takes no time
  * @param syncNs the time that a record takes to reach {@link Level#SYNCED}
  */
 public record DiskSpeed(long writeNs, long syncNs) {

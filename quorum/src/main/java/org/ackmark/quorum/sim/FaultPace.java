@@ -6,7 +6,8 @@ import java.time.Duration;
  * The frequency, duration and size of the faults that a {@link FaultPlan} injects.
  *
  * @param everyNs mean time between two faults
- * @param lastingNs the longest duration of a fault; durations are uniformly distributed up to this value
+ * @param lastingNs the longest duration of a fault; durations are uniformly distributed up to this
+ *     value
  * @param slownessNs additional delay of a slow link
  * @param skewMicros the largest error of a clock, in either direction
  */

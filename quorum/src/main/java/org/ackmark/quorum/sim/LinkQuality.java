@@ -4,7 +4,8 @@ import java.time.Duration;
 
 /**
  * The delay, loss rate and duplication rate of simulated network links. The delay of each message
- * is uniformly distributed between a minimum and a maximum. Messages can therefore be reordered, unless the minimum equals the maximum.
+ * is uniformly distributed between a minimum and a maximum. Messages can therefore be reordered,
+ * unless the minimum equals the maximum.
  *
  * @param minDelayNs the shortest delay
  * @param maxDelayNs the longest delay

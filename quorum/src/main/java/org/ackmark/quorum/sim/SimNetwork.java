@@ -15,8 +15,10 @@ import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * The simulated network of a {@link SimCluster}, deterministic for a given seed. A message is lost if the link is down at the time of sending or of arrival, or if the receiver is down. A reply is also lost if the requesting node has crashed since it sent the request. Messages from a node to itself always arrive,
- * almost at once.
+ * The simulated network of a {@link SimCluster}, deterministic for a given seed. A message is lost
+ * if the link is down at the time of sending or of arrival, or if the receiver is down. A reply is
+ * also lost if the requesting node has crashed since it sent the request. Messages from a node to
+ * itself always arrive, almost at once.
  */
 public final class SimNetwork implements Network {
   private static final long LOCAL_DELAY_NS = 1_000;

@@ -12,7 +12,8 @@ import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * A simulated machine with disks and a clock. The machine starts when it is added to the cluster, and runs its start-up code ({@link Boot}) at every start.
+ * A simulated machine with disks and a clock. The machine starts when it is added to the cluster,
+ * and runs its start-up code ({@link Boot}) at every start.
  */
 public final class SimNode {
   private final NodeId id;

@@ -18,8 +18,9 @@ import org.ackmark.wal.WalCounters;
 
 /**
  * A log wrapper that simulates disk latency in virtual time and calls listeners on the simulation
- * thread. The actual write and sync happen at the end of the delay, so a crash during the delay prevents them. Listeners that wait for the same durability level are called in the order in which they were added. Blocking calls go
- * directly to the log and take no virtual time.
+ * thread. The actual write and sync happen at the end of the delay, so a crash during the delay
+ * prevents them. Listeners that wait for the same durability level are called in the order in which
+ * they were added. Blocking calls go directly to the log and take no virtual time.
  */
 final class SimWal implements Wal {
   private final Wal log;

@@ -36,7 +36,7 @@
  * {@link org.ackmark.quorum.sim.FaultCounts} counts only the faults that actually had an effect.
  * The same seed gives the same order of events, and so the same history.
  *
- * <p>This method is known as deterministic simulation testing, and is used by FoundationDB and TigerBeetle. This
- * package does not depend on any protocol. None of its classes is thread-safe.
+ * <p>This method is known as deterministic simulation testing, and is used by FoundationDB and
+ * TigerBeetle. This package does not depend on any protocol. None of its classes is thread-safe.
  */
 package org.ackmark.quorum.sim;

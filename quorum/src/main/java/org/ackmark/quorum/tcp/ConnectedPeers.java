@@ -10,7 +10,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /**
  * Tracks and limits a node's incoming connections. Authenticated and unauthenticated connections
  * have separate limits. When there are too many unauthenticated connections, the oldest is closed,
- * so that idle connections can't lock out legitimate nodes. Any thread may read the connection counts. All other methods must be called on the network thread.
+ * so that idle connections can't lock out legitimate nodes. Any thread may read the connection
+ * counts. All other methods must be called on the network thread.
  */
 final class ConnectedPeers {
   /** The maximum number of connections in the handshake at a time. */

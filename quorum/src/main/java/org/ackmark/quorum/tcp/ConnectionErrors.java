@@ -14,8 +14,8 @@ import org.ackmark.quorum.net.BadMessageException;
 
 /**
  * The last handler in every Netty pipeline. On an error, it closes only the affected connection.
- * Netty raises a separate error for each frame that was still queued, so this handler combines the errors into one report after the
- * connection has closed.
+ * Netty raises a separate error for each frame that was still queued, so this handler combines the
+ * errors into one report after the connection has closed.
  */
 final class ConnectionErrors extends ChannelInboundHandlerAdapter {
   /** How Netty's native transport begins a message: with the call and the error's number. */

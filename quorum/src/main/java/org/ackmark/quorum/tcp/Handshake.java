@@ -16,7 +16,8 @@ import org.ackmark.quorum.net.WireOut;
 
 /**
  * A Netty handler for the mutual challenge-response authentication between two nodes. When both
- * sides have proved that they hold the shared secret, this handler removes itself from the pipeline, and normal traffic can begin. Until then, only handshake frames are accepted.
+ * sides have proved that they hold the shared secret, this handler removes itself from the
+ * pipeline, and normal traffic can begin. Until then, only handshake frames are accepted.
  *
  * <pre>
  *   client to server  HELLO      cluster, session, client's node, intended server node
@@ -25,7 +26,8 @@ import org.ackmark.quorum.net.WireOut;
  *   server to client  WELCOME    HMAC("listens", HELLO and both nonces)
  * </pre>
  *
- * <p>With TLS, each side's certificate must contain the name that its node has in the cluster. The ID field of each handshake frame carries the sender's heartbeat timeout (see {@link Heartbeats}).
+ * <p>With TLS, each side's certificate must contain the name that its node has in the cluster. The
+ * ID field of each handshake frame carries the sender's heartbeat timeout (see {@link Heartbeats}).
  */
 final class Handshake extends SimpleChannelInboundHandler<ReceivedFrame> {
   private static final SecureRandom RANDOM = new SecureRandom();

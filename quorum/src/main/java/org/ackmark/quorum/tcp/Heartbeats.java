@@ -10,10 +10,13 @@ import org.ackmark.quorum.tcp.TcpOptions.Times;
 /**
  * Sends and monitors heartbeats on a connection, to detect a powered-off host or a broken link. In
  * the handshake, each side announces its heartbeat timeout, and the other side sends several
- * heartbeats within that time. Nodes that run the first release of Ackmark announce no timeout and receive no
- * heartbeats.
+ * heartbeats within that time. Nodes that run the first release of Ackmark announce no timeout and
+ * receive no heartbeats.
  *
- * <p>A peer that misses its heartbeats may be alive but slow, for example because disk I/O is blocking its only thread. Its connection is therefore not closed immediately. If the peer answers on a new connection, the new connection replaces the old one. Otherwise the old connection is closed after the request timeout.
+ * <p>A peer that misses its heartbeats may be alive but slow, for example because disk I/O is
+ * blocking its only thread. Its connection is therefore not closed immediately. If the peer answers
+ * on a new connection, the new connection replaces the old one. Otherwise the old connection is
+ * closed after the request timeout.
  */
 final class Heartbeats {
   /** The number of heartbeats per timeout, using the shorter of the two sides' timeouts. */

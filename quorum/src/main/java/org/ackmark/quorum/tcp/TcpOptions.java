@@ -7,7 +7,8 @@ import java.util.Optional;
  * The settings of a node's network; immutable.
  *
  * @param cluster the name of the cluster; nodes of another cluster are refused
- * @param session the session name that this node sends to other nodes when it connects; a node takes part in only one session at a time
+ * @param session the session name that this node sends to other nodes when it connects; a node
+ *     takes part in only one session at a time
  * @param trust the authentication settings
  */
 public record TcpOptions(String cluster, String session, Trust trust, Bounds bounds, Times times) {

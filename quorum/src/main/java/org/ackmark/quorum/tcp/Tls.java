@@ -30,8 +30,9 @@ import org.ackmark.quorum.net.NodeId;
  * protocol is TLS 1.3 from the JDK, and both sides are verified: each certificate chain must end at
  * the cluster's certificate authority (CA), and the certificate must contain the node's name as its
  * common name or one of its DNS names. One certificate may serve several nodes. Host names are not
- * checked, because a node keeps its name on whatever host it runs. Nodes also authenticate each other with the cluster's shared secret, inside the encrypted connection. Immutable; later changes to the key and certificate files have no
- * effect.
+ * checked, because a node keeps its name on whatever host it runs. Nodes also authenticate each
+ * other with the cluster's shared secret, inside the encrypted connection. Immutable; later changes
+ * to the key and certificate files have no effect.
  */
 public final class Tls {
   private static final String PROTOCOL = "TLSv1.3";

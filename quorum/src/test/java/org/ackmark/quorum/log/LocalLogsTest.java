@@ -47,6 +47,7 @@ import org.ackmark.wal.store.LogOpener;
 import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.SnapshotCopies;
 import org.ackmark.wal.store.StoreOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +93,7 @@ class LocalLogsTest {
   // One follower is stopped and started over and over: first the one, then the other.
   @ParameterizedTest
   @EnumSource(names = {"SYNC", "GROUP", "GROUP_DIRECT"})
+  @Tag("deep")
   void shouldAcknowledgeToManyWritersWhileFollowersComeAndGo(Variant variant) throws Exception {
     Map<NodeId, Disk> disks = disks();
     Map<Long, String> acknowledged = new ConcurrentSkipListMap<>();

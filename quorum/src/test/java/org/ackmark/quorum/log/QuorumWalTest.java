@@ -177,7 +177,7 @@ class QuorumWalTest {
       logs.node(CYRENE).crash(CrashClass.POWER);
       TooFewReplicasException e =
           logs.awaitFailure(TooFewReplicasException.class, logs.start(ATHENS));
-      assertTrue(e.getMessage().contains("only [athens] promised"), e.getMessage());
+      assertTrue(e.getMessage().contains("only [athens] accepted the new term"), e.getMessage());
       logs.node(CYRENE).start();
       logs.putAll(logs.lead(ATHENS), "a");
     }

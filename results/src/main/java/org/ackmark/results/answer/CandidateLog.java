@@ -11,8 +11,8 @@ import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.summary.Summary;
+import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.summary.Work;
 
 /**

@@ -10,8 +10,8 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Status;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.summary.Summary;
+import org.ackmark.results.summary.Throughput;
 
 /**
  * Selects the fastest third-party logs for repeated measurement. Under each load, logs are ranked

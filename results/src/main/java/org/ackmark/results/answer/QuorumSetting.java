@@ -13,8 +13,8 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Zoning;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.summary.Summary;
+import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.text.Phrases;
 
 /**

@@ -85,7 +85,13 @@ public final class StoreComparison {
     return switch (protocol(row)) {
       case LOG -> "Ackmark " + row.variant();
       case ETCD ->
-          ETCD + row.all().getFirst().knobs().value(ThirdPartyComparison.VERSION).map(v -> " " + v).orElse("");
+          ETCD
+              + row.all()
+                  .getFirst()
+                  .knobs()
+                  .value(ThirdPartyComparison.VERSION)
+                  .map(v -> " " + v)
+                  .orElse("");
       default -> Replication.protocolOf(row.summary().point());
     };
   }

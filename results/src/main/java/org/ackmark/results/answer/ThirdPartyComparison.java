@@ -88,13 +88,16 @@ public final class ThirdPartyComparison {
    *
    * @param others the names of the third-party logs
    */
-  static ThirdPartyComparison of(List<Observation> observations, Set<String> others, Losses losses) {
+  static ThirdPartyComparison of(
+      List<Observation> observations, Set<String> others, Losses losses) {
     List<Pair> pairs = new ArrayList<>();
-    for (List<CandidateLog> all : Groups.by(CandidateLog.of(observations), CandidateLog::load).values()) {
+    for (List<CandidateLog> all :
+        Groups.by(CandidateLog.of(observations), CandidateLog::load).values()) {
       List<CandidateLog> valid = all.stream().filter(CandidateLog::valid).toList();
       List<CandidateLog> rivals =
           all.stream()
-              .filter(each -> others.contains(each.variant()) && Throughput.of(each.summary()) != null)
+              .filter(
+                  each -> others.contains(each.variant()) && Throughput.of(each.summary()) != null)
               .toList();
       Comparator<CandidateLog> pace = Comparator.comparingDouble(CandidateLog::perSecond);
       rivals.stream()
@@ -149,7 +152,8 @@ public final class ThirdPartyComparison {
     return pairs.stream().anyMatch(pair -> pair.times().startsWith(UNCLEAR))
         ? Optional.of(
             UNCLEAR
-                + " Inconclusive: the results differ by less than 5 %, their ranges overlap, or there are too few undisturbed measurements.")
+                + " Inconclusive: the results differ by less than 5 %, their ranges overlap, or"
+                + " there are too few undisturbed measurements.")
         : Optional.empty();
   }
 

@@ -9,10 +9,10 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Effect;
+import org.ackmark.results.compare.EffectCells;
 import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.compare.Verdict;
-import org.ackmark.results.compare.EffectCells;
 
 /**
  * The measured change in one benchmark's primary metric, and the outcome to report to CI. As a

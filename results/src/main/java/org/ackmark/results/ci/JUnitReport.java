@@ -52,7 +52,8 @@ public final class JUnitReport {
   }
 
   private void write() throws XMLStreamException {
-    List<EvaluatedEffect> judged = result.comparisons().stream().flatMap(EvaluatedEffect::of).toList();
+    List<EvaluatedEffect> judged =
+        result.comparisons().stream().flatMap(EvaluatedEffect::of).toList();
     Outcome outcome = result.outcome();
     boolean error = outcome == Outcome.INCONCLUSIVE || outcome == Outcome.FAILED;
     xml.writeStartDocument("UTF-8", "1.0");

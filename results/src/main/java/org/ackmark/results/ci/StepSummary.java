@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.ackmark.results.compare.Comparison;
-import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.EffectCells;
+import org.ackmark.results.compare.Margin;
 import org.ackmark.results.text.Markdown;
 
 /**

@@ -66,7 +66,8 @@ public final class SessionComparison {
     List<String> obstacles = methodAndProfile(base, candidate);
     String why =
         obstacles.isEmpty()
-            ? "environments are compared: differences are attributed to the environment, not a regression"
+            ? "environments are compared: differences are attributed to the environment, not a"
+                + " regression"
             : String.join("; ", obstacles);
     return comparison.comparison(Design.ENVIRONMENTS, differences, why);
   }

@@ -3,9 +3,7 @@ package org.ackmark.results.compare;
 import java.util.Arrays;
 import org.ackmark.results.Quartiles;
 
-/**
- * Computes the median and the standard deviation of a sample.
- */
+/** Computes the median and the standard deviation of a sample. */
 final class Spread {
   private Spread() {}
 

@@ -40,8 +40,8 @@ public record GuaranteeViolation(String title, Optional<FailingState> state, boo
       all.add(new GuaranteeViolation(title, Optional.of(state), repeats(state, seen)));
     }
     all.sort(
-        Comparator.comparing(
-                (GuaranteeViolation each) -> each.state.flatMap(GuaranteeViolation::firstCause).isEmpty())
+        Comparator.comparing((GuaranteeViolation each) ->
+                each.state.flatMap(GuaranteeViolation::firstCause).isEmpty())
             .thenComparing(each -> each.state.isEmpty()));
     return all;
   }

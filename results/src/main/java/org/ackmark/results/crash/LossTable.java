@@ -117,7 +117,9 @@ public final class LossTable {
     }
     if (has(CrashVerdict.BROKEN)) {
       define(
-          lines, LossLabels.BROKEN, "The log lost more than allowed, or did not recover correctly.");
+          lines,
+          LossLabels.BROKEN,
+          "The log lost more than allowed, or did not recover correctly.");
     }
     if (outcomes().anyMatch(outcome -> outcome.lostNothing() && !outcome.isConclusive())) {
       define(

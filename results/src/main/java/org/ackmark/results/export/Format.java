@@ -4,9 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.ackmark.results.Labelled;
 
-/**
- * The file formats to which benchmark results can be exported.
- */
+/** The file formats to which benchmark results can be exported. */
 public enum Format implements Labelled {
   /** JMH's JSON format, for its viewers and plugins. */
   JMH(false, JmhExporter::export),

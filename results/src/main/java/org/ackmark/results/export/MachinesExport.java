@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.json.JsonText;
-import org.ackmark.results.machines.Machines;
-import org.ackmark.results.machines.RankedDisk;
 import org.ackmark.results.machines.DiskColumn;
 import org.ackmark.results.machines.DiskLegend;
+import org.ackmark.results.machines.Machines;
+import org.ackmark.results.machines.RankedDisk;
 import org.ackmark.results.text.Markdown;
 
 /**

@@ -1,10 +1,5 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.chart.Charts;
-import org.ackmark.results.report.chart.Chart;
-import org.ackmark.results.report.svg.Element;
-import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.view.RunView;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,6 +7,11 @@ import org.ackmark.results.Objective;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.Answer;
 import org.ackmark.results.answer.Answers;
+import org.ackmark.results.report.chart.Chart;
+import org.ackmark.results.report.chart.Charts;
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.report.view.Words;
 import org.ackmark.results.table.WorkingVariants;
 import org.ackmark.results.text.TableStyle;
 
@@ -22,7 +22,7 @@ final class AnswerSection {
   private AnswerSection() {}
 
   /** The {@code lead} chart follows the outcome of any objective, and precedes all else. */
- static Element of(RunView run, Optional<Chart<?>> lead) {
+  static Element of(RunView run, Optional<Chart<?>> lead) {
     Element opening = Element.of("div", "opening");
     if (!run.run().claimsFigures()) {
       String working = WorkingVariants.render(run.observations(), TableStyle.plain());
@@ -31,7 +31,8 @@ final class AnswerSection {
     objectives(run).forEach(said -> opening.add(Html.text("p", "found", Words.unbroken(said))));
     Answers answers = run.answers();
     if (answers.all().isEmpty() && answers.notes().isEmpty() && run.tuned().isEmpty()) {
-      finding(run, lead).ifPresent(found -> opening.add(Html.text("p", "found", Words.unbroken(found))));
+      finding(run, lead)
+          .ifPresent(found -> opening.add(Html.text("p", "found", Words.unbroken(found))));
     }
     // Without a recommendation the notes give the reason, which a reader needs before any chart.
     if (answers.all().isEmpty()) {
@@ -42,9 +43,9 @@ final class AnswerSection {
       Element list = Element.of("dl", "answers");
       answers.all().forEach(answer -> list.add(answer(answer)));
       opening.add(list);
- answers.notes().forEach(note -> opening.add(Html.text("p", "quiet", note)));
-}
- return opening;
+      answers.notes().forEach(note -> opening.add(Html.text("p", "quiet", note)));
+    }
+    return opening;
   }
 
   /** Returns a sentence for each objective of the run and its outcome. */
@@ -77,9 +78,9 @@ final class AnswerSection {
               .formatted(Quantities.count(run.run().arms().size(), "build")));
     }
     if (lead.isPresent()) {
- return Optional.empty(); // its heading is the finding
-}
- Stream<Chart<?>> charts = Charts.ALL.stream();
+      return Optional.empty(); // its heading is the finding
+    }
+    Stream<Chart<?>> charts = Charts.ALL.stream();
     return charts.flatMap(chart -> message(chart, run).stream()).findFirst();
   }
 

@@ -1,13 +1,13 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.chart.Charts;
-import org.ackmark.results.report.chart.Chart;
-import org.ackmark.results.report.svg.Element;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.view.RunView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.results.report.chart.Chart;
+import org.ackmark.results.report.chart.Charts;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.text.Columns;
 
 /**

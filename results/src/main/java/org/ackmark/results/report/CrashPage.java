@@ -1,12 +1,12 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.svg.Element;
 import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossLabels;
+import org.ackmark.results.report.svg.Element;
 
 /**
  * Renders the HTML report for a run that has crash test results but no performance measurements.

@@ -1,7 +1,5 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.svg.Element;
-import org.ackmark.results.report.view.RunView;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +9,8 @@ import java.util.TreeSet;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Run;
 import org.ackmark.results.compare.EnvironmentDifference;
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.view.RunView;
 
 /**
  * Renders the report section that lists the differences between two benchmark runs in machine,

@@ -1,15 +1,15 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.svg.Element;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.chart.TimelineDrawing;
 import java.util.ArrayList;
 import java.util.List;
-import org.ackmark.results.crash.GuaranteeViolation;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.Diagnosis;
 import org.ackmark.results.crash.FailingState;
+import org.ackmark.results.crash.GuaranteeViolation;
 import org.ackmark.results.crash.Timeline;
+import org.ackmark.results.report.chart.TimelineDrawing;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.Element;
 
 /**
  * Renders the report section for a violated durability guarantee: the lost data, the cause, and the

@@ -1,10 +1,10 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.svg.Element;
-import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.view.RunView;
 import java.util.List;
 import java.util.function.BiFunction;
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.report.view.Words;
 
 /** Builds common HTML elements for reports, such as sections, tables and links. */
 final class Html {

@@ -1,14 +1,14 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.svg.Element;
-import org.ackmark.results.report.view.Words;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.machines.Machines;
-import org.ackmark.results.machines.RankedDisk;
 import org.ackmark.results.machines.DiskColumn;
 import org.ackmark.results.machines.DiskLegend;
+import org.ackmark.results.machines.Machines;
+import org.ackmark.results.machines.RankedDisk;
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.view.Words;
 
 /**
  * Renders the HTML page that ranks disks from several machines in a sortable table. Disks are

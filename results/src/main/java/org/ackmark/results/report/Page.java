@@ -1,11 +1,5 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.chart.Charts;
-import org.ackmark.results.report.chart.Chart;
-import org.ackmark.results.report.svg.Element;
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.view.RunView;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -21,6 +15,12 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Run;
 import org.ackmark.results.Status;
 import org.ackmark.results.crash.LossLabels;
+import org.ackmark.results.report.chart.Chart;
+import org.ackmark.results.report.chart.Charts;
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.report.view.Words;
 import org.ackmark.results.table.MetricColumn;
 
 /**
@@ -38,7 +38,7 @@ public final class Page {
   public Page(List<RunView> runs, Path file) {
     this.runs = List.copyOf(runs);
     this.file = file;
- this.lead = runs.size() == 1 ? Charts.lead(runs.getFirst()) : Optional.empty();
+    this.lead = runs.size() == 1 ? Charts.lead(runs.getFirst()) : Optional.empty();
   }
 
   public String render() {
@@ -54,7 +54,9 @@ public final class Page {
     String heading =
         runs.size() == 1 ? "What an acknowledged write costs here" : "Two runs side by side";
     return PageFrame.header(heading)
-        .add(Html.beside(runs, false, (run, _) -> List.of(subtitle(run), AnswerSection.of(run, lead))));
+        .add(
+            Html.beside(
+                runs, false, (run, _) -> List.of(subtitle(run), AnswerSection.of(run, lead))));
   }
 
   /** Returns the run's name and status, with a link to the details. */
@@ -82,7 +84,9 @@ public final class Page {
       }
       shown.addAll(runs.size() == 1 ? rankings() : List.of(pairOfRankings()));
       int tables = shown.size();
-      Charts.of(runs).stream().filter(chart -> !lead.equals(Optional.of(chart))).forEach(chart -> ChartSection.of(chart, runs).ifPresent(shown::add));
+      Charts.of(runs).stream()
+          .filter(chart -> !lead.equals(Optional.of(chart)))
+          .forEach(chart -> ChartSection.of(chart, runs).ifPresent(shown::add));
       shown.add(Math.min(Math.max(1, tables), shown.size()), TrustSection.section(runs));
     } else {
       shown.add(TrustSection.section(runs));
@@ -143,26 +147,34 @@ public final class Page {
       Html.fact(
           terms,
           "guarantee",
-          "The type of failure that an acknowledged commit survives. Compare only results with the same guarantee.");
+          "The type of failure that an acknowledged commit survives. Compare only results with the"
+              + " same guarantee.");
       Html.fact(terms, "loss", LossLabels.MEANING);
       Html.fact(terms, "simulated", LossLabels.SIMULATED_MEANING);
       Html.fact(
           terms, "writers", "The number of concurrent writes waiting for an acknowledgement.");
       MetricColumn.ofPage(
-              runs.stream().flatMap(run -> run.points().stream()).map(PointResult::summary).toList())
+              runs.stream()
+                  .flatMap(run -> run.points().stream())
+                  .map(PointResult::summary)
+                  .toList())
           .forEach(column -> Html.fact(terms, column.name(), column.meaning()));
       Html.fact(
           terms,
           "response time",
-          "The time from a write's scheduled start to its acknowledgement, including any delay in sending. Service time is measured from the actual submission.");
+          "The time from a write's scheduled start to its acknowledgement, including any delay in"
+              + " sending. Service time is measured from the actual submission.");
       Html.fact(
           terms,
           "block",
-          "One round in which every configuration is measured once. Values are medians across blocks. The range shown under each throughput value spans the slowest to the fastest block.");
+          "One round in which every configuration is measured once. Values are medians across"
+              + " blocks. The range shown under each throughput value spans the slowest to the"
+              + " fastest block.");
       Html.fact(
           terms,
           "disturbed",
-          "The disk's speed changed significantly during the measurement block. Such results are flagged, and count towards medians only if there are no undisturbed results.");
+          "The disk's speed changed significantly during the measurement block. Such results are"
+              + " flagged, and count towards medians only if there are no undisturbed results.");
       return Html.section("guide", "How to read this", "Glossary").add(terms);
     }
   }

@@ -1,6 +1,5 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.svg.Element;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -9,6 +8,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
+import org.ackmark.results.report.svg.Element;
 
 /**
  * The HTML template shared by all report pages, with the Content Security Policy, style sheet and

@@ -1,8 +1,5 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.view.RunView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -10,9 +7,12 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.report.view.Words;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.summary.Summary;
+import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.summary.Work;
 
 /**
@@ -77,7 +77,8 @@ public record RankedPoints(Work work, List<PointResult> points, RunView run) {
   }
 
   private static String contest(List<PointResult> rivals) {
-    Comparator<PointResult> byRate = Comparator.comparingDouble(point -> Throughput.of(point.summary()));
+    Comparator<PointResult> byRate =
+        Comparator.comparingDouble(point -> Throughput.of(point.summary()));
     PointResult fastest = rivals.stream().max(byRate).orElseThrow();
     PointResult slowest = rivals.stream().min(byRate).orElseThrow();
     String load = Words.loadInFull(fastest.point());

@@ -1,12 +1,5 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.svg.Element;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.svg.SvgPath;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -20,8 +13,15 @@ import org.ackmark.results.Status;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossLabels;
-import org.ackmark.results.summary.Throughput;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.svg.Frame;
+import org.ackmark.results.report.svg.LogScale;
+import org.ackmark.results.report.svg.SvgPath;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.Words;
 import org.ackmark.results.summary.Summary;
+import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.summary.WriteAmplification;
 import org.ackmark.results.table.MetricColumn;
 

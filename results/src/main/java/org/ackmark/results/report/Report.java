@@ -1,16 +1,16 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.view.RunReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.results.ResultsException;
-import org.ackmark.results.crash.GuaranteeViolation;
 import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.crash.GuaranteeViolation;
 import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.report.view.RunReader;
 import org.ackmark.results.watch.WatchResult;
 
 /**

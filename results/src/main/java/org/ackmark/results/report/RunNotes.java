@@ -1,8 +1,5 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.view.RunView;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -18,6 +15,9 @@ import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 import org.ackmark.results.compare.Comparison;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.report.view.Words;
 
 /** Describes in a few sentences what a benchmark run measured and how reliable its results are. */
 final class RunNotes {

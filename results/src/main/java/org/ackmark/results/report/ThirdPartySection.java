@@ -1,10 +1,10 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.svg.Element;
-import org.ackmark.results.report.view.RunView;
 import java.util.Optional;
 import org.ackmark.results.answer.StoreComparison;
 import org.ackmark.results.answer.ThirdPartyComparison;
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.text.Columns;
 
 /**
@@ -16,7 +16,8 @@ final class ThirdPartySection {
 
   /** Returns the section; empty if the run measured no third-party log along with Ackmark's. */
   static Optional<Element> of(RunView run) {
-    ThirdPartyComparison rivals = ThirdPartyComparison.of(run.run(), run.observations(), run.losses());
+    ThirdPartyComparison rivals =
+        ThirdPartyComparison.of(run.run(), run.observations(), run.losses());
     if (rivals.isEmpty()) {
       return Optional.empty();
     }
@@ -26,7 +27,8 @@ final class ThirdPartySection {
             .add(Html.table(columns.heads(), columns.cells(), "Medians over the blocks"));
     rivals.legend().ifPresent(legend -> section.add(Html.text("p", "quiet", legend)));
     Element facts = Html.facts();
-    ThirdPartyComparison.describe(run.observations()).forEach((name, said) -> Html.fact(facts, name, said));
+    ThirdPartyComparison.describe(run.observations())
+        .forEach((name, said) -> Html.fact(facts, name, said));
     return Optional.of(section.add(facts));
   }
 

@@ -1,8 +1,5 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.svg.Element;
-import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.view.RunView;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.ackmark.results.Finding;
@@ -12,6 +9,9 @@ import org.ackmark.results.environment.Device;
 import org.ackmark.results.environment.Environment;
 import org.ackmark.results.environment.Kernel;
 import org.ackmark.results.environment.Target;
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.report.view.Words;
 import org.ackmark.results.summary.DiskSpread;
 import org.ackmark.results.text.Phrases;
 

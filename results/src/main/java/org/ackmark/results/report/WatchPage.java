@@ -1,7 +1,5 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.svg.Element;
-import org.ackmark.results.report.view.Words;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,6 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.view.Words;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.watch.Conclusions;
 import org.ackmark.results.watch.FamilyColumn;
@@ -121,7 +121,9 @@ final class WatchPage {
             .add(Element.of("thead").add(heads))
             .add(List.copyOf(byDisk.values()));
     String reading =
-        "A * replaces the varying part of a file name. The number of bytes per sync is a median. Data is unsynced from the end of its write to the end of the sync that covers it. The sign >\u00a0means at least.";
+        "A * replaces the varying part of a file name. The number of bytes per sync is a median."
+            + " Data is unsynced from the end of its write to the end of the sync that covers it."
+            + " The sign >\u00a0means at least.";
     return Html.section("files", "All files", "How each file is made durable")
         .add(Html.scrolling("Table of files", table))
         .add(

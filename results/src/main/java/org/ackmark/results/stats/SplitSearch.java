@@ -1,13 +1,17 @@
 package org.ackmark.results.stats;
 
 /**
- * Finds the most likely change point in a segment of a time series. It chooses the split that maximises the energy distance Q between the values before and after the split:
+ * Finds the most likely change point in a segment of a time series. It chooses the split that
+ * maximises the energy distance Q between the values before and after the split:
  *
  * <pre>
  *   Q(τ, κ) = 2/(m+n) · Σ |x − y| − 2m/((m+n)(n−1)) · Σ |x − x'| − 2n/((m+n)(m−1)) · Σ |y − y'|
  * </pre>
  *
- * <p>Here τ is the split position and κ is the end of the second part. The n values before τ are called x, and the m values from τ up to κ are called y. Each sum covers all pairs. Terms are added in the same order as in Apache Otava's {@code change_point_divisive/calculator.py}, so that ties are resolved in the same way. Immutable.
+ * <p>Here τ is the split position and κ is the end of the second part. The n values before τ are
+ * called x, and the m values from τ up to κ are called y. Each sum covers all pairs. Terms are
+ * added in the same order as in Apache Otava's {@code change_point_divisive/calculator.py}, so that
+ * ties are resolved in the same way. Immutable.
  *
  * <p>Source: D. S. Matteson and N. A. James, "A Nonparametric Approach for Multiple Change Point
  * Analysis of Multivariate Data", Journal of the American Statistical Association 109 (2014).

@@ -49,7 +49,9 @@ public record DocumentedLoss(
     if (bound().isLimited()) {
       return bound().inWords() + (mostNs == null ? "" : " of commits");
     }
-    return text.equals("writeback") ? "unsynced data" : text.replaceFirst("^all(?= since|$)", "everything");
+    return text.equals("writeback")
+        ? "unsynced data"
+        : text.replaceFirst("^all(?= since|$)", "everything");
   }
 
   /** Returns whether a run lost more than this. */

@@ -267,7 +267,8 @@ public final class SystemsTable {
       define(
           legend,
           "a fault",
-          "The disk was full, one write or flush failed (eio), or the device stalled for seconds. Each cell shows the worst result on any tested file system.");
+          "The disk was full, one write or flush failed (eio), or the device stalled for seconds."
+              + " Each cell shows the worst result on any tested file system.");
     }
     define(
         legend,
@@ -282,7 +283,8 @@ public final class SystemsTable {
     defineIfShown(
         legend,
         SettingLoss.TORN,
-        "All acknowledged commits survived, but so did part of an unacknowledged write: a partial commit, or commits after a gap.");
+        "All acknowledged commits survived, but so did part of an unacknowledged write: a partial"
+            + " commit, or commits after a gap.");
     defineIfShown(
         legend, SettingLoss.TOO_SLOW, "The system did not recover within the time limit.");
     defineIfShown(
@@ -297,7 +299,8 @@ public final class SystemsTable {
       define(
           legend,
           OLDER,
-          "Measured with older drivers and adapters, which used different commit sizes. Do not compare with other rows.");
+          "Measured with older drivers and adapters, which used different commit sizes. Do not"
+              + " compare with other rows.");
     }
     legend.forEach(line -> lines.add(style.faint(line)));
   }
@@ -356,11 +359,16 @@ public final class SystemsTable {
     }
     List<List<SettingLoss>> beyond = beyondDocumented(settings);
     if (!beyond.isEmpty()) {
-      text.append("\nThese systems lost more than documented, or recovered incorrectly. For examples, see `failures` in this directory's JSON files.\n\n");
+      text.append(
+          "\n"
+              + "These systems lost more than documented, or recovered incorrectly. For examples,"
+              + " see `failures` in this directory's JSON files.\n\n");
       beyond.forEach(each -> text.append("- " + Markdown.escaped(beyond(each)) + "\n"));
     }
     text.append(
-        "\nEach entry below states what a power loss may destroy according to the source in brackets. The command repeats the test.\n\n");
+        "\n"
+            + "Each entry below states what a power loss may destroy according to the source in"
+            + " brackets. The command repeats the test.\n\n");
     settings.stream()
         .flatMap(each -> Stream.concat(inOrder(each), each.faults().stream()).limit(1))
         .forEach(loss -> text.append(source(loss)));

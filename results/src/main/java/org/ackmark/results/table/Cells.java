@@ -5,9 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.results.Guarantee;
-import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.ThreadKind;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossLabels;
@@ -18,9 +16,7 @@ import org.ackmark.results.text.Footnotes;
 import org.ackmark.results.text.Grid;
 import org.ackmark.results.text.TableStyle;
 
-/**
- * Builds the cells and footnotes of the main benchmark results table.
- */
+/** Builds the cells and footnotes of the main benchmark results table. */
 final class Cells {
   private static final String GUARANTEE = "guarantee";
   private static final String WRITERS = "writers";
@@ -38,8 +34,6 @@ final class Cells {
     this.footnotes = footnotes;
     this.brief = brief;
   }
-
-
 
   /**
    * The laid-out rows.

@@ -9,8 +9,8 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.latency.Quantile;
-import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.summary.Summary;
+import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.text.Columns;
 
 /**
@@ -35,7 +35,8 @@ public record MetricColumn(
     Function<Summary, String> whyNot) {
 
   /** These columns are kept on a narrow terminal; the others are dropped from the right. */
-  private static final Set<String> NEEDED = Set.of(Throughput.COMMITS, Throughput.GETS, Quantile.P99.label());
+  private static final Set<String> NEEDED =
+      Set.of(Throughput.COMMITS, Throughput.GETS, Quantile.P99.label());
 
   private static final List<MetricColumn> ALL =
       List.of(
@@ -79,7 +80,9 @@ public record MetricColumn(
               "effi-",
               "ciency",
               false,
-              "Commits/s relative to an ideal log, which stores all writers' records with one write and one sync. A value above 1 means that syncs overlapped, or that the disk became faster after it was probed.",
+              "Commits/s relative to an ideal log, which stores all writers' records with one write"
+                  + " and one sync. A value above 1 means that syncs overlapped, or that the disk"
+                  + " became faster after it was probed.",
               row -> row.cost().efficiency(),
               Quantities::ratio,
               row ->
@@ -93,7 +96,8 @@ public record MetricColumn(
           "device/",
           "commit",
           false,
-          "Bytes that the kernel wrote to the device, per commit. A lone small commit costs one or two pages of 4 KiB. The journal and the writes of other processes count too.",
+          "Bytes that the kernel wrote to the device, per commit. A lone small commit costs one or"
+              + " two pages of 4 KiB. The journal and the writes of other processes count too.",
           row -> row.cost().deviceBytesPerCommit(),
           bytes -> Quantities.size(Math.round(bytes.doubleValue())),
           _ -> "bytes written to the device were not recorded");

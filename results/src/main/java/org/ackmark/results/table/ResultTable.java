@@ -18,8 +18,8 @@ import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.summary.DiskSpread;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.summary.Summary;
+import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Footnotes;
 import org.ackmark.results.text.TableStyle;
@@ -132,7 +132,8 @@ public final class ResultTable {
     private static final int MIN_TERM_WIDTH = 13;
 
     /** The metric columns that tables of quorums also have. */
-    private static final Set<String> OF_QUORUMS = Set.of(Throughput.COMMITS, Throughput.GETS, "p50", "p99");
+    private static final Set<String> OF_QUORUMS =
+        Set.of(Throughput.COMMITS, Throughput.GETS, "p50", "p99");
 
     private Legend() {}
 

@@ -141,7 +141,8 @@ public record WatchWords(WatchResult result) {
             .filter(family -> family.kind() == FileFamily.Kind.UNNAMED)
             .map(family ->
                 Names.shown(family.name())
-                    + " stands for files with unknown paths: files that were open only briefly (before Linux 6.19), and files passed through a socket.");
+                    + " stands for files with unknown paths: files that were open only briefly"
+                    + " (before Linux 6.19), and files passed through a socket.");
     return Stream.concat(unnamed, result.unseen().stream().map(this::unseen)).toList();
   }
 

@@ -75,7 +75,8 @@ class AnswersTest {
             "async lost up to 5 KiB (scaled down) in 11,870 simulated crash states.",
             "mmap lost nothing in simulated process crashes."),
         answers.all().stream().map(Answer::remark).toList());
-    assertTrue(answers.notes().getLast().startsWith("The simulation is scaled down"), answers::toString);
+    assertTrue(
+        answers.notes().getLast().startsWith("The simulation is scaled down"), answers::toString);
   }
 
   @Test

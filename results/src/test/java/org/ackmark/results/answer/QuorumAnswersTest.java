@@ -78,7 +78,8 @@ class QuorumAnswersTest {
     steady(5, 3, SYNCED, 30_000);
     assertEquals(MAJORITY, picks());
     assertSays(
-        "5/3/3 SYNCED survives 2 machines failing, at 300 % of the recommended setting's throughput (not slower in every block).");
+        "5/3/3 SYNCED survives 2 machines failing, at 300 % of the recommended setting's throughput"
+            + " (not slower in every block).");
     List<QuorumSetting> all = QuorumChoice.candidates(observations);
     assertFalse(all.getFirst().beats(all.get(1)), all.getFirst().label());
   }

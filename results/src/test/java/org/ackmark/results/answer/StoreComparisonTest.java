@@ -35,8 +35,12 @@ class StoreComparisonTest {
     StoreComparison engines =
         StoreComparison.of(
             List.of(
-                puts("etcd", "SYNCED", 0, 6_000).metric(StoreComparison.CLIENT_CPU_PERCENT, 20.0).ok(),
-                puts("etcd", "SYNCED", 1, 8_000).metric(StoreComparison.CLIENT_CPU_PERCENT, 24.0).ok(),
+                puts("etcd", "SYNCED", 0, 6_000)
+                    .metric(StoreComparison.CLIENT_CPU_PERCENT, 20.0)
+                    .ok(),
+                puts("etcd", "SYNCED", 1, 8_000)
+                    .metric(StoreComparison.CLIENT_CPU_PERCENT, 24.0)
+                    .ok(),
                 puts("log", "SYNCED", 0, 40_000).ok()));
     assertEquals(
         List.of(
@@ -52,7 +56,10 @@ class StoreComparisonTest {
   void shouldNotCompareWithAWeakerPromiseOrASkippedStore() {
     Observation own = puts("log", "WRITTEN", 0, 90_000).ok();
     Observation skipped = Samples.observation(point("etcd", "WRITTEN"), 0).skipped("missing");
-    assertTrue(StoreComparison.of(List.of(own, skipped, puts("ratis", "SYNCED", 0, 8_000).ok())).isEmpty());
-    assertFalse(StoreComparison.of(List.of(own, puts("ratis", "WRITTEN", 0, 8_000).ok())).isEmpty());
+    assertTrue(
+        StoreComparison.of(List.of(own, skipped, puts("ratis", "SYNCED", 0, 8_000).ok()))
+            .isEmpty());
+    assertFalse(
+        StoreComparison.of(List.of(own, puts("ratis", "WRITTEN", 0, 8_000).ok())).isEmpty());
   }
 }

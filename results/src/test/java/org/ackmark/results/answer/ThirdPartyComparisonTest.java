@@ -28,7 +28,8 @@ class ThirdPartyComparisonTest {
   }
 
   private String text(String... others) {
-    return ThirdPartyComparison.of(observations, Set.of(others), Losses.unknown()).render(TableStyle.plain());
+    return ThirdPartyComparison.of(observations, Set.of(others), Losses.unknown())
+        .render(TableStyle.plain());
   }
 
   @Test
@@ -71,7 +72,13 @@ class ThirdPartyComparisonTest {
   void shouldNameTheVersionTheSettingsAndTheAdapterOfTheWinner() {
     measured("group", Guarantee.POWER_LOSS, 1, 4_000);
     Map<String, String> said =
-        Map.of(ThirdPartyComparison.VERSION, "9.1", ThirdPartyComparison.SETTINGS, "sync = 1", ThirdPartyComparison.ADAPTER_WORK, "groups");
+        Map.of(
+            ThirdPartyComparison.VERSION,
+            "9.1",
+            ThirdPartyComparison.SETTINGS,
+            "sync = 1",
+            ThirdPartyComparison.ADAPTER_WORK,
+            "groups");
     observations.add(
         Samples.observation(Samples.point("other", Guarantee.POWER_LOSS, 1), 0)
             .knobs(Parameters.of(said))
@@ -90,7 +97,8 @@ class ThirdPartyComparisonTest {
     measured("lmdb", Guarantee.POWER_LOSS, 1, 5_000);
 
     ThirdPartyComparison.Peak peak =
-        ThirdPartyComparison.of(observations, Set.of("artemis", "rocksdb", "lmdb"), Losses.unknown())
+        ThirdPartyComparison.of(
+                observations, Set.of("artemis", "rocksdb", "lmdb"), Losses.unknown())
             .peak()
             .orElseThrow();
 

@@ -24,6 +24,7 @@ import org.ackmark.results.RunStatus;
 import org.ackmark.results.Samples;
 import org.ackmark.results.compare.Runs.Change;
 import org.ackmark.results.files.StoredRun;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -145,6 +146,7 @@ class MissingBenchmarkTest {
 
   /** Each point must not look through all observations: at ten times the points it took minutes. */
   @Test
+  @Tag("deep")
   void shouldCompareThousandsOfPoints() {
     List<Observation> observations =
         IntStream.rangeClosed(1, 3_000)

@@ -20,6 +20,7 @@ import org.ackmark.results.Samples;
 import org.ackmark.results.Status;
 import org.ackmark.results.compare.Runs.Change;
 import org.ackmark.results.files.StoredRun;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PairedComparisonTest {
@@ -58,6 +59,7 @@ class PairedComparisonTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldSeldomRaiseAFalseAlarm() {
     long seed = 20_260_131;
     long alarms =

@@ -1,7 +1,5 @@
 package org.ackmark.results.crash;
 
-import org.ackmark.results.table.ResultTableTest;
-import org.ackmark.results.table.ResultTable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +9,8 @@ import java.util.List;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Samples;
+import org.ackmark.results.table.ResultTable;
+import org.ackmark.results.table.ResultTableTest;
 import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 
@@ -119,7 +119,7 @@ class LossTableTest {
               rows,
               List.of(CrashSamples.lyingFlush("ext4", true), CrashSamples.lyingFlush("xfs", seen)));
       String text = LossTable.render(result, TableStyle.plain());
-      assertEquals(seen, text.contains("All 2 controls"), text);
+      assertEquals(seen, text.contains("All 2 control tests"), text);
       assertEquals(!seen, text.contains("lying flush on xfs"), text);
     }
   }

@@ -74,7 +74,8 @@ class GhaExporterTest {
         Format.GHA.export(List.of(ExportSamples.run("r", 0, List.of(untimed))));
     assertEquals("", documents.get(0).lacking());
     assertEquals(
-        new Document("customSmallerIsBetter.json", "", "the run has no time"), documents.get(1));
+        new Document("customSmallerIsBetter.json", "", "the run has no time metric"),
+        documents.get(1));
   }
 
   private static JsonNode exported(ExportedRun run, int document) throws IOException {

@@ -21,6 +21,7 @@ import org.ackmark.results.Run;
 import org.ackmark.results.Samples;
 import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.environment.Environment;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -192,6 +193,7 @@ class JsonReaderTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldLeaveOutALastLineThatACrashCutOff() {
     for (int length = 1; length < LINE.length() - 1; length++) {
       Path file = file(LINE + LINE.substring(0, length));
@@ -202,6 +204,7 @@ class JsonReaderTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldLeaveOutALastLineThatNeverReachedTheDevice() {
     JsonReader.Lines<Observation> lines = READER.lines(file(LINE + "\0\0\0"), Observation.class);
     assertEquals(1, lines.values().size());

@@ -1,7 +1,5 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.view.RunView;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,6 +15,8 @@ import org.ackmark.results.Run;
 import org.ackmark.results.Samples;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.ReplicaLosses;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.summary.Summary;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +27,7 @@ class AnswerSectionTest {
   void shouldAnswerBeforeTheTableAndNameTheMachineBelowIt() {
     String page = page(run("quick"));
     int answer = page.indexOf("To lose nothing");
-    int table = page.indexOf("<table");
+    int table = page.indexOf("<table class=\"ranked");
     int machine = page.indexOf("The run and its machine");
     assertTrue(0 < answer && answer < table, "answer=" + answer + " table=" + table);
     assertTrue(table < machine, "table=" + table + " machine=" + machine);

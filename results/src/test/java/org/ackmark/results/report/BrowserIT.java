@@ -126,7 +126,8 @@ class BrowserIT {
 
   private String titleAfter(String script, Path page) throws Exception {
     String text = Files.readString(page);
-    Files.writeString(page, text.replaceFirst("<meta http-equiv=[^>]*>", "").replace("</body>", script));
+    Files.writeString(
+        page, text.replaceFirst("<meta http-equiv=[^>]*>", "").replace("</body>", script));
     return visit(page).page.replaceFirst("(?s).*?<title>(.*?)</title>.*", "$1");
   }
 

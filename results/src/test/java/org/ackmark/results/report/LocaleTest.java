@@ -11,6 +11,7 @@ import java.util.Locale;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.RunStatus;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.parallel.Resources;
 
 /** A report is in English, whatever language the machine speaks. */
 @ResourceLock(Resources.LOCALE)
+@Tag("deep")
 class LocaleTest {
   private final Locale before = Locale.getDefault();
 

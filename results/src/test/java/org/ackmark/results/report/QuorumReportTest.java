@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Samples;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Element;
@@ -73,6 +74,7 @@ class QuorumReportTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldHaveEveryTimeOfTheForecastInTheTableBelowIt() {
     Element section = section(QuorumRun.everything(folder.resolve("run")), "forecast");
     List<String> cells = ParsedPage.cells(section);

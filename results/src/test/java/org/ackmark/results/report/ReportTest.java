@@ -17,6 +17,7 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Samples;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Element;
@@ -176,6 +177,7 @@ class ReportTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldStaySmallWithHundredsOfObservations() throws IOException {
     Path run = SampleRun.many(folder.resolve("run"), 300);
     Report.write(List.of(run), run.resolve(Report.FILE));

@@ -1,9 +1,5 @@
 package org.ackmark.results.report;
 
-import org.ackmark.results.report.view.LatencySeries;
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.view.Distribution;
-import org.ackmark.results.report.view.RunView;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
@@ -31,6 +27,10 @@ import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.latency.Timing;
+import org.ackmark.results.report.view.Distribution;
+import org.ackmark.results.report.view.LatencySeries;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.summary.Summary;
 
 /** A run in memory that lacks whatever a real one can lack. For one thread. */

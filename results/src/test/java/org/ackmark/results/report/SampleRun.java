@@ -95,7 +95,8 @@ public final class SampleRun {
     return run.written(RunStatus.COMPLETE, null);
   }
 
-  public static Effect effect(String variant, Double percent, Double low, Double high, Verdict verdict) {
+  public static Effect effect(
+      String variant, Double percent, Double low, Double high, Verdict verdict) {
     return new Effect(
         point(variant, Guarantee.POWER_LOSS, 64),
         "commitsPerSecond",

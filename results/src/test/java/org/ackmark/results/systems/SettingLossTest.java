@@ -79,7 +79,9 @@ class SettingLossTest {
         SystemsSamples.loss(
             "a = b", SystemsSamples.NOTHING, List.of(refused, refused, SystemsSamples.run(1, 0)));
     assertEquals("no start", loss.words());
-    assertEquals("lost data in 1 of 3 runs (at worst 1 commit), and failed to restart in 2 of 3 runs", loss.sentence());
+    assertEquals(
+        "lost data in 1 of 3 runs (at worst 1 commit), and failed to restart in 2 of 3 runs",
+        loss.sentence());
   }
 
   @Test

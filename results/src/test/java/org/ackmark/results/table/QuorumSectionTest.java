@@ -225,7 +225,7 @@ class QuorumSectionTest {
     String text = ResultTable.of(all).render(TableStyle.plain());
     assertEquals(2, text.split("records of 256 B", -1).length - 1, text);
     assertTrue(text.contains("fault down"), text);
-    assertTrue(squeezed(text).contains("do not compare them with other rows"), text);
+    assertTrue(text.replaceAll("\\s+", " ").contains("do not compare them with other rows"), text);
     assertFalse(ResultTable.of(table()).render(TableStyle.plain()).contains("fault"), text);
   }
 }

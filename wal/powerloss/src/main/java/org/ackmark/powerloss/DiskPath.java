@@ -24,7 +24,12 @@ import java.util.regex.Pattern;
  * A path on the simulated file system, with Linux syntax. The empty path has one empty name
  * element.
  *
- * <p>A simulated power loss creates a copy of the file system. Some libraries keep the real paths of their open files in a static set. An actual power loss would clear that set, but a simulated power loss does not, so the files on the copy would appear to be open already. To avoid this, {@code toRealPath} on the copy adds a unique prefix that does not change the path's meaning, as in {@code /power-loss-7/../index}. This prefix, called the detour, is inherited by derived paths and appears only in a path's string form.
+ * <p>A simulated power loss creates a copy of the file system. Some libraries keep the real paths
+ * of their open files in a static set. An actual power loss would clear that set, but a simulated
+ * power loss does not, so the files on the copy would appear to be open already. To avoid this,
+ * {@code toRealPath} on the copy adds a unique prefix that does not change the path's meaning, as
+ * in {@code /power-loss-7/../index}. This prefix, called the detour, is inherited by derived paths
+ * and appears only in a path's string form.
  */
 final class DiskPath implements Path {
   private static final Pattern DETOUR = Pattern.compile("/power-loss-\\d+/\\.\\.(?=/|$)");

@@ -41,16 +41,17 @@ import org.ackmark.wal.sim.Strictness;
  *
  * {@snippet file="org/ackmark/powerloss/SettingsExampleTest.java" region="safe"}
  *
- * <p>A power loss can undo unsynced changes to a file's contents, size and name independently of each other. {@link FileChannel#force} makes a
- * file's contents and size durable; a write with {@code DSYNC} or {@code SYNC} makes only the
- * written bytes durable. Creating, linking, moving or deleting a file becomes durable when the
- * parent directory is synced with {@code FileChannel.open(directory).force(true)}, as on Linux.
- * Permissions and times are never lost.
+ * <p>A power loss can undo unsynced changes to a file's contents, size and name independently of
+ * each other. {@link FileChannel#force} makes a file's contents and size durable; a write with
+ * {@code DSYNC} or {@code SYNC} makes only the written bytes durable. Creating, linking, moving or
+ * deleting a file becomes durable when the parent directory is synced with {@code
+ * FileChannel.open(directory).force(true)}, as on Linux. Permissions and times are never lost.
  *
- * <p>Everything else behaves like the JDK on Linux, including the order of its system calls. For example, {@code Files.move} without {@code ATOMIC_MOVE} deletes an existing target before it renames the source. One user, who is
- * not root, owns all files; the umask is 022, and the working directory is {@code "/"}. Mapped
- * files, {@link java.io.File}, watch services, and the attribute views other than basic, owner and
- * posix are not supported.
+ * <p>Everything else behaves like the JDK on Linux, including the order of its system calls. For
+ * example, {@code Files.move} without {@code ATOMIC_MOVE} deletes an existing target before it
+ * renames the source. One user, who is not root, owns all files; the umask is 022, and the working
+ * directory is {@code "/"}. Mapped files, {@link java.io.File}, watch services, and the attribute
+ * views other than basic, owner and posix are not supported.
  *
  * <p>Thread-safe. Operations are serialised.
  */
@@ -152,7 +153,8 @@ public final class PowerLossFileSystem extends FileSystem {
     cuts.throwFailure(null);
     if (disk.operations() == operations && !found) {
       throw new AssertionError(
-          "The code under test changed nothing on this file system. Check whether it creates paths on the default file system, for example with Path.of(path.toString()).");
+          "The code under test changed nothing on this file system. Check whether it creates paths"
+              + " on the default file system, for example with Path.of(path.toString()).");
     }
   }
 
@@ -215,7 +217,8 @@ public final class PowerLossFileSystem extends FileSystem {
       }
       if (checking) {
         throw new IllegalStateException(
-            "the check used a path from before the power loss; use paths of the file system that is passed to the check");
+            "the check used a path from before the power loss; use paths of the file system that is"
+                + " passed to the check");
       }
       return call.run(disk);
     }

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -36,6 +37,7 @@ class DefaultProviderTest {
   private final Set<String> outcomes = new TreeSet<>();
 
   @Test
+  @Tag("deep")
   void shouldGiveTheSameResultsAndExceptions() throws IOException {
     compare(UnaryOperator.identity());
     assertEquals(EnumSet.allOf(RandomStep.Kind.class), succeeded);

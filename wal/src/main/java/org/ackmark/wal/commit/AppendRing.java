@@ -19,10 +19,12 @@ import org.ackmark.wal.format.EntryType;
  * It then copies and checksums its record in parallel with others, and publishes it. The writing
  * thread takes the published records in LSN order and releases their space.
  *
- * <p>Any number of threads may append; only the thread that holds the log's I/O lock may drain the buffer.
- * Records too large for the ring get a separate buffer.
+ * <p>Any number of threads may append; only the thread that holds the log's I/O lock may drain the
+ * buffer. Records too large for the ring get a separate buffer.
  *
- * <p>If an exception prevents a thread from publishing a record after it has claimed the LSN, no later record can be written. The ring buffer therefore reports a {@link Fault}, which fails the log.
+ * <p>If an exception prevents a thread from publishing a record after it has claimed the LSN, no
+ * later record can be written. The ring buffer therefore reports a {@link Fault}, which fails the
+ * log.
  */
 final class AppendRing {
   private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(long[].class);

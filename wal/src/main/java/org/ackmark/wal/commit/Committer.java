@@ -6,7 +6,9 @@ import java.util.function.LongSupplier;
 import org.ackmark.wal.io.Joining;
 
 /**
- * A background thread that writes and syncs the log while there is pending work. The thread is started when it is first needed. An exception from the work fails the log but does not terminate the thread.
+ * A background thread that writes and syncs the log while there is pending work. The thread is
+ * started when it is first needed. An exception from the work fails the log but does not terminate
+ * the thread.
  */
 final class Committer {
   private final Progress progress;

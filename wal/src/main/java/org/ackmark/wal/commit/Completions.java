@@ -17,7 +17,10 @@ import org.ackmark.wal.io.Joining;
  * listener is added. {@linkplain AckListener.Brief Non-blocking} listeners run directly on the
  * thread that advanced the written or durable LSN.
  *
- * <p>The completion thread spins only while it waits for a write to the page cache. It sleeps during device I/O, because in a virtual machine a spinning thread competes for CPUs with the host's device emulation. In measurements, spinning made {@code fdatasync} take 10 to 80 % longer, which outweighs the cost of waking the thread.
+ * <p>The completion thread spins only while it waits for a write to the page cache. It sleeps
+ * during device I/O, because in a virtual machine a spinning thread competes for CPUs with the
+ * host's device emulation. In measurements, spinning made {@code fdatasync} take 10 to 80 % longer,
+ * which outweighs the cost of waking the thread.
  */
 final class Completions {
   /** Longer than a write to the page cache takes. */

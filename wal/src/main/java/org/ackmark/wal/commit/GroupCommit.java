@@ -8,16 +8,25 @@ import org.ackmark.wal.Level;
  * The group commit policy: one sync covers all waiting commits. {@link LogCore#write(long, long)}
  * selects the records.
  *
- * <p>The thread that writes and syncs a group is its leader. The leader is chosen so that few threads have to be woken:
+ * <p>The thread that writes and syncs a group is its leader. The leader is chosen so that few
+ * threads have to be woken:
  *
  * <ul>
  *   <li>If only one caller is waiting, that caller is the leader, and no other thread is woken.
- *   <li>With several blocking callers, the log waits for the callers of the previous group to submit their next records, provided that {@link Linger} has measured a benefit from waiting. The last caller to submit a record becomes the leader, because it is already running.
- *   <li>If acknowledgement listeners append the next records, the thread that runs the listeners becomes the leader after it has called them all.
- *   <li>In all other cases, or if the expected records do not arrive in time, the background committer thread becomes the leader.
+ *   <li>With several blocking callers, the log waits for the callers of the previous group to
+ *       submit their next records, provided that {@link Linger} has measured a benefit from
+ *       waiting. The last caller to submit a record becomes the leader, because it is already
+ *       running.
+ *   <li>If acknowledgement listeners append the next records, the thread that runs the listeners
+ *       becomes the leader after it has called them all.
+ *   <li>In all other cases, or if the expected records do not arrive in time, the background
+ *       committer thread becomes the leader.
  * </ul>
  *
- * <p>LevelDB and PostgreSQL also use a calling thread as the leader. However, they choose the first caller of a group, which must be woken before the sync can start. Letting threads take turns as leader, to avoid handing work from one thread to another, is known as the Leader/Followers pattern (Schmidt et al., POSA 2).
+ * <p>LevelDB and PostgreSQL also use a calling thread as the leader. However, they choose the first
+ * caller of a group, which must be woken before the sync can start. Letting threads take turns as
+ * leader, to avoid handing work from one thread to another, is known as the Leader/Followers
+ * pattern (Schmidt et al., POSA 2).
  */
 final class GroupCommit implements CommitPolicy {
   /** How long an idle committer spins before it sleeps. */

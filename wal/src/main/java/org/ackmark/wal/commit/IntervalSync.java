@@ -10,7 +10,9 @@ import org.ackmark.wal.io.Joining;
  * while either limit is exceeded, no further record is acknowledged. (Cassandra's periodic commit
  * log also blocks writers, but has only an age limit.)
  *
- * <p>The limits are checked after a write, immediately before the acknowledgement, so they hold even if the kernel delays the write. A background sync starts as soon as the unsynced data reaches half of either limit. Writers can therefore continue while the sync runs.
+ * <p>The limits are checked after a write, immediately before the acknowledgement, so they hold
+ * even if the kernel delays the write. A background sync starts as soon as the unsynced data
+ * reaches half of either limit. Writers can therefore continue while the sync runs.
  */
 final class IntervalSync extends NeverSync {
   private static final long POLL_INTERVAL_MS = 1000;

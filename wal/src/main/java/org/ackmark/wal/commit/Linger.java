@@ -5,9 +5,15 @@ package org.ackmark.wal.commit;
  * their next records. For a {@link PipelinedGroup}, decides whether to wait for the previous
  * group's write to complete.
  *
- * <p>Suppose that each writer submits its next record as soon as its previous record is acknowledged. If the log does not wait, the writers split into two alternating groups. Each sync then covers only half of the writers, and each commit takes almost as long as two syncs.
+ * <p>Suppose that each writer submits its next record as soon as its previous record is
+ * acknowledged. If the log does not wait, the writers split into two alternating groups. Each sync
+ * then covers only half of the writers, and each commit takes almost as long as two syncs.
  *
- * <p>Waiting helps if writers resubmit quickly, as they do with listeners, virtual threads or a small number of platform threads. It does not help if records arrive at random times. Nor does it help if waking the writers takes as long as a sync, because one group can then wake up while the other group is being synced. This class therefore periodically tries the strategy that is not in use, and switches to that strategy if it gives lower latency. Not thread-safe.
+ * <p>Waiting helps if writers resubmit quickly, as they do with listeners, virtual threads or a
+ * small number of platform threads. It does not help if records arrive at random times. Nor does it
+ * help if waking the writers takes as long as a sync, because one group can then wake up while the
+ * other group is being synced. This class therefore periodically tries the strategy that is not in
+ * use, and switches to that strategy if it gives lower latency. Not thread-safe.
  */
 final class Linger {
   /** Rounds after a change of method before measuring starts. */

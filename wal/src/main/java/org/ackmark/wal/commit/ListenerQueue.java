@@ -16,7 +16,9 @@ import org.ackmark.wal.AckListener;
  * stored in pages of 64 LSNs, so consecutive LSNs are cheap and large gaps use no memory.
  * Thread-safe, except that only one thread at a time may call {@link #tell(IOException)}.
  *
- * <p>The queue reads the highest acknowledged LSN under its own lock, instead of receiving it from the caller. LSNs are reused after a truncation, so a value read before the truncation could wrongly acknowledge a new record.
+ * <p>The queue reads the highest acknowledged LSN under its own lock, instead of receiving it from
+ * the caller. LSNs are reused after a truncation, so a value read before the truncation could
+ * wrongly acknowledge a new record.
  */
 public final class ListenerQueue {
   private static final int PAGE_SLOTS = Long.SIZE;

@@ -16,10 +16,15 @@ import org.ackmark.wal.segment.SegmentWriter;
  * The log operations shared by all commit policies: writing records, syncing, advancing the written
  * and durable LSNs, and failing the log permanently.
  *
- * <p>There are two locks. The sync lock is held for the whole of a sync, and the I/O lock is held while entries are written, so other threads can write during a sync. A thread that needs both locks must take the sync lock first. A sync covers the records written before it began. When the sync returns, the LSN of the last such record is published as the durable LSN. Thread-safe.
+ * <p>There are two locks. The sync lock is held for the whole of a sync, and the I/O lock is held
+ * while entries are written, so other threads can write during a sync. A thread that needs both
+ * locks must take the sync lock first. A sync covers the records written before it began. When the
+ * sync returns, the LSN of the last such record is published as the durable LSN. Thread-safe.
  *
  * <p>Any exception thrown under a lock is reported as a {@link Fault} before another thread gets
- * the lock. The helper method {@link #locked} normally reports the exception. Methods that run for every commit group have their own exception handlers instead, because calling the helper allocates memory. The locks are monitors, which are released even after a stack overflow.
+ * the lock. The helper method {@link #locked} normally reports the exception. Methods that run for
+ * every commit group have their own exception handlers instead, because calling the helper
+ * allocates memory. The locks are monitors, which are released even after a stack overflow.
  */
 final class LogCore {
   /** Above this many unsynced segments, the log syncs the oldest so that it can close the file. */

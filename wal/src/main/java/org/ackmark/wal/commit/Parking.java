@@ -6,8 +6,8 @@ import java.util.function.LongSupplier;
 
 /**
  * A spin-then-park wait for one of the log's background threads. The thread spins briefly first,
- * because waking a parked thread takes longer than a brief spin. If spinning repeatedly finds no work, the thread spins only
- * occasionally, leaving the CPU to the producers.
+ * because waking a parked thread takes longer than a brief spin. If spinning repeatedly finds no
+ * work, the thread spins only occasionally, leaving the CPU to the producers.
  */
 final class Parking {
   /** On a single CPU, spinning keeps the awaited thread from running. */

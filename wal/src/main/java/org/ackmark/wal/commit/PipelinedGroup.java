@@ -11,10 +11,12 @@ import org.ackmark.wal.Level;
  * A group commit policy like {@link GroupCommit}, but with several group writes in flight. Each
  * group is one write to a separate file range, and is durable when the write returns. Writes may
  * complete in any order, but records are acknowledged in LSN order. (TigerBeetle's journal does the
- * same with io_uring.) This policy requires direct I/O, because with buffered I/O each sync would also wait for the dirty pages of the other groups.
+ * same with io_uring.) This policy requires direct I/O, because with buffered I/O each sync would
+ * also wait for the dirty pages of the other groups.
  *
  * <p>On some devices concurrent writes delay each other, for example when each must flush a cache.
- * Writing one large group at a time then gives lower latency. {@link Linger} measures the latency of both strategies and selects the faster strategy.
+ * Writing one large group at a time then gives lower latency. {@link Linger} measures the latency
+ * of both strategies and selects the faster strategy.
  *
  * <p>The committer threads use the Leader/Followers pattern: one thread collects a group, hands the
  * collecting role to another thread, and writes the group. A blocking caller that finds no write in

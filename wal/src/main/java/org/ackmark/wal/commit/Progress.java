@@ -8,7 +8,8 @@ import org.ackmark.wal.WalFailedException;
 /**
  * Tracks a log's watermarks (the appended, written and durable LSNs), the threads and listeners
  * waiting on them, and whether the log has failed or closed. To advance a watermark, a thread must
- * hold the lock that is documented on the watermark's field, and then call {@link #announce}. Thread-safe.
+ * hold the lock that is documented on the watermark's field, and then call {@link #announce}.
+ * Thread-safe.
  */
 final class Progress implements Watermarks {
   private final AppendRing ring;

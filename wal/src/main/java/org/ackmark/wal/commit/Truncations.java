@@ -8,7 +8,10 @@ import org.ackmark.wal.segment.Recovery;
 /**
  * Removes records from either end of a log, one call at a time. Thread-safe.
  *
- * <p>No thread waits for a replay while it holds the lock of this class, because the replay's record visitor may need that lock. Removing the newest records first waits for running replays to finish. Removing the oldest records does not wait for replays. Instead, segments still being read are removed when the replays finish.
+ * <p>No thread waits for a replay while it holds the lock of this class, because the replay's
+ * record visitor may need that lock. Removing the newest records first waits for running replays to
+ * finish. Removing the oldest records does not wait for replays. Instead, segments still being read
+ * are removed when the replays finish.
  */
 final class Truncations {
   private final Disk disk;

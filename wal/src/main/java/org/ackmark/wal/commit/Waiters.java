@@ -6,11 +6,13 @@ import org.ackmark.wal.io.Futex;
 
 /**
  * The list of threads that are blocked until a log record reaches a durability level. Waking many
- * platform threads individually takes longer than a sync. The threads of a large commit group are therefore woken together with a single system call. A commit policy enables this optimisation by calling {@link #nextGroup}.
+ * platform threads individually takes longer than a sync. The threads of a large commit group are
+ * therefore woken together with a single system call. A commit policy enables this optimisation by
+ * calling {@link #nextGroup}.
  *
  * <p>A thread stays in the list until it has been woken, and no thread relies on another waiter to
- * wake it. So the list always contains every waiting thread, and a call of {@link #wake} that ended with an error
- * can be repeated. Thread-safe.
+ * wake it. So the list always contains every waiting thread, and a call of {@link #wake} that ended
+ * with an error can be repeated. Thread-safe.
  */
 public final class Waiters {
   /**

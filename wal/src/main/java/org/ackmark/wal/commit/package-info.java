@@ -9,6 +9,7 @@
  *
  * <p>{@link org.ackmark.wal.commit.LogCore} writes and syncs; {@link
  * org.ackmark.wal.commit.Progress} tracks the written and durable LSNs and the failure state; a
- * {@link org.ackmark.wal.commit.CommitPolicy} decides which thread writes and syncs, and when. A policy syncs once per commit, once per group of commits, periodically, or only on request.
+ * {@link org.ackmark.wal.commit.CommitPolicy} decides which thread writes and syncs, and when. A
+ * policy syncs once per commit, once per group of commits, periodically, or only on request.
  */
 package org.ackmark.wal.commit;

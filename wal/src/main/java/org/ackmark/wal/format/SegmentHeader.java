@@ -23,17 +23,24 @@ import java.util.zip.CRC32C;
  *   72       76        80            88       92
  * </pre>
  *
- * <p>The second checksum covers all bytes before it. The durable LSN and the second checksum are optional: both are written as zero if the durable LSN equals the kept LSN. A reader that ignores these two fields can still read the log, but has less information about which records were durable.
+ * <p>The second checksum covers all bytes before it. The durable LSN and the second checksum are
+ * optional: both are written as zero if the durable LSN equals the kept LSN. A reader that ignores
+ * these two fields can still read the log, but has less information about which records were
+ * durable.
  *
  * @param logId the log's identity; a segment of another log is refused
- * @param number the segment's number. Numbers increase, and a number is reused only if its segment never held a valid record
+ * @param number the segment's number. Numbers increase, and a number is reused only if its segment
+ *     never held a valid record
  * @param previousNumber number of the segment that was being written when this one was made; 0 for
  *     none
- * @param epoch the epoch in which this segment was created; a new epoch begins whenever the log is opened or its tail is truncated
+ * @param epoch the epoch in which this segment was created; a new epoch begins whenever the log is
+ *     opened or its tail is truncated
  * @param keptLsn the last LSN that this epoch retains from older epochs; the same in all its
  *     segments
- * @param lowWaterLsn the low-water mark (the first LSN that the log keeps) when this segment was made
- * @param runAlignmentBytes the alignment of each write's file offset: the disk's block size with direct I/O, and otherwise 8
+ * @param lowWaterLsn the low-water mark (the first LSN that the log keeps) when this segment was
+ *     made
+ * @param runAlignmentBytes the alignment of each write's file offset: the disk's block size with
+ *     direct I/O, and otherwise 8
  * @param durableLsn how far the log was durable when this epoch began; at least {@code keptLsn},
  *     and higher if the epoch's first segment holds copies of older records
  */

@@ -6,7 +6,9 @@ import java.util.regex.Pattern;
 
 /**
  * Names of a log's files: {@code segment-000000000007} for a segment, {@code new-…} for a file that
- * is being prepared, and {@code spare-…} for a former segment that awaits reuse. Recovery uses the prefix to distinguish former segments from unfinished files. It can't rely on the header for this purpose, because the header of an unfinished file may exist only in the page cache.
+ * is being prepared, and {@code spare-…} for a former segment that awaits reuse. Recovery uses the
+ * prefix to distinguish former segments from unfinished files. It can't rely on the header for this
+ * purpose, because the header of an unfinished file may exist only in the page cache.
  */
 public final class SegmentName {
   private static final int DIGITS = 12;

@@ -21,10 +21,13 @@ import java.util.concurrent.TimeUnit;
  * A file that is accessed through the JDK's channels, for systems without {@link ForeignFunctions}.
  * It is slower than {@link PosixFile}, because each write is copied. Thread-safe.
  *
- * <p>A sync calls the channel's {@code force} method. On Linux, that method uses {@code fdatasync} or {@code fsync}. On macOS, it uses {@code F_FULLFSYNC}, which also flushes the device's cache (see macosx/native/libnio/ch/FileDispatcherImpl.c of the
- * JDK).
+ * <p>A sync calls the channel's {@code force} method. On Linux, that method uses {@code fdatasync}
+ * or {@code fsync}. On macOS, it uses {@code F_FULLFSYNC}, which also flushes the device's cache
+ * (see macosx/native/libnio/ch/FileDispatcherImpl.c of the JDK).
  *
- * <p>This class uses an {@code AsynchronousFileChannel}, because an ordinary {@code FileChannel} is closed when a thread that uses it is interrupted. The I/O nevertheless runs synchronously on the calling thread.
+ * <p>This class uses an {@code AsynchronousFileChannel}, because an ordinary {@code FileChannel} is
+ * closed when a thread that uses it is interrupted. The I/O nevertheless runs synchronously on the
+ * calling thread.
  */
 record ChannelFile(Path path, FileMethod method, AsynchronousFileChannel channel)
     implements LogFile {

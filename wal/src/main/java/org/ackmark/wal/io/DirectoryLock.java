@@ -16,7 +16,11 @@ import java.util.Optional;
 /**
  * Locks a log directory exclusively by means of a lock file. Thread-safe.
  *
- * <p>The JDK's file locks are POSIX record locks. A process loses such a lock as soon as it closes any descriptor of the file, for example after copying the file (see fcntl(2)). On Linux, this class therefore uses an <em>open file description lock</em>, which is not affected when other descriptors are closed. On other systems it uses a record lock, as earlier versions of this library did. A lock of either kind prevents another process from taking a lock of the other kind.
+ * <p>The JDK's file locks are POSIX record locks. A process loses such a lock as soon as it closes
+ * any descriptor of the file, for example after copying the file (see fcntl(2)). On Linux, this
+ * class therefore uses an <em>open file description lock</em>, which is not affected when other
+ * descriptors are closed. On other systems it uses a record lock, as earlier versions of this
+ * library did. A lock of either kind prevents another process from taking a lock of the other kind.
  */
 final class DirectoryLock {
   /**

@@ -6,8 +6,8 @@ import java.util.List;
 
 /**
  * The file operations on one log's directory, implemented by both the real and the simulated disk.
- * Names are plain file names. The creation, renaming or deletion of a file is durable only after {@link
- * #sync}.
+ * Names are plain file names. The creation, renaming or deletion of a file is durable only after
+ * {@link #sync}.
  */
 public interface Disk {
 

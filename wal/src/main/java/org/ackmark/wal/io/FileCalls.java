@@ -3,35 +3,29 @@ package org.ackmark.wal.io;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static org.ackmark.wal.io.LibC.CALL_STATE;
+import static org.ackmark.wal.io.LibC.EINTR;
+import static org.ackmark.wal.io.LibC.EOPNOTSUPP;
+import static org.ackmark.wal.io.LibC.check;
+import static org.ackmark.wal.io.LibC.errno;
+import static org.ackmark.wal.io.LibC.failure;
+import static org.ackmark.wal.io.LibC.link;
+import static org.ackmark.wal.io.LibC.rethrown;
+import static org.ackmark.wal.io.LibC.returningInt;
+import static org.ackmark.wal.io.LibC.wasInterrupted;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.StructLayout;
-import java.lang.foreign.SymbolLookup;
-import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
-import java.lang.invoke.VarHandle;
 import java.util.OptionalInt;
 
-import static org.ackmark.wal.io.LibC.EINTR;
-import static org.ackmark.wal.io.LibC.EAGAIN;
-import static org.ackmark.wal.io.LibC.EACCES;
-import static org.ackmark.wal.io.LibC.EOPNOTSUPP;
-import static org.ackmark.wal.io.LibC.CALL_STATE;
-import static org.ackmark.wal.io.LibC.wasInterrupted;
-import static org.ackmark.wal.io.LibC.check;
-import static org.ackmark.wal.io.LibC.errno;
-import static org.ackmark.wal.io.LibC.failure;
-import static org.ackmark.wal.io.LibC.returningInt;
-import static org.ackmark.wal.io.LibC.link;
-import static org.ackmark.wal.io.LibC.linkWithoutErrno;
-import static org.ackmark.wal.io.LibC.rethrown;
-
-/** The Linux system calls that open, read, write, allocate and sync a file. The calls block on disk I/O. {@link LibC} describes errors and thread safety. */
+/**
+ * The Linux system calls that open, read, write, allocate and sync a file. The calls block on disk
+ * I/O. {@link LibC} describes errors and thread safety.
+ */
 final class FileCalls {
   /** {@code O_DIRECT}: bypass the page cache. */
   static final int O_DIRECT = directFlag(System.getProperty("os.arch"));
@@ -64,7 +58,8 @@ final class FileCalls {
       link("pread64", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG));
   private static final MethodHandle FDATASYNC = link("fdatasync", returningInt(JAVA_INT));
   private static final MethodHandle FSYNC = link("fsync", returningInt(JAVA_INT));
-  private static final MethodHandle FTRUNCATE = link("ftruncate64", returningInt(JAVA_INT, JAVA_LONG));
+  private static final MethodHandle FTRUNCATE =
+      link("ftruncate64", returningInt(JAVA_INT, JAVA_LONG));
   private static final MethodHandle FALLOCATE =
       link("fallocate64", returningInt(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG));
   private static final MethodHandle LSEEK =

@@ -1,7 +1,7 @@
 package org.ackmark.wal.io;
 
-import java.util.List;
 import java.lang.invoke.MethodHandles;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -33,14 +33,17 @@ public final class ForeignFunctions {
     }
     try {
       // Each class links its functions when it is initialised.
-for (Class<?> calls : List.of(LibC.class, FileCalls.class, LockCalls.class, MemoryCalls.class, FutexCalls.class)) {
-MethodHandles.lookup().ensureInitialized(calls);
-}
-return Optional.empty();
-} catch (IllegalAccessException e) {
-throw new LinkageError("a class of this package is inaccessible", e);
-} catch (LinkageError e) {
-return Optional.of(e.getCause() instanceof IllegalCallerException
+      for (Class<?> calls :
+          List.of(
+              LibC.class, FileCalls.class, LockCalls.class, MemoryCalls.class, FutexCalls.class)) {
+        MethodHandles.lookup().ensureInitialized(calls);
+      }
+      return Optional.empty();
+    } catch (IllegalAccessException e) {
+      throw new LinkageError("a class of this package is inaccessible", e);
+    } catch (LinkageError e) {
+      return Optional.of(
+          e.getCause() instanceof IllegalCallerException
               ? "this JVM was not started with " + JvmFlags.nativeAccess()
               : "this JVM can't call native functions (" + e.getCause() + ")");
     }

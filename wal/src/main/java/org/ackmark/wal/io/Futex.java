@@ -10,10 +10,11 @@ import java.lang.ref.Reference;
 
 /**
  * A Linux futex on which platform threads sleep until one system call wakes them all. {@link
- * java.util.concurrent.locks.LockSupport} needs one system call per thread, so using it to wake many threads takes longer than a disk sync. Thread-safe.
+ * java.util.concurrent.locks.LockSupport} needs one system call per thread, so using it to wake
+ * many threads takes longer than a disk sync. Thread-safe.
  *
- * <p>The JVM treats a thread that sleeps on the futex as running native code. The thread's state is {@code RUNNABLE}, and an
- * interrupt does not wake it.
+ * <p>The JVM treats a thread that sleeps on the futex as running native code. The thread's state is
+ * {@code RUNNABLE}, and an interrupt does not wake it.
  */
 public final class Futex {
   private static final VarHandle COUNTER = ValueLayout.JAVA_INT.varHandle();

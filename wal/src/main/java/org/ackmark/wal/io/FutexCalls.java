@@ -1,35 +1,11 @@
 package org.ackmark.wal.io;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static org.ackmark.wal.io.LibC.linkWithoutErrno;
 
-import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.StructLayout;
-import java.lang.foreign.SymbolLookup;
-import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
-import java.lang.invoke.VarHandle;
-import java.util.OptionalInt;
-
-import static org.ackmark.wal.io.LibC.EINTR;
-import static org.ackmark.wal.io.LibC.EAGAIN;
-import static org.ackmark.wal.io.LibC.EACCES;
-import static org.ackmark.wal.io.LibC.EOPNOTSUPP;
-import static org.ackmark.wal.io.LibC.CALL_STATE;
-import static org.ackmark.wal.io.LibC.wasInterrupted;
-import static org.ackmark.wal.io.LibC.check;
-import static org.ackmark.wal.io.LibC.errno;
-import static org.ackmark.wal.io.LibC.failure;
-import static org.ackmark.wal.io.LibC.returningInt;
-import static org.ackmark.wal.io.LibC.link;
-import static org.ackmark.wal.io.LibC.linkWithoutErrno;
-import static org.ackmark.wal.io.LibC.rethrown;
 
 /** The futex(2) operations behind {@link Futex}. */
 final class FutexCalls {
@@ -38,10 +14,10 @@ final class FutexCalls {
   private static final int FUTEX_WAKE_PRIVATE = 129;
 
   private static final MethodHandle SYSCALL =
-      linkWithoutErrno("syscall",
-              FunctionDescriptor.of(
-                  JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
-              Linker.Option.firstVariadicArg(1));
+      linkWithoutErrno(
+          "syscall",
+          FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
+          Linker.Option.firstVariadicArg(1));
 
   /** The C library has no function for futex(2). 0: the number is not known. */
   static final long FUTEX_NUMBER = futexNumber(System.getProperty("os.arch"));

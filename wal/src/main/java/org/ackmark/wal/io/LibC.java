@@ -2,7 +2,6 @@ package org.ackmark.wal.io;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -15,16 +14,17 @@ import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
-import java.util.OptionalInt;
 
 /**
- * Links functions of the C library, and converts {@code errno} to exceptions. The system calls themselves are in {@code FileCalls}, {@code LockCalls}, {@code MemoryCalls} and {@code FutexCalls}.
+ * Links functions of the C library, and converts {@code errno} to exceptions. The system calls
+ * themselves are in {@code FileCalls}, {@code LockCalls}, {@code MemoryCalls} and {@code
+ * FutexCalls}.
  *
  * <p>{@link java.nio.channels.FileChannel} closes itself when the calling thread is interrupted.
- * Direct system calls are not affected by interrupts, so a log may do its I/O on its callers' threads. Each call blocks on disk I/O
- * and may be made from any thread. When the kernel reports an error, the call throws an {@link
- * IOException} with the name of the call, the file and the error; every return code is checked. For
- * semantics see section 2 of the man pages.
+ * Direct system calls are not affected by interrupts, so a log may do its I/O on its callers'
+ * threads. Each call blocks on disk I/O and may be made from any thread. When the kernel reports an
+ * error, the call throws an {@link IOException} with the name of the call, the file and the error;
+ * every return code is checked. For semantics see section 2 of the man pages.
  */
 @SuppressWarnings("restricted") // no other class links native code
 public final class LibC {
@@ -112,7 +112,8 @@ public final class LibC {
             Linker.Option.firstVariadicArg(fixedArguments));
   }
 
-  static MethodHandle linkWithoutErrno(String name, FunctionDescriptor descriptor, Linker.Option... options) {
+  static MethodHandle linkWithoutErrno(
+      String name, FunctionDescriptor descriptor, Linker.Option... options) {
     return Linker.nativeLinker().downcallHandle(symbol(name), descriptor, options);
   }
 

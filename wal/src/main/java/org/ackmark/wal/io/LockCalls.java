@@ -2,34 +2,22 @@ package org.ackmark.wal.io;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static org.ackmark.wal.io.LibC.CALL_STATE;
+import static org.ackmark.wal.io.LibC.EACCES;
+import static org.ackmark.wal.io.LibC.EAGAIN;
+import static org.ackmark.wal.io.LibC.check;
+import static org.ackmark.wal.io.LibC.errno;
+import static org.ackmark.wal.io.LibC.link;
+import static org.ackmark.wal.io.LibC.rethrown;
+import static org.ackmark.wal.io.LibC.returningInt;
+import static org.ackmark.wal.io.LibC.wasInterrupted;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.StructLayout;
-import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
-import java.lang.invoke.VarHandle;
 import java.util.OptionalInt;
-
-import static org.ackmark.wal.io.LibC.EINTR;
-import static org.ackmark.wal.io.LibC.EAGAIN;
-import static org.ackmark.wal.io.LibC.EACCES;
-import static org.ackmark.wal.io.LibC.EOPNOTSUPP;
-import static org.ackmark.wal.io.LibC.CALL_STATE;
-import static org.ackmark.wal.io.LibC.wasInterrupted;
-import static org.ackmark.wal.io.LibC.check;
-import static org.ackmark.wal.io.LibC.errno;
-import static org.ackmark.wal.io.LibC.failure;
-import static org.ackmark.wal.io.LibC.returningInt;
-import static org.ackmark.wal.io.LibC.link;
-import static org.ackmark.wal.io.LibC.linkWithoutErrno;
-import static org.ackmark.wal.io.LibC.rethrown;
 
 /** Exclusive locks on a whole file, through the open file description locks of fcntl(2). */
 final class LockCalls {
@@ -43,7 +31,8 @@ final class LockCalls {
   private static final int FLOCK_BYTES = 32;
 
   private static final int FLOCK_PID_AT = 24;
-  private static final MethodHandle FCNTL = link("fcntl64", returningInt(JAVA_INT, JAVA_INT, ADDRESS), 2);
+  private static final MethodHandle FCNTL =
+      link("fcntl64", returningInt(JAVA_INT, JAVA_INT, ADDRESS), 2);
 
   private LockCalls() {}
 

@@ -13,16 +13,21 @@ import net.openhft.chronicle.core.UnsafeMemory;
 /**
  * A log file written through a memory mapping of the whole file, using the chronicle-bytes library.
  *
- * <p>If the file system can't accept a write to a mapped page, the write raises a memory fault instead of returning an error code. On a full file system, this happens when writing to an unallocated part of the file. On a full copy-on-write file system, it can happen for any write. This class turns the fault into an {@link IOException}.
+ * <p>If the file system can't accept a write to a mapped page, the write raises a memory fault
+ * instead of returning an error code. On a full file system, this happens when writing to an
+ * unallocated part of the file. On a full copy-on-write file system, it can happen for any write.
+ * This class turns the fault into an {@link IOException}.
  *
- * <p>To sync, this class calls {@code msync} directly on the pages changed since the previous sync. It avoids the library's sync method, which logs errors instead of throwing them. Thread-safe.
+ * <p>To sync, this class calls {@code msync} directly on the pages changed since the previous sync.
+ * It avoids the library's sync method, which logs errors instead of throwing them. Thread-safe.
  */
 final class MappedLogFile implements LogFile {
   /** Bytes copied at a time; writes are hardly ever larger. */
   private static final long CHUNK_BYTES = 64 << 20;
 
   /** A folio covers at most what one page of the page table does: 2 MiB with pages of 4 KiB. */
-  private static final long MAX_FOLIO_BYTES = MemoryCalls.PAGE_BYTES / Long.BYTES * MemoryCalls.PAGE_BYTES;
+  private static final long MAX_FOLIO_BYTES =
+      MemoryCalls.PAGE_BYTES / Long.BYTES * MemoryCalls.PAGE_BYTES;
 
   private final PosixFile file;
   private final MappedBytes bytes;
@@ -136,7 +141,8 @@ final class MappedLogFile implements LogFile {
                 + file
                 + ": offset="
                 + offset
-                + ": No space left on device for the mapped page (space has become available since)");
+                + ": No space left on device for the mapped page (space has become available"
+                + " since)");
     full.initCause(fault);
     return full;
   }

@@ -1,35 +1,18 @@
 package org.ackmark.wal.io;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
-import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.StructLayout;
-import java.lang.foreign.SymbolLookup;
-import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.VarHandle;
-import java.util.OptionalInt;
-
-import static org.ackmark.wal.io.LibC.EINTR;
-import static org.ackmark.wal.io.LibC.EAGAIN;
-import static org.ackmark.wal.io.LibC.EACCES;
-import static org.ackmark.wal.io.LibC.EOPNOTSUPP;
 import static org.ackmark.wal.io.LibC.CALL_STATE;
-import static org.ackmark.wal.io.LibC.wasInterrupted;
 import static org.ackmark.wal.io.LibC.check;
-import static org.ackmark.wal.io.LibC.errno;
-import static org.ackmark.wal.io.LibC.failure;
-import static org.ackmark.wal.io.LibC.returningInt;
 import static org.ackmark.wal.io.LibC.link;
 import static org.ackmark.wal.io.LibC.linkWithoutErrno;
 import static org.ackmark.wal.io.LibC.rethrown;
+import static org.ackmark.wal.io.LibC.returningInt;
+import static org.ackmark.wal.io.LibC.wasInterrupted;
+
+import java.io.IOException;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.invoke.MethodHandle;
 
 /** The Linux system calls for memory-mapped files: msync(2), madvise(2) and the page size. */
 final class MemoryCalls {
@@ -40,8 +23,11 @@ final class MemoryCalls {
 
   /** Since Linux 5.14. */
   static final int MADV_POPULATE_READ = 22;
-  private static final MethodHandle MSYNC = link("msync", returningInt(JAVA_LONG, JAVA_LONG, JAVA_INT));
-  private static final MethodHandle MADVISE = link("madvise", returningInt(JAVA_LONG, JAVA_LONG, JAVA_INT));
+
+  private static final MethodHandle MSYNC =
+      link("msync", returningInt(JAVA_LONG, JAVA_LONG, JAVA_INT));
+  private static final MethodHandle MADVISE =
+      link("madvise", returningInt(JAVA_LONG, JAVA_LONG, JAVA_INT));
 
   /** 4 KiB on x86, up to 64 KiB on other machines. A mapping is synced by whole pages. */
   static final long PAGE_BYTES = pageBytes();
@@ -50,9 +36,7 @@ final class MemoryCalls {
 
   private static long pageBytes() {
     try {
-      return (int)
-          linkWithoutErrno("getpagesize", FunctionDescriptor.of(JAVA_INT))
-              .invokeExact();
+      return (int) linkWithoutErrno("getpagesize", FunctionDescriptor.of(JAVA_INT)).invokeExact();
     } catch (Throwable t) {
       throw new IllegalStateException(t);
     }

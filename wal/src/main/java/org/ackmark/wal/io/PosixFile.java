@@ -32,7 +32,8 @@ final class PosixFile implements LogFile {
   }
 
   private static int flags(FileMethod method) {
-    return (method.direct() ? FileCalls.O_DIRECT : 0) | (method.syncsOnWrite() ? FileCalls.O_DSYNC : 0);
+    return (method.direct() ? FileCalls.O_DIRECT : 0)
+        | (method.syncsOnWrite() ? FileCalls.O_DSYNC : 0);
   }
 
   @Override
@@ -53,7 +54,8 @@ final class PosixFile implements LogFile {
     requireOpen();
     requireNative(target);
     try {
-      return FileCalls.pread(readFd, target.address() + targetOffset, lengthBytes, fileOffset, path);
+      return FileCalls.pread(
+          readFd, target.address() + targetOffset, lengthBytes, fileOffset, path);
     } finally {
       Reference.reachabilityFence(target);
     }
@@ -68,7 +70,8 @@ final class PosixFile implements LogFile {
 
   private static void requireNative(MemorySegment segment) {
     if (!segment.isNative()) {
-      throw new IllegalArgumentException("segment=" + segment + ": file I/O requires native memory");
+      throw new IllegalArgumentException(
+          "segment=" + segment + ": file I/O requires native memory");
     }
   }
 

@@ -14,7 +14,11 @@ import org.ackmark.wal.format.SegmentName;
 import org.ackmark.wal.io.Disk;
 
 /**
- * Scans a log's segments during recovery to find the valid records. The scan starts at the low-water mark (the first LSN that the log keeps) and reads consecutive records up to the first gap. It then searches the remaining bytes for valid entries. Each entry records the LSN up to which the log was durable, and the scan takes the highest such LSN. An entry may also show that the low-water mark was raised beyond the gap, which makes the gap harmless.
+ * Scans a log's segments during recovery to find the valid records. The scan starts at the
+ * low-water mark (the first LSN that the log keeps) and reads consecutive records up to the first
+ * gap. It then searches the remaining bytes for valid entries. Each entry records the LSN up to
+ * which the log was durable, and the scan takes the highest such LSN. An entry may also show that
+ * the low-water mark was raised beyond the gap, which makes the gap harmless.
  *
  * <p>An unreadable record at or below the durable LSN is corruption; above that LSN it is a torn
  * tail. Not thread-safe; single use.

@@ -12,7 +12,8 @@ import org.ackmark.wal.io.LogFile;
  * that a log is read and checked in parallel. One thread at a time may take chunks. Uses about 2.6
  * MB.
  *
- * <p>The two threads wait for each other by spinning first and then sleeping briefly, instead of waking each other. Waking a thread would take about half as long as processing a chunk.
+ * <p>The two threads wait for each other by spinning first and then sleeping briefly, instead of
+ * waking each other. Waking a thread would take about half as long as processing a chunk.
  */
 final class ReadAhead implements Closeable {
   /** Space before the chunk's bytes, for the rest of the previous chunk. */

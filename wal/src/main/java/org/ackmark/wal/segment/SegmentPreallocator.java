@@ -20,12 +20,17 @@ import org.ackmark.wal.io.Uninterrupted;
  *
  * <p>A commit's sync also waits for earlier writes to the device, including the zero-filling of the
  * next segment. Zeros are therefore written in small synced steps, at about 50 MB/s, or faster if
- * needed to stay ahead of the log. If the log writes more than about 100 MB/s, writing zeros would take bandwidth away from commits. In that case the device is instructed to zero the disk blocks itself or, if it can't, the blocks are allocated without being zeroed. A partly filled segment is completed in the same way if the log needs it earlier than expected.
+ * needed to stay ahead of the log. If the log writes more than about 100 MB/s, writing zeros would
+ * take bandwidth away from commits. In that case the device is instructed to zero the disk blocks
+ * itself or, if it can't, the blocks are allocated without being zeroed. A partly filled segment is
+ * completed in the same way if the log needs it earlier than expected.
  *
- * <p>If there are fewer spare segment files than configured, the thread creates more. It also fills these files in small steps, but only while the log is idle.
+ * <p>If there are fewer spare segment files than configured, the thread creates more. It also fills
+ * these files in small steps, but only while the log is idle.
  *
- * <p>If the disk is full, the thread keeps retrying, and the error is reported only if it persists when the active segment is full. Any other failure is not retried, and is thrown when the log requests its next segment. Used by one thread at a time: the
- * holder of the log's I/O lock.
+ * <p>If the disk is full, the thread keeps retrying, and the error is reported only if it persists
+ * when the active segment is full. Any other failure is not retried, and is thrown when the log
+ * requests its next segment. Used by one thread at a time: the holder of the log's I/O lock.
  */
 final class SegmentPreallocator implements Closeable {
   private static final int READ_BYTES = 32 << 10;

@@ -20,7 +20,8 @@ record CrashSampler(
     long lastKept) {
 
   /** {@code pending} holds the issues of all changes that are not durable, ascending. */
-  static CrashSampler seeded(CrashClass crashClass, Strictness strictness, long seed, long[] pending) {
+  static CrashSampler seeded(
+      CrashClass crashClass, Strictness strictness, long seed, long[] pending) {
     RandomGenerator random = new SplittableRandom(seed);
     double keepChance = Math.clamp(1.5 * random.nextDouble() - 0.25, 0, 1); // 1/6 each: 0 and 1
     int kept = (int) Math.clamp((pending.length + 1) * keepChance, 0, pending.length);

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /**
- * Fault injection for a {@link SimDisk}. A failure can be scheduled for the n-th operation, counted from the moment of scheduling. A crash cancels all scheduled failures. Device properties (capacity, ignored flushes, unreadable
- * bytes) persist across crashes. Thread-safe.
+ * Fault injection for a {@link SimDisk}. A failure can be scheduled for the n-th operation, counted
+ * from the moment of scheduling. A crash cancels all scheduled failures. Device properties
+ * (capacity, ignored flushes, unreadable bytes) persist across crashes. Thread-safe.
  */
 public final class Faults {
   static final long UNLIMITED = Long.MAX_VALUE;

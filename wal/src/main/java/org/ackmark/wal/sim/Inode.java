@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * A simulated inode: a file's contents, size and allocated blocks. A directory's inode has no contents and no blocks.
- * Guarded by the {@link Volume} lock.
+ * A simulated inode: a file's contents, size and allocated blocks. A directory's inode has no
+ * contents and no blocks. Guarded by the {@link Volume} lock.
  */
 final class Inode {
   static final int BLOCK_BYTES = 4096;

@@ -3,9 +3,11 @@ package org.ackmark.wal.sim;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * One system call on the simulated disk. A sync does not count as an operation if it needs no system call, as for a file opened with {@code O_DSYNC}.
+ * One system call on the simulated disk. A sync does not count as an operation if it needs no
+ * system call, as for a file opened with {@code O_DSYNC}.
  *
- * @param number the sequence number, starting at 1, among the operations that change the disk (see {@link Kind#changes}). Any other operation repeats the number of the latest change
+ * @param number the sequence number, starting at 1, among the operations that change the disk (see
+ *     {@link Kind#changes}). Any other operation repeats the number of the latest change
  * @param name the file's current path relative to the disk's root ({@code "."} for the root); the
  *     old path for a rename
  * @param method how the file was opened; null for directories, links, renames and deletions

@@ -17,7 +17,11 @@ import org.ackmark.wal.io.LogFile;
  * directory becomes durable when the target directory is synced.
  *
  * <p>Thread-safe. Operations take effect one after another, and only syncs take time ({@link
- * #syncDelay}). The same calls in the same order with the same seeds give the same bytes. {@link #crash} returns a copy of the disk as a crash would leave it, and the original disk stays usable. In contrast, {@link #kill} and a crash scheduled with {@link #crashAt} stop the original disk. Afterwards, every call throws a {@link CrashedException}, except those that close a file or release the lock.
+ * #syncDelay}). The same calls in the same order with the same seeds give the same bytes. {@link
+ * #crash} returns a copy of the disk as a crash would leave it, and the original disk stays usable.
+ * In contrast, {@link #kill} and a crash scheduled with {@link #crashAt} stop the original disk.
+ * Afterwards, every call throws a {@link CrashedException}, except those that close a file or
+ * release the lock.
  */
 public final class SimDisk implements Disk {
   /** The unit that most devices keep or lose as a whole in a crash, in bytes. */
@@ -40,7 +44,10 @@ public final class SimDisk implements Disk {
   public SimDisk(String label, Strictness strictness, int sectorBytes) {
     this(
         new Volume(
-            label, strictness, checkedSector(sectorBytes), new OperationInterceptor(new Faults(), Duration.ZERO)));
+            label,
+            strictness,
+            checkedSector(sectorBytes),
+            new OperationInterceptor(new Faults(), Duration.ZERO)));
   }
 
   private SimDisk(Volume volume) {

@@ -40,7 +40,12 @@ final class Volume {
         label, strictness, sectorBytes, gate, new Names(new Link(new Inode(0, true, sectorBytes))));
   }
 
-  private Volume(String label, Strictness strictness, int sectorBytes, OperationInterceptor gate, Names names) {
+  private Volume(
+      String label,
+      Strictness strictness,
+      int sectorBytes,
+      OperationInterceptor gate,
+      Names names) {
     this.label = label;
     this.strictness = strictness;
     this.sectorBytes = sectorBytes;
@@ -173,8 +178,8 @@ final class Volume {
     verdict.conclude(operation);
   }
 
-  private synchronized void finishDirectory(Link directory, long upTo, OperationInterceptor.Verdict verdict)
-      throws IOException {
+  private synchronized void finishDirectory(
+      Link directory, long upTo, OperationInterceptor.Verdict verdict) throws IOException {
     gate.checkAlive();
     Set<Names.Change> covered =
         strictness == Strictness.POSIX_WORST ? names.upTo(upTo, directory) : names.upTo(upTo);
@@ -253,7 +258,8 @@ final class Volume {
   }
 
   /** Only a store into a mapping can stop at any byte; a write call stops between two blocks. */
-  private static int reachedBytes(Operation operation, OperationInterceptor.Verdict verdict, int length) {
+  private static int reachedBytes(
+      Operation operation, OperationInterceptor.Verdict verdict, int length) {
     int reached = verdict.bytesOf(length);
     if (!verdict.dies() || reached == length || operation.method() == FileMethod.MAPPED) {
       return reached;
@@ -300,7 +306,8 @@ final class Volume {
         : inode.syncPointOfWrite(issue, operation.offset(), operation.lengthBytes());
   }
 
-  private void finish(Inode inode, Inode.SyncPoint point, OperationInterceptor.Verdict verdict) throws IOException {
+  private void finish(Inode inode, Inode.SyncPoint point, OperationInterceptor.Verdict verdict)
+      throws IOException {
     gate.delaySync();
     synchronized (this) {
       gate.checkAlive();

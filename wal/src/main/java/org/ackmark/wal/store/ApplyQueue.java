@@ -9,11 +9,12 @@ import org.ackmark.wal.Wal;
  * Queues key-value writes that have been appended to the log, and applies them to the visible state
  * once they are acknowledged.
  *
- * <p>No lock is held during an append to the log, because the append may wait for another thread that is also writing to the store. So a write enters the queue first and gets its LSN afterwards, and the queue is only nearly
- * in LSN order. A thread that learns that a record is acknowledged applies every write up to that
- * record, under a lock. Records are acknowledged in LSN order, so all earlier writes are
- * acknowledged too, and most threads in a group commit find their write already applied. Readers take no
- * lock.
+ * <p>No lock is held during an append to the log, because the append may wait for another thread
+ * that is also writing to the store. So a write enters the queue first and gets its LSN afterwards,
+ * and the queue is only nearly in LSN order. A thread that learns that a record is acknowledged
+ * applies every write up to that record, under a lock. Records are acknowledged in LSN order, so
+ * all earlier writes are acknowledged too, and most threads in a group commit find their write
+ * already applied. Readers take no lock.
  */
 final class ApplyQueue {
   /** In place of an LSN, until the log has returned. */

@@ -6,7 +6,8 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * An immutable byte string, used for keys and values. Byte strings are ordered lexicographically by unsigned byte value, so a string sorts before any longer string that starts with it. Thread-safe.
+ * An immutable byte string, used for keys and values. Byte strings are ordered lexicographically by
+ * unsigned byte value, so a string sorts before any longer string that starts with it. Thread-safe.
  */
 public final class Bytes implements Comparable<Bytes> {
   /** The empty byte string. */

@@ -4,8 +4,8 @@ import java.util.Objects;
 
 /**
  * A put or delete of one key. A change with a {@link #version} takes effect only if that version is
- * higher than the key's current version. A change without a version ({@link #UNVERSIONED}) always takes effect and does
- * not change the key's version.
+ * higher than the key's current version. A change without a version ({@link #UNVERSIONED}) always
+ * takes effect and does not change the key's version.
  */
 public sealed interface Change {
   /** The version of a change without a condition. */

@@ -9,8 +9,8 @@ import org.ackmark.wal.io.Uninterrupted;
 /**
  * The key-value store's background thread, which takes a snapshot after a configured number of
  * records or bytes and periodically discards obsolete log records. A failure is reported through
- * {@link LogStore#housekeepingFailure}. After a failure the log keeps growing, but no acknowledged write is at risk. A
- * failed snapshot is retried after the same number of records or bytes.
+ * {@link LogStore#housekeepingFailure}. After a failure the log keeps growing, but no acknowledged
+ * write is at risk. A failed snapshot is retried after the same number of records or bytes.
  */
 final class Housekeeper {
   private final ApplyQueue queue;

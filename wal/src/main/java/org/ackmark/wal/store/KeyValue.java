@@ -15,7 +15,8 @@ import java.util.concurrent.CompletionStage;
  * <p><b>Versions.</b> A key's version is the highest one that {@link #putIfNewer} or {@link
  * #deleteIfNewer} ever gave it; it never goes down. A plain put or delete changes the value and
  * keeps the version. A deleted key that has a version therefore leaves a tombstone (the key and the
- * version) for as long as the store exists. Without the tombstone, a delayed write with an old version would restore the value. A deleted key that never had a version leaves no tombstone.
+ * version) for as long as the store exists. Without the tombstone, a delayed write with an old
+ * version would restore the value. A deleted key that never had a version leaves no tombstone.
  *
  * <p>A store that does not support an operation (a scan, a batch over several keys) throws {@link
  * UnsupportedOperationException}.

@@ -21,16 +21,20 @@ import org.ackmark.wal.io.Uninterrupted;
 /**
  * A key-value store that keeps its data in memory and its changes in a log.
  *
- * <p>Records are applied in LSN order. A write becomes visible when its record is acknowledged, and only then does the call return. Records are acknowledged at the durability level set in {@link StoreOptions}, which defaults to the log's own level. A
- * write that has returned has the durability stated by {@link #guarantee}. <b>If the log
- * acknowledges before it syncs, a value that was read may be lost when the kernel crashes or the
- * power fails</b>; call {@link #sync} where that matters.
+ * <p>Records are applied in LSN order. A write becomes visible when its record is acknowledged, and
+ * only then does the call return. Records are acknowledged at the durability level set in {@link
+ * StoreOptions}, which defaults to the log's own level. A write that has returned has the
+ * durability stated by {@link #guarantee}. <b>If the log acknowledges before it syncs, a value that
+ * was read may be lost when the kernel crashes or the power fails</b>; call {@link #sync} where
+ * that matters.
  *
  * <p>With {@link StoreOptions#DEFAULTS} the log grows until {@link #snapshot} is called. Other
  * options take snapshots automatically.
  *
- * <p>Any number of threads may use the store. Reads take no lock and never block. Each read sees the state as of a single LSN, so it never sees part of a batch. That state is at least as recent as the state seen by any call that returned before the read began. When the log fails, writes fail, and reads continue to return the
- * acknowledged state.
+ * <p>Any number of threads may use the store. Reads take no lock and never block. Each read sees
+ * the state as of a single LSN, so it never sees part of a batch. That state is at least as recent
+ * as the state seen by any call that returned before the read began. When the log fails, writes
+ * fail, and reads continue to return the acknowledged state.
  */
 public final class LogStore implements KeyValue {
   private final Wal log;

@@ -4,8 +4,8 @@ import java.time.Duration;
 
 /**
  * A log retention policy, which decides how much of the log may be deleted once a snapshot is
- * durable. Whatever the policy decides, the store never deletes records that the durable snapshot does
- * not cover. Implementations are stateless and are not called concurrently.
+ * durable. Whatever the policy decides, the store never deletes records that the durable snapshot
+ * does not cover. Implementations are stateless and are not called concurrently.
  */
 @FunctionalInterface
 public interface LowWaterMark {

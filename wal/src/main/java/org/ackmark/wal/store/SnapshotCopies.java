@@ -11,9 +11,13 @@ import org.ackmark.wal.io.LogFile;
 
 /**
  * Copies key-value store snapshots between directories in chunks. A replica needs a snapshot when
- * the log records it lacks have already been deleted. Any thread may read the source snapshot, even while its store is running. Only one thread at a time may write a copy, and only to a directory with no open store.
+ * the log records it lacks have already been deleted. Any thread may read the source snapshot, even
+ * while its store is running. Only one thread at a time may write a copy, and only to a directory
+ * with no open store.
  *
- * <p>Until {@link #publish} is called, a copy has a temporary name that stores ignore. {@link #seal} must be called before {@code publish}. It checks that the copy is complete and makes it durable.
+ * <p>Until {@link #publish} is called, a copy has a temporary name that stores ignore. {@link
+ * #seal} must be called before {@code publish}. It checks that the copy is complete and makes it
+ * durable.
  */
 public final class SnapshotCopies {
   private final Disk disk;

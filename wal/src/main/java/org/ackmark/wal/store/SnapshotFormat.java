@@ -19,8 +19,11 @@ import java.nio.ByteBuffer;
  *          |     k      | v, or -1 in a tombstone|
  * </pre>
  *
- * <p>Each CRC32C covers every byte of the file before it except the earlier CRCs. A damaged, missing or misplaced chunk is therefore detected by the next CRC, and no chunk is used before its CRC has been checked. The earlier CRCs are excluded because the CRC of any data followed by its own CRC is a constant, so later CRCs would not depend on that data.
- * Entries are sorted by key and never span chunks. The header's {@code count} is the number of entries, including tombstones.
+ * <p>Each CRC32C covers every byte of the file before it except the earlier CRCs. A damaged,
+ * missing or misplaced chunk is therefore detected by the next CRC, and no chunk is used before its
+ * CRC has been checked. The earlier CRCs are excluded because the CRC of any data followed by its
+ * own CRC is a constant, so later CRCs would not depend on that data. Entries are sorted by key and
+ * never span chunks. The header's {@code count} is the number of entries, including tombstones.
  */
 final class SnapshotFormat {
   /** {@code ACKSNAP1} in ASCII. */

@@ -11,8 +11,8 @@ import java.util.zip.CRC32C;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * Reads a snapshot file and verifies each chunk's CRC before using its data. Not thread-safe.
- * It allocates memory only for the loaded entries and for a buffer that fits the longest chunk.
+ * Reads a snapshot file and verifies each chunk's CRC before using its data. Not thread-safe. It
+ * allocates memory only for the loaded entries and for a buffer that fits the longest chunk.
  */
 final class SnapshotReader implements AutoCloseable {
   private final Arena arena = Arena.ofConfined();

@@ -12,7 +12,10 @@ import org.ackmark.wal.io.LogFile;
  * Writes the key-value store's state to a new snapshot file, chunk by chunk. Not thread-safe.
  * Blocks on disk I/O.
  *
- * <p>Writing a snapshot takes no lock that the store's writers need. However, the snapshot and the log share a device, so log commits are delayed while the snapshot file is being synced. The file is therefore synced in small portions, which keeps each delay independent of the size of the store.
+ * <p>Writing a snapshot takes no lock that the store's writers need. However, the snapshot and the
+ * log share a device, so log commits are delayed while the snapshot file is being synced. The file
+ * is therefore synced in small portions, which keeps each delay independent of the size of the
+ * store.
  */
 final class SnapshotWriter implements AutoCloseable {
   /** A device of 100 MB/s writes this in 40 ms; a sync for each slice costs little more. */

@@ -9,8 +9,8 @@ import org.ackmark.wal.io.Uninterrupted;
 /**
  * Takes key-value store snapshots, one at a time, and discards the log records that they cover,
  * while reads and writes continue. Crash safety depends on this order: first the log is synced,
- * then the snapshot is made durable, then the log's new start position (low-water mark) is made durable, and only then are older files
- * deleted.
+ * then the snapshot is made durable, then the log's new start position (low-water mark) is made
+ * durable, and only then are older files deleted.
  */
 final class Snapshots {
   private final Wal log;

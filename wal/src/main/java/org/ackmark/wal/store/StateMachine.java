@@ -12,8 +12,8 @@ import org.ackmark.wal.io.WholeFile;
  * save the state in the snapshot format of {@link LogStore}. Writes no log itself, so its contents
  * are only as durable as the external log.
  *
- * <p>Only one thread at a time may apply records, save a snapshot or load a snapshot. Any number of threads may read meanwhile, and
- * each read sees a consistent state as of a single LSN.
+ * <p>Only one thread at a time may apply records, save a snapshot or load a snapshot. Any number of
+ * threads may read meanwhile, and each read sees a consistent state as of a single LSN.
  */
 public final class StateMachine {
   private volatile StoreState visible = StoreState.EMPTY;

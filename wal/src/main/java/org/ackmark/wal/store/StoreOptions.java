@@ -7,14 +7,16 @@ import java.util.function.LongSupplier;
 import org.ackmark.wal.Level;
 
 /**
- * Key-value store settings for the acknowledgement level, snapshots and log cleanup. If {@code snapshotEveryRecords}, {@code snapshotEveryBytes} and {@code cleanEvery} are all zero, snapshots and cleanup run only on request. Otherwise they run on a background
- * thread.
+ * Key-value store settings for the acknowledgement level, snapshots and log cleanup. If {@code
+ * snapshotEveryRecords}, {@code snapshotEveryBytes} and {@code cleanEvery} are all zero, snapshots
+ * and cleanup run only on request. Otherwise they run on a background thread.
  *
  * @param lowWaterMark how much of the log may be deleted
  * @param snapshotEveryRecords records between automatic snapshots; 0 for none
  * @param snapshotEveryBytes bytes of records between automatic snapshots; 0 for none
  * @param cleanEvery time between automatic log cleanups; zero for none
- * @param level the level at which a write is acknowledged; empty to use the log's own durability level
+ * @param level the level at which a write is acknowledged; empty to use the log's own durability
+ *     level
  * @param clockNs a monotonic clock in nanoseconds, with any origin
  */
 public record StoreOptions(

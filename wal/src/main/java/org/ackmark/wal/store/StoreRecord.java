@@ -5,7 +5,9 @@ import java.nio.ByteOrder;
 import java.util.List;
 
 /**
- * Encodes and decodes a batch of key-value changes as one log record. Integers are little-endian. In the diagram, the first field is the type byte, and a number after a field name is the field's size in bytes.
+ * Encodes and decodes a batch of key-value changes as one log record. Integers are little-endian.
+ * In the diagram, the first field is the type byte, and a number after a field name is the field's
+ * size in bytes.
  *
  * <pre>
  *   PUT              | 1 | key length 4 | value length 4 | key | value |

@@ -1,7 +1,10 @@
 /**
  * A key-value store built on any write-ahead log.
  *
- * <p>A write is encoded as a record and appended to the log. Acknowledged records are applied in LSN order, and a write returns once it is visible to readers. When the store is opened, it loads a snapshot and replays the later log records. After each durable snapshot, the log records that the snapshot covers can be discarded.
+ * <p>A write is encoded as a record and appended to the log. Acknowledged records are applied in
+ * LSN order, and a write returns once it is visible to readers. When the store is opened, it loads
+ * a snapshot and replays the later log records. After each durable snapshot, the log records that
+ * the snapshot covers can be discarded.
  *
  * <p>{@link org.ackmark.wal.store.KeyValue} is the public interface; {@link
  * org.ackmark.wal.store.LogStore} implements it over a {@link org.ackmark.wal.Wal} and does not

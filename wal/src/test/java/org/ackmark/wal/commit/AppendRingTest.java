@@ -10,11 +10,13 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.format.EntryHeader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A record that does not get into the ring costs nothing and stands in nobody's way. */
+@Tag("concurrent")
 class AppendRingTest {
   private static final int CAPACITY = 16 << 10;
   private static final int LARGE_BYTES = CAPACITY / 2;

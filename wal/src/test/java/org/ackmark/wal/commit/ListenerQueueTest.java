@@ -13,9 +13,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.ackmark.wal.AckListener;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A listener hears of its own record, not of the one that had its LSN before a cut. */
+@Tag("concurrent")
 class ListenerQueueTest {
   private final AtomicLong reachedLsn = new AtomicLong(200);
   private final ListenerQueue queue = new ListenerQueue(reachedLsn::get);

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A thread that waits in a loop lets the awaited one run. */
+@Tag("concurrent")
 class ParkingTest {
   /** A few such threads would keep every carrier from the virtual thread that they wait for. */
   @Test

@@ -84,9 +84,9 @@ class ScheduleSearchIT {
                 : search(List.of(), FIRST_SEED, SCHEDULES, MAX_SECONDS);
     System.out.println("ScheduleSearchIT: " + output);
     assertTrue(output.contains(Search.NOTHING) && output.endsWith("exit code 0"), output);
- if (only == null && minutes == null) {
- assertTrue(output.contains("schedules=" + SCHEDULES + " "), output);
-}
+    if (only == null && minutes == null) {
+      assertTrue(output.contains("schedules=" + SCHEDULES + " "), output);
+    }
   }
 
   @Test

@@ -21,6 +21,7 @@ import org.ackmark.wal.format.EntryHeader;
 import org.ackmark.wal.format.EntryType;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -102,6 +103,7 @@ class DamageTest {
 
   /** W9: one flipped bit in what was synced is an error that names it, not a shorter log. */
   @Test
+  @Tag("deep")
   void shouldRefuseEveryFlipThatMatters() throws Exception {
     long seed = Seeds.of(DamageTest.class);
     SimDisk disk = log();

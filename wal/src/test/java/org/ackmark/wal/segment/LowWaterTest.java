@@ -22,6 +22,7 @@ import org.ackmark.wal.format.SegmentName;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -319,6 +320,7 @@ class LowWaterTest {
   // The process dies before the header of a segment is synced: nothing may give that file a final
   // name, though what the next opening sees of it is whole.
   @Test
+  @Tag("deep")
   void shouldNotNameAFileThatWasLeftInTheMaking() throws Exception {
     WalOptions options = Small.options(Variant.SYNC).withPreallocation(Preallocation.RECYCLED, 4);
     SimDisk disk = new SimDisk("in the making");

@@ -33,7 +33,8 @@ class SegmentPreallocatorTest {
       }
     });
     WalOptions options = WalOptions.of(Variant.GROUP).withSegmentBytes(SEGMENT_BYTES);
-    try (SegmentPreallocator supply = new SegmentPreallocator(new SegmentFiles(disk, options, Long.BYTES))) {
+    try (SegmentPreallocator supply =
+        new SegmentPreallocator(new SegmentFiles(disk, options, Long.BYTES))) {
       supply.prepare(new SegmentHeader(new UUID(1, 2), 1, 0, 1, 0, 1, Long.BYTES));
       supply.lastFilledIn(lastFilledInNs);
       named.await();
@@ -57,7 +58,8 @@ class SegmentPreallocatorTest {
       }
     });
     WalOptions options = WalOptions.of(Variant.GROUP).withSegmentBytes(SEGMENT_BYTES);
-    try (SegmentPreallocator supply = new SegmentPreallocator(new SegmentFiles(disk, options, Long.BYTES))) {
+    try (SegmentPreallocator supply =
+        new SegmentPreallocator(new SegmentFiles(disk, options, Long.BYTES))) {
       supply.prepare(new SegmentHeader(new UUID(1, 2), 1, 0, 1, 0, 1, Long.BYTES));
       supply.hurry();
 

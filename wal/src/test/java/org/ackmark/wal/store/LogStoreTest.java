@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.ackmark.wal.Seeds;
 import org.ackmark.wal.io.LogLockedException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -141,6 +142,7 @@ class LogStoreTest {
 
   @ParameterizedTest
   @MethodSource("org.ackmark.wal.store.MachineKind#all")
+  @Tag("deep")
   void shouldHoldWhatAModelHoldsWhateverIsWrittenSnapshottedAndReopened(MachineKind kind)
       throws Exception {
     long seed = Seeds.of(LogStoreTest.class);
@@ -206,6 +208,7 @@ class LogStoreTest {
 
   @ParameterizedTest
   @MethodSource("org.ackmark.wal.store.MachineKind#all")
+  @Tag("deep")
   void shouldTakeTheLargestKeyAndValue(MachineKind kind) throws Exception {
     Machine machine = kind.machine(directory);
     Bytes key = Bytes.of(new byte[KeyValue.MAX_KEY_BYTES]);

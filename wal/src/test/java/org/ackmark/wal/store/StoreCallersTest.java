@@ -13,6 +13,7 @@ import org.ackmark.wal.Caller;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.io.Uninterrupted;
 import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A store serves every caller, and its memory is bounded whatever its stages do. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("concurrent")
 class StoreCallersTest {
   private static final Bytes KEY = Bytes.utf8("key");
   private static final int VALUE_BYTES = 64 << 10;

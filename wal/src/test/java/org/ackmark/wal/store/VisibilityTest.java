@@ -20,11 +20,13 @@ import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** When a write is seen, and by whom, while the log holds it back, fails, or is closed. */
 @Timeout(60)
+@Tag("concurrent")
 class VisibilityTest {
   private static final Bytes A = Bytes.utf8("a");
   private static final Bytes B = Bytes.utf8("b");

@@ -7,9 +7,9 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
-import org.ackmark.peers.LibraryCall;
-import org.ackmark.peers.AckTrackingLog;
 import org.ackmark.peers.AckTracker;
+import org.ackmark.peers.AckTrackingLog;
+import org.ackmark.peers.LibraryCall;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.RecordVisitor;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -17,7 +17,9 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Log adapter that publishes records to an Aeron Archive. The archive's recorder thread acknowledges records after each iteration of its work loop (duty cycle), so no extra thread has to poll the recorded position.
+ * Log adapter that publishes records to an Aeron Archive. The archive's recorder thread
+ * acknowledges records after each iteration of its work loop (duty cycle), so no extra thread has
+ * to poll the recorded position.
  */
 final class AeronLog implements AckTrackingLog {
   private final EmbeddedArchive archive;

@@ -31,7 +31,10 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
 
-/** Runs an Aeron Archive, its media driver and one client in this process. A new recording is started each time the log is opened. */
+/**
+ * Runs an Aeron Archive, its media driver and one client in this process. A new recording is
+ * started each time the log is opened.
+ */
 final class EmbeddedArchive implements AutoCloseable {
   private static final String SHARED_MEMORY = "aeron:ipc";
   private static final int TERM_BYTES = 16 << 20; // three are filled when it opens
@@ -100,7 +103,10 @@ final class EmbeddedArchive implements AutoCloseable {
   }
 
   /**
-   * Truncates a torn last fragment. After a crash, the archive does not start until {@code ArchiveTool verify} has done this. The archive also rejects a partly created catalog, so the catalog is deleted if there are no recordings. Crash tests likewise exempt a driver's {@code prepare} step.
+   * Truncates a torn last fragment. After a crash, the archive does not start until {@code
+   * ArchiveTool verify} has done this. The archive also rejects a partly created catalog, so the
+   * catalog is deleted if there are no recordings. Crash tests likewise exempt a driver's {@code
+   * prepare} step.
    */
   private static void repair(File directory) throws IOException {
     removeEmptyRecordings(directory);

@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import org.ackmark.peers.AckTracker;
+import org.ackmark.peers.AckTrackingLog;
 import org.ackmark.peers.LibraryCall;
 import org.ackmark.peers.OrderedSender;
 import org.ackmark.peers.Preallocation;
-import org.ackmark.peers.AckTrackingLog;
-import org.ackmark.peers.AckTracker;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.spi.ForeignLog;
 import org.apache.activemq.artemis.core.io.SequentialFileFactory;
@@ -18,7 +18,10 @@ import org.apache.activemq.artemis.core.journal.impl.JournalFile;
 import org.apache.activemq.artemis.core.journal.impl.JournalImpl;
 import org.apache.activemq.artemis.core.journal.impl.JournalReaderCallback;
 
-/** Log adapter for an ActiveMQ Artemis journal. {@code append} returns the journal's record ID as the token that callers wait on. */
+/**
+ * Log adapter for an ActiveMQ Artemis journal. {@code append} returns the journal's record ID as
+ * the token that callers wait on.
+ */
 final class ArtemisLog implements AckTrackingLog {
   private static final int DEFAULT_FILE_BYTES = 10 << 20; // the crash lab's disks are small
   private static final int PREPARED_FILE_BYTES = 64 << 20; // each change of file is a pause

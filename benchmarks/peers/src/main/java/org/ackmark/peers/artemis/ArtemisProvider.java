@@ -4,18 +4,24 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.peers.JarVersion;
 import org.ackmark.peers.AlternativeConfiguration;
+import org.ackmark.peers.JarVersion;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
 import org.apache.activemq.artemis.core.journal.Journal;
 
 /**
- * Provides the Apache Artemis journal as a log to benchmark. Uses {@code journal-datasync} and journal type {@code ASYNCIO}, the fastest type according to the manual ("Persistence", section "Linux Asynchronous IO"). If the native library, which needs libaio, can't be loaded, the provider falls back to type {@code NIO} and is named {@code artemis-nio}.
+ * Provides the Apache Artemis journal as a log to benchmark. Uses {@code journal-datasync} and
+ * journal type {@code ASYNCIO}, the fastest type according to the manual ("Persistence", section
+ * "Linux Asynchronous IO"). If the native library, which needs libaio, can't be loaded, the
+ * provider falls back to type {@code NIO} and is named {@code artemis-nio}.
  *
- * <p>{@code journal-min-files} is large enough for a whole benchmark run, as the manual advises, so that no file is
- * created during the run. The provider also overrides {@code journal-buffer-timeout}, the time for which the journal collects records before it writes them. A longer timeout puts more records into each write, but with the default of 0.5 ms a single writer would be limited by the timer instead of the disk.
+ * <p>{@code journal-min-files} is large enough for a whole benchmark run, as the manual advises, so
+ * that no file is created during the run. The provider also overrides {@code
+ * journal-buffer-timeout}, the time for which the journal collects records before it writes them. A
+ * longer timeout puts more records into each write, but with the default of 0.5 ms a single writer
+ * would be limited by the timer instead of the disk.
  */
 public final class ArtemisProvider implements LogProvider {
   private static final int TIMEOUT_NS = 1_000;

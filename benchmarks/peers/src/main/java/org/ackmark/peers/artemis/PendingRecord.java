@@ -8,7 +8,9 @@ import org.apache.activemq.artemis.core.journal.EncodingSupport;
 import org.apache.activemq.artemis.core.journal.IOCompletion;
 
 /**
- * An in-flight Artemis journal record; the object is reused after acknowledgement. Holds a copy of the data, because the journal encodes records on its own thread after {@code append} has returned.
+ * An in-flight Artemis journal record; the object is reused after acknowledgement. Holds a copy of
+ * the data, because the journal encodes records on its own thread after {@code append} has
+ * returned.
  */
 final class PendingRecord implements EncodingSupport, IOCompletion {
   private final AckTracker receipts;
@@ -48,7 +50,8 @@ final class PendingRecord implements EncodingSupport, IOCompletion {
 
   @Override
   public void decode(ActiveMQBuffer buffer) {
-    throw new UnsupportedOperationException("decode is not supported: records are replayed as raw bytes");
+    throw new UnsupportedOperationException(
+        "decode is not supported: records are replayed as raw bytes");
   }
 
   @Override

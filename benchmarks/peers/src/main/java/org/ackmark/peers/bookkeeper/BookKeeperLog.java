@@ -10,10 +10,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.ackmark.peers.AckTracker;
+import org.ackmark.peers.AckTrackingLog;
 import org.ackmark.peers.LibraryCall;
 import org.ackmark.peers.OrderedSender;
-import org.ackmark.peers.AckTrackingLog;
-import org.ackmark.peers.AckTracker;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.spi.ForeignLog;
 import org.apache.bookkeeper.bookie.BufferedChannel;
@@ -24,7 +24,10 @@ import org.apache.bookkeeper.proto.BookkeeperInternalCallbacks.WriteCallback;
 import org.apache.bookkeeper.stats.NullStatsLogger;
 import org.apache.bookkeeper.util.DiskChecker;
 
-/** Log adapter that writes records to a BookKeeper journal as the entries of a single ledger. {@code append} returns the entry ID as the token that callers wait on. */
+/**
+ * Log adapter that writes records to a BookKeeper journal as the entries of a single ledger. {@code
+ * append} returns the entry ID as the token that callers wait on.
+ */
 final class BookKeeperLog implements AckTrackingLog {
   private static final long LEDGER = 1;
   private static final int HEADER_BYTES = 2 * Long.BYTES; // the journal reads both identifiers

@@ -10,9 +10,14 @@ import org.ackmark.wal.spi.LogProvider;
 import org.apache.bookkeeper.bookie.Journal;
 
 /**
- * Provides the Apache BookKeeper journal, without a storage server (bookie), as a log to benchmark. {@code journalSyncData} is on (the default). {@code journalFlushWhenQueueEmpty} is also on, because a single record would otherwise wait for the group commit timeout {@code journalMaxGroupWaitMSec}, which is 2 ms by default (see {@code conf/bk_server.conf}). The journal extends its files by 16 MiB at a time and can't prefill them.
+ * Provides the Apache BookKeeper journal, without a storage server (bookie), as a log to benchmark.
+ * {@code journalSyncData} is on (the default). {@code journalFlushWhenQueueEmpty} is also on,
+ * because a single record would otherwise wait for the group commit timeout {@code
+ * journalMaxGroupWaitMSec}, which is 2 ms by default (see {@code conf/bk_server.conf}). The journal
+ * extends its files by 16 MiB at a time and can't prefill them.
  *
- * <p>The journal can't detect torn entries. In a full BookKeeper deployment, the client detects them with the digest that it adds to each entry.
+ * <p>The journal can't detect torn entries. In a full BookKeeper deployment, the client detects
+ * them with the digest that it adds to each entry.
  */
 public final class BookKeeperProvider implements LogProvider {
   @Override

@@ -5,17 +5,22 @@ import java.util.List;
 import java.util.Optional;
 import net.openhft.chronicle.bytes.SyncMode;
 import net.openhft.chronicle.queue.ChronicleQueue;
+import org.ackmark.peers.AlternativeConfiguration;
 import org.ackmark.peers.GroupedLog;
 import org.ackmark.peers.JarVersion;
-import org.ackmark.peers.AlternativeConfiguration;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * Provides Chronicle Queue as a log to benchmark, with {@code SyncMode.SYNC} and one {@code sync()} per group commit. These are the means of durability that Chronicle Queue offers on a single machine. Its FAQ ("Does Chronicle Queue support a synchronous mode?") recommends replication instead.
+ * Provides Chronicle Queue as a log to benchmark, with {@code SyncMode.SYNC} and one {@code sync()}
+ * per group commit. These are the means of durability that Chronicle Queue offers on a single
+ * machine. Its FAQ ("Does Chronicle Queue support a synchronous mode?") recommends replication
+ * instead.
  *
- * <p>When a sync fails, Chronicle Queue only logs the error ({@code MappedBytesStore.performMsync}), so the unsynced records are still acknowledged. Only the commercial edition can preallocate its files.
+ * <p>When a sync fails, Chronicle Queue only logs the error ({@code
+ * MappedBytesStore.performMsync}), so the unsynced records are still acknowledged. Only the
+ * commercial edition can preallocate its files.
  */
 public final class ChronicleProvider implements LogProvider {
   static {

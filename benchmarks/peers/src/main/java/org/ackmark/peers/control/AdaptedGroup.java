@@ -12,7 +12,10 @@ import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.spi.CountingLog;
 
-/** Exposes Ackmark's own log through the third-party log interface, to measure the interface's overhead. {@code append} returns the record's LSN. */
+/**
+ * Exposes Ackmark's own log through the third-party log interface, to measure the interface's
+ * overhead. {@code append} returns the record's LSN.
+ */
 final class AdaptedGroup implements CountingLog {
   // As the benchmarks advance the low-water mark of a variant.
   private static final long RECYCLE_PERIOD_MS = 50;

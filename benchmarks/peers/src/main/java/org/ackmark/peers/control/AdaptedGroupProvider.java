@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.peers.GroupedLog;
 import org.ackmark.peers.AlternativeConfiguration;
+import org.ackmark.peers.GroupedLog;
 import org.ackmark.peers.Preallocation;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Variant;
@@ -15,7 +15,9 @@ import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * Provides Ackmark's {@code group} log variant through the third-party log interface, as an experimental control. It should be as fast as the variant used directly. The segment size matches the {@code peers} benchmark profile.
+ * Provides Ackmark's {@code group} log variant through the third-party log interface, as an
+ * experimental control. It should be as fast as the variant used directly. The segment size matches
+ * the {@code peers} benchmark profile.
  */
 public final class AdaptedGroupProvider implements LogProvider {
   private static final long SEGMENT_BYTES = 16 << 20;
@@ -50,7 +52,10 @@ public final class AdaptedGroupProvider implements LogProvider {
     return adapted(directory);
   }
 
-  /** Adds a configuration that uses the group commit adapter of RocksDB, LMDB, H2 and Chronicle Queue. */
+  /**
+   * Adds a configuration that uses the group commit adapter of RocksDB, LMDB, H2 and Chronicle
+   * Queue.
+   */
   @Override
   public List<LogProvider> otherSettings() {
     return List.of(

@@ -5,7 +5,10 @@ import org.ackmark.peers.GroupedLog;
 import org.ackmark.peers.RecordGroup;
 import org.ackmark.wal.RecordVisitor;
 
-/** Restricts Ackmark's own log to plain write and sync, so that {@link GroupedLog} performs the group commit as it does for third-party logs. */
+/**
+ * Restricts Ackmark's own log to plain write and sync, so that {@link GroupedLog} performs the
+ * group commit as it does for third-party logs.
+ */
 record StoredGroup(AdaptedGroup log, long records) implements GroupedLog.Store {
   @Override
   public void write(RecordGroup group) throws IOException, InterruptedException {

@@ -3,19 +3,24 @@ package org.ackmark.peers.h2;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.peers.AlternativeConfiguration;
 import org.ackmark.peers.GroupedLog;
 import org.ackmark.peers.JarVersion;
-import org.ackmark.peers.AlternativeConfiguration;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
 import org.h2.mvstore.MVStore;
 
 /**
- * Provides H2's MVStore as a log to benchmark. MVStore writes a chunk for each {@code commit()}. Only {@code sync()} makes the chunk durable, with {@code FileChannel.force(true)} (Javadoc of {@code MVStore.sync}). The adapter calls {@code commit()} and {@code sync()} for each group of records, and the store's own timed commits are off ({@code
- * autoCommitDisabled}). MVStore can't preallocate its file.
+ * Provides H2's MVStore as a log to benchmark. MVStore writes a chunk for each {@code commit()}.
+ * Only {@code sync()} makes the chunk durable, with {@code FileChannel.force(true)} (Javadoc of
+ * {@code MVStore.sync}). The adapter calls {@code commit()} and {@code sync()} for each group of
+ * records, and the store's own timed commits are off ({@code autoCommitDisabled}). MVStore can't
+ * preallocate its file.
  *
- * <p>MVStore's retention time, which delays the overwriting of old chunks, is left at its default. A retention time of 0 makes a single writer faster, but the first crash test with that setting lost acknowledged records.
+ * <p>MVStore's retention time, which delays the overwriting of old chunks, is left at its default.
+ * A retention time of 0 makes a single writer faster, but the first crash test with that setting
+ * lost acknowledged records.
  */
 public final class H2Provider implements LogProvider {
   private static final String SETTINGS =

@@ -3,9 +3,9 @@ package org.ackmark.peers.lmdb;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.peers.AlternativeConfiguration;
 import org.ackmark.peers.GroupedLog;
 import org.ackmark.peers.JarVersion;
-import org.ackmark.peers.AlternativeConfiguration;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
@@ -13,9 +13,10 @@ import org.lmdbjava.Env;
 import org.lmdbjava.EnvFlags;
 
 /**
- * Provides LMDB as a log to benchmark, with one transaction per group commit. {@code MDB_NOSYNC}, {@code MDB_NOMETASYNC}
- * and {@code MDB_MAPASYNC} are not set, because they give up durability ({@code lmdb.h}). Records
- * are put with {@code MDB_APPEND}, LMDB's fastest way to add ascending keys. LMDB can't preallocate its file.
+ * Provides LMDB as a log to benchmark, with one transaction per group commit. {@code MDB_NOSYNC},
+ * {@code MDB_NOMETASYNC} and {@code MDB_MAPASYNC} are not set, because they give up durability
+ * ({@code lmdb.h}). Records are put with {@code MDB_APPEND}, LMDB's fastest way to add ascending
+ * keys. LMDB can't preallocate its file.
  */
 public final class LmdbProvider implements LogProvider {
   private static final String SETTINGS = "MDB_APPEND, MDB_NOLOCK";
@@ -63,7 +64,10 @@ public final class LmdbProvider implements LogProvider {
   }
 
   /**
-   * Returns two more configurations. {@code MDB_WRITEMAP} is equally durable, but is not listed in {@link #tunings} because it reached less than half the throughput with 1 to 256 writers on ext4. {@code MDB_NOMETASYNC} may lose the last transaction; it uses one transaction per record so that this bound can be checked.
+   * Returns two more configurations. {@code MDB_WRITEMAP} is equally durable, but is not listed in
+   * {@link #tunings} because it reached less than half the throughput with 1 to 256 writers on
+   * ext4. {@code MDB_NOMETASYNC} may lose the last transaction; it uses one transaction per record
+   * so that this bound can be checked.
    */
   @Override
   public List<LogProvider> otherSettings() {

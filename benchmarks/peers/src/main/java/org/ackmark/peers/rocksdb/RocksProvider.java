@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.peers.AlternativeConfiguration;
 import org.ackmark.peers.GroupedLog;
 import org.ackmark.peers.JarVersion;
-import org.ackmark.peers.AlternativeConfiguration;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
@@ -14,9 +14,15 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /**
- * Provides the RocksDB write-ahead log, with {@code WriteOptions.sync}, as a log to benchmark. Concurrent records share one {@code WriteBatch} and therefore one sync, as the RocksDB wiki advises ("Basic Operations", section "Synchronous Writes"). RocksDB's built-in group commit combines the writes of blocking threads in the same way.
+ * Provides the RocksDB write-ahead log, with {@code WriteOptions.sync}, as a log to benchmark.
+ * Concurrent records share one {@code WriteBatch} and therefore one sync, as the RocksDB wiki
+ * advises ("Basic Operations", section "Synchronous Writes"). RocksDB's built-in group commit
+ * combines the writes of blocking threads in the same way.
  *
- * <p>The memtable is large enough for a whole benchmark run, so no SST files are written during the run. The log file is recycled, so a sync writes no metadata (wiki page "WAL Performance"). RocksDB's statistics are disabled because they add 5 to 10 % of overhead (wiki page "Statistics"). Syncs are counted at the device instead.
+ * <p>The memtable is large enough for a whole benchmark run, so no SST files are written during the
+ * run. The log file is recycled, so a sync writes no metadata (wiki page "WAL Performance").
+ * RocksDB's statistics are disabled because they add 5 to 10 % of overhead (wiki page
+ * "Statistics"). Syncs are counted at the device instead.
  */
 public final class RocksProvider implements LogProvider {
   private static final String MEMTABLE = "write_buffer_size for the whole run";

@@ -52,7 +52,8 @@ final class RocksStore implements GroupedLog.Store {
   }
 
   /**
-   * Brings the database to its steady state, in which it overwrites a recycled log file. The first log switch makes the prefilled file obsolete, and the second recycles it.
+   * Brings the database to its steady state, in which it overwrites a recycled log file. The first
+   * log switch makes the prefilled file obsolete, and the second recycles it.
    */
   private void prepareLog() throws RocksDBException {
     batch.putLogData(new byte[FILLER_BYTES]); // it goes to the log alone

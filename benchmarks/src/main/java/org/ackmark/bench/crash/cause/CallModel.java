@@ -13,7 +13,9 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * Derives from a program's traced system calls which file changes the program made, and when POSIX guarantees that each change was durable. A real file system may persist a change earlier. Immutable.
+ * Derives from a program's traced system calls which file changes the program made, and when POSIX
+ * guarantees that each change was durable. A real file system may persist a change earlier.
+ * Immutable.
  */
 final class CallModel {
   private final List<FileCall> calls;

@@ -20,7 +20,8 @@ import org.ackmark.results.crash.Cause;
 import org.ackmark.results.crash.Diagnosis;
 
 /**
- * Finds the cause of a failed crash test, such as a missing fsync. The analysis takes a few seconds, because it mounts several post-crash disk images and runs recovery on them.
+ * Finds the cause of a failed crash test, such as a missing fsync. The analysis takes a few
+ * seconds, because it mounts several post-crash disk images and runs recovery on them.
  */
 public final class CauseAnalysis {
   private static final int MAX_PROVED = 3;
@@ -182,6 +183,7 @@ public final class CauseAnalysis {
             .formatted(Sentences.quoted(call.path()));
       }
     }
-    return "no lost change explains the failure: other crashes lost the same unsynced changes, if any, and passed the check";
+    return "no lost change explains the failure: other crashes lost the same unsynced changes, if"
+        + " any, and passed the check";
   }
 }

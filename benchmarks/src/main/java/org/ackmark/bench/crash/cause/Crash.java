@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The disk image that a simulated crash leaves behind. {@link CauseAnalysis} mounts the image to find out why a crash test failed. Not thread-safe.
+ * The disk image that a simulated crash leaves behind. {@link CauseAnalysis} mounts the image to
+ * find out why a crash test failed. Not thread-safe.
  */
 public interface Crash {
   /** A write of the device, or a part of one. */

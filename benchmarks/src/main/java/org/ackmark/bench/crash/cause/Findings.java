@@ -18,7 +18,8 @@ import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
  * Classifies the likely mistake, such as a missing sync, for each file that lost changes in a
- * crash. The results include harmless losses, which {@link CauseRanking} ranks lower afterwards. Not thread-safe.
+ * crash. The results include harmless losses, which {@link CauseRanking} ranks lower afterwards.
+ * Not thread-safe.
  */
 final class Findings {
   /** A program that never syncs leaves a file for each operation, and they are all alike. */

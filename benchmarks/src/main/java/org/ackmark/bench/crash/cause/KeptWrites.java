@@ -6,8 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Records, for each disk sector, the time of the last write that survived a crash. Immutable. */
+/** Records, for each disk sector, the time of the last write that survived a crash. Immutable. */
 final class KeptWrites {
   private final Map<Long, Long> bySector = new HashMap<>();
   private final long lastNs;

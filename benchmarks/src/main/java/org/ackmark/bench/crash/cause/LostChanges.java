@@ -14,7 +14,10 @@ import org.ackmark.bench.machine.device.Extent;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * Determines which unsynced file changes were lost in a crash. File contents cannot be compared, because the system call trace does not include the written data. Instead, a write counts as lost in three cases: the file is too short to contain the write, the file has a hole at the write's offset, or the device persisted nothing to the affected sector after the call. Not thread-safe.
+ * Determines which unsynced file changes were lost in a crash. File contents cannot be compared,
+ * because the system call trace does not include the written data. Instead, a write counts as lost
+ * in three cases: the file is too short to contain the write, the file has a hole at the write's
+ * offset, or the device persisted nothing to the affected sector after the call. Not thread-safe.
  */
 final class LostChanges {
   private final Crash crash;
@@ -26,7 +29,8 @@ final class LostChanges {
   private final Set<Long> uncreated = new HashSet<>();
   private final Map<Long, String> names;
 
-  LostChanges(CallModel model, Crash crash, Snapshot found, Snapshots snapshots) throws IOException {
+  LostChanges(CallModel model, Crash crash, Snapshot found, Snapshots snapshots)
+      throws IOException {
     this.crash = crash;
     this.found = found;
     this.snapshots = snapshots;

@@ -12,7 +12,9 @@ import org.ackmark.bench.machine.trace.FileCall;
 
 /**
  * Finds the directory operations (such as create, rename and unlink) lost in a crash. A file system
- * journal persists these operations in order. This class therefore replays the traced calls, and looks for the last point at which the file names match the names found after the crash. Not thread-safe.
+ * journal persists these operations in order. This class therefore replays the traced calls, and
+ * looks for the last point at which the file names match the names found after the crash. Not
+ * thread-safe.
  */
 final class MissingNames {
 

@@ -12,7 +12,10 @@ import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.machine.trace.FileCall;
 
 /**
- * The times at which a crash-tested program started and acknowledged its operations. The program reports these events by printing lines, but the test often reads a line only after the next operation has made its system calls. Each line is therefore given the timestamp of the system call that printed the line, if that call was traced. Immutable.
+ * The times at which a crash-tested program started and acknowledged its operations. The program
+ * reports these events by printing lines, but the test often reads a line only after the next
+ * operation has made its system calls. Each line is therefore given the timestamp of the system
+ * call that printed the line, if that call was traced. Immutable.
  */
 final class Operations {
   /**

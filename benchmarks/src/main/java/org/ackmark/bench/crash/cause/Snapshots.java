@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Caches the file listing ({@link Snapshot}) of each post-crash disk image, so that the analysis of a failed crash test mounts an image only once to list its files. Not thread-safe.
+ * Caches the file listing ({@link Snapshot}) of each post-crash disk image, so that the analysis of
+ * a failed crash test mounts an image only once to list its files. Not thread-safe.
  */
 final class Snapshots {
   /** The number of states after which no more earlier ones are mounted, to bound the time. */

@@ -13,7 +13,9 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * Indexes a program's traced sync calls. Under POSIX, syncing a file makes its content and size durable, and syncing a directory makes its entries durable. A sync covers only the changes made before the sync started. Immutable.
+ * Indexes a program's traced sync calls. Under POSIX, syncing a file makes its content and size
+ * durable, and syncing a directory makes its entries durable. A sync covers only the changes made
+ * before the sync started. Immutable.
  */
 final class Syncs {
   private final Map<Long, NavigableMap<Long, FileCall>> byFile = new HashMap<>();

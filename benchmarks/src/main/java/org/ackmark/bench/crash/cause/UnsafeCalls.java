@@ -11,7 +11,8 @@ import org.ackmark.bench.crash.cause.Operations.Ack;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * Searches the system calls that preceded a crash for patterns that are not crash-safe under POSIX, such as renaming an unsynced file. Has no side effects.
+ * Searches the system calls that preceded a crash for patterns that are not crash-safe under POSIX,
+ * such as renaming an unsynced file. Has no side effects.
  */
 record UnsafeCalls(CallModel model, Operations operations, long cutNs) {
   /** Returns the last example of each pattern for each kind of file, the latest first. */

@@ -18,7 +18,10 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * Explains why a crash lost an acknowledged operation when the system call trace shows no successful write for that operation. There are four possible reasons: the write failed, the program wrote only after acknowledging, the program never wrote the data, or the program wrote through a memory mapping.
+ * Explains why a crash lost an acknowledged operation when the system call trace shows no
+ * successful write for that operation. There are four possible reasons: the write failed, the
+ * program wrote only after acknowledging, the program never wrote the data, or the program wrote
+ * through a memory mapping.
  *
  * @param lost the acknowledgement of the oldest lost operation
  * @param matters selects the files that a recovery may read

@@ -1,5 +1,6 @@
 /**
- * Explains why a crash test failed, by identifying the file change that was lost and the sync that was missing.
+ * Explains why a crash test failed, by identifying the file change that was lost and the sync that
+ * was missing.
  *
  * <pre>
  * CallModel      derives from the system calls when each change became durable under POSIX
@@ -10,9 +11,11 @@
  * CauseAnalysis  runs these steps and returns a Diagnosis
  * </pre>
  *
- * <p>The system call trace shows only which changes could be lost, and most such losses are harmless. A cause
- * therefore counts as proved only if the change is actually missing after the crash.
+ * <p>The system call trace shows only which changes could be lost, and most such losses are
+ * harmless. A cause therefore counts as proved only if the change is actually missing after the
+ * crash.
  *
- * <p>All timestamps use the clock of {@link System#nanoTime}. On Linux that clock counts from boot, so timestamps from different processes can be compared directly.
+ * <p>All timestamps use the clock of {@link System#nanoTime}. On Linux that clock counts from boot,
+ * so timestamps from different processes can be compared directly.
  */
 package org.ackmark.bench.crash.cause;

@@ -13,8 +13,9 @@ import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 
 /**
- * Crash-tests the shell command given with {@code --run}. The command counts as a single operation, which is considered acknowledged when the command exits with code 0. After a crash, the exit code of the {@code --check} command decides
- * whether the test passes.
+ * Crash-tests the shell command given with {@code --run}. The command counts as a single operation,
+ * which is considered acknowledged when the command exits with code 0. After a crash, the exit code
+ * of the {@code --check} command decides whether the test passes.
  */
 record CommandProtocol(Driver driver) implements Protocol {
   private static final int NOT_FOUND = 127; // the exit code of a shell
@@ -74,7 +75,8 @@ record CommandProtocol(Driver driver) implements Protocol {
     });
     copies.lend(directory ->
         requirePassing(
-            "--check must also pass if the crash comes before --run has done anything (ACKMARK_DONE=0)",
+            "--check must also pass if the crash comes before --run has done anything"
+                + " (ACKMARK_DONE=0)",
             directory,
             false));
   }

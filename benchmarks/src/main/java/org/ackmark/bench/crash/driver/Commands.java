@@ -5,8 +5,10 @@ package org.ackmark.bench.crash.driver;
  * command. Stored as JSON in saved crash states. Immutable.
  *
  * @param prepare the command that creates the initial files; empty if there is no such command
- * @param check the command that validates the files after a crash, and exits with code 0 if they are valid
- * @param cutAfterNs the time after which the crash is triggered, even if the tested command is still running
+ * @param check the command that validates the files after a crash, and exits with code 0 if they
+ *     are valid
+ * @param cutAfterNs the time after which the crash is triggered, even if the tested command is
+ *     still running
  */
 public record Commands(String prepare, String check, long cutAfterNs) {
   /** The default time until a running command is crashed; long enough for most servers to start. */

@@ -19,7 +19,8 @@ import org.ackmark.results.ThreadKind;
  * crash. Latency is the time between reading the driver's {@code begin ID} and {@code ack ID}
  * lines. This time includes the driver's own overhead and a few microseconds for the pipe.
  *
- * @param folder the directory for the driver's files, which this class creates and afterwards deletes
+ * @param folder the directory for the driver's files, which this class creates and afterwards
+ *     deletes
  * @param timeNs the duration of the measurement, which starts at the first acknowledgement
  */
 record CostTrial(Driver driver, Path folder, long timeNs) {

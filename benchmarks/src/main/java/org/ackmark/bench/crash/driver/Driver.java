@@ -16,16 +16,22 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashedLog;
 
 /**
- * A user-supplied program through which a crash test operates the system under test. With {@code --exec}, the driver is one program that takes an action ({@code prepare}, {@code run} or {@code check}) and a directory as arguments. With {@code --run}, the user gives a separate shell command for each action. Stored as JSON when a failed test is saved. Immutable.
+ * A user-supplied program through which a crash test operates the system under test. With {@code
+ * --exec}, the driver is one program that takes an action ({@code prepare}, {@code run} or {@code
+ * check}) and a directory as arguments. With {@code --run}, the user gives a separate shell command
+ * for each action. Stored as JSON when a failed test is saved. Immutable.
  *
- * @param command the program and its leading arguments, in shell syntax. With {@code --run}, this is the command to be crash-tested
- * @param user name of the user who owns the directory and runs the program; empty for the current user
+ * @param command the program and its leading arguments, in shell syntax. With {@code --run}, this
+ *     is the command to be crash-tested
+ * @param user name of the user who owns the directory and runs the program; empty for the current
+ *     user
  * @param promise the kinds of crash that acknowledged operations must survive
  * @param recoveryNs timeout of {@code check}
  * @param operations number of acknowledged operations after which the power is cut; {@link
  *     #OPERATIONS} if absent
  * @param commands the settings that accompany {@code --run}; absent for {@code --exec}
- * @param exitCodeCounts whether a non-zero exit code from {@code check} counts as a failure. This is true only if {@code check} was seen to exit with code 0 on valid files; false if absent
+ * @param exitCodeCounts whether a non-zero exit code from {@code check} counts as a failure. This
+ *     is true only if {@code check} was seen to exit with code 0 on valid files; false if absent
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Driver(

@@ -6,7 +6,8 @@ import org.ackmark.results.Quantities;
 /**
  * The exit code, output and duration of one invocation of a crash test driver. Immutable.
  *
- * @param late whether the driver was killed after a timeout, in which case the exit code is meaningless
+ * @param late whether the driver was killed after a timeout, in which case the exit code is
+ *     meaningless
  * @param lines the driver's standard output
  * @param said the driver's error message; empty if the driver printed none
  */

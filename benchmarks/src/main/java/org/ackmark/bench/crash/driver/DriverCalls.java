@@ -51,7 +51,8 @@ record DriverCalls(Driver driver, Path directory) {
    * @param name the call as the user knows it
    * @throws UsageException if it does not end
    */
-  DriverCallResult prepare(String name, List<String> call) throws IOException, InterruptedException {
+  DriverCallResult prepare(String name, List<String> call)
+      throws IOException, InterruptedException {
     DriverCallResult ended = finish(call, PREPARE_NS);
     if (ended.late()) {
       throw new UsageException(name + " did not exit within 10 minutes");

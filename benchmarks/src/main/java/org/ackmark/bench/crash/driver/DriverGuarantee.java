@@ -13,8 +13,10 @@ import org.ackmark.results.crash.LossBound;
  * {@code --promise}. Stored as JSON in saved crash states. Immutable.
  *
  * @param guarantee the most severe kind of crash that all acknowledged operations must survive
- * @param windowNs the maximum time span of acknowledged operations that may be lost in a more severe crash; 0 for no limit
- * @param ordered whether gaps are forbidden: if an operation survives, every operation that was acknowledged before it began must survive too
+ * @param windowNs the maximum time span of acknowledged operations that may be lost in a more
+ *     severe crash; 0 for no limit
+ * @param ordered whether gaps are forbidden: if an operation survives, every operation that was
+ *     acknowledged before it began must survive too
  */
 public record DriverGuarantee(Guarantee guarantee, long windowNs, boolean ordered) {
   public static final DriverGuarantee POWER = new DriverGuarantee(Guarantee.POWER_LOSS, 0, false);

@@ -17,9 +17,11 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.FailingState;
 
 /**
- * Tests whether a user's program survives process crashes. Repeatedly kills the program while it writes to a real directory, and then checks the recovered data.
+ * Tests whether a user's program survives process crashes. Repeatedly kills the program while it
+ * writes to a real directory, and then checks the recovered data.
  *
- * @param folder the directory for the program's files, which this class creates and afterwards deletes
+ * @param folder the directory for the program's files, which this class creates and afterwards
+ *     deletes
  * @param budget limits the number of kills and the test duration for each program
  */
 public record DriverKills(Path folder, String fileSystem, long seed, StateBudget budget)

@@ -27,7 +27,8 @@ record KeyProtocol(Driver driver) implements Protocol {
   @Override
   public Driver.Prepared prepare(Path directory) throws IOException, InterruptedException {
     DriverCalls calls = new DriverCalls(driver, directory);
-    DriverCallResult prepare = calls.prepare("the driver's prepare step", call("prepare", directory));
+    DriverCallResult prepare =
+        calls.prepare("the driver's prepare step", call("prepare", directory));
     if (!prepare.succeeded()) {
       throw new UsageException(
           ScriptFlaws.of(driver.command())

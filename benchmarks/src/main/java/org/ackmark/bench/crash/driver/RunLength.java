@@ -4,9 +4,12 @@ package org.ackmark.bench.crash.driver;
  * The limits that decide when a crash test stops the tested program's workload.
  *
  * @param operations the number of acknowledged operations after which the workload normally stops
- * @param minNs the minimum running time after the first acknowledgement, even if enough operations have completed
- * @param maxNs the maximum running time after the first acknowledgement, even if too few operations have completed
- * @param silentNs how long to wait for the first acknowledgement, measured from the start of the run
+ * @param minNs the minimum running time after the first acknowledgement, even if enough operations
+ *     have completed
+ * @param maxNs the maximum running time after the first acknowledgement, even if too few operations
+ *     have completed
+ * @param silentNs how long to wait for the first acknowledgement, measured from the start of the
+ *     run
  */
 record RunLength(int operations, long minNs, long maxNs, long silentNs) {
   private static final long SILENT_NS = 60_000_000_000L;

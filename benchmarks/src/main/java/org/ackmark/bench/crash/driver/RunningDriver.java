@@ -72,7 +72,8 @@ final class RunningDriver implements AutoCloseable {
     if (endedByItself && process.exitCode() != 0) {
       long tookNs = System.nanoTime() - startNs;
       throw protocol.failedRun(
-          new DriverCallResult(false, process.exitCode(), List.of(), process.said(directory), tookNs));
+          new DriverCallResult(
+              false, process.exitCode(), List.of(), process.said(directory), tookNs));
     }
     if (history.acknowledged() == 0 && history.failed() > 0) {
       String said = endedByItself ? process.said(directory) : saidBeforeKill;

@@ -7,7 +7,8 @@ import java.util.function.ObjLongConsumer;
 import org.ackmark.bench.input.UsageException;
 
 /**
- * Reads the lines that a program prints, and timestamps each line on arrival. Also detects whether the program buffers its output, because the timestamps are then meaningless. Not thread-safe.
+ * Reads the lines that a program prints, and timestamps each line on arrival. Also detects whether
+ * the program buffers its output, because the timestamps are then meaningless. Not thread-safe.
  */
 final class TimedLines {
   /**

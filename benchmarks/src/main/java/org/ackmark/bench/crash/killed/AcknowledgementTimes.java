@@ -9,7 +9,9 @@ import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
 
 /**
- * Records when a log acknowledged each record during one crash test run ({@link VictimRunner}). The writing process may be restarted during the run, and each process lifetime is called an incarnation. Thread-safe.
+ * Records when a log acknowledged each record during one crash test run ({@link VictimRunner}). The
+ * writing process may be restarted during the run, and each process lifetime is called an
+ * incarnation. Thread-safe.
  */
 public final class AcknowledgementTimes implements VictimListener {
   /** Threads wake up this late even on an idle machine. */

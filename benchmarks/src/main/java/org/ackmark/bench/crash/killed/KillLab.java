@@ -27,12 +27,14 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 
 /**
- * Tests process crashes by killing JVMs that write to logs. Each JVM writes to many logs. Each log has its own threads, and its own point at which it stops to wait for the kill. One kill thus crashes many logs, which saves JVM start-up time.
- * Not thread-safe.
+ * Tests process crashes by killing JVMs that write to logs. Each JVM writes to many logs. Each log
+ * has its own threads, and its own point at which it stops to wait for the kill. One kill thus
+ * crashes many logs, which saves JVM start-up time. Not thread-safe.
  *
  * @param folder the working directory, which the test creates and afterwards deletes
  * @param random generates the records, and chooses when and where each crash happens
- * @param budget limits the testing of all logs together. The time limit is extended if a log has been crashed too few times for a verdict
+ * @param budget limits the testing of all logs together. The time limit is extended if a log has
+ *     been crashed too few times for a verdict
  * @param failed the directory in which the files of failed tests are saved; need not exist
  */
 public record KillLab(

@@ -19,7 +19,9 @@ import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.crash.CrashClass;
 
 /**
- * Tracks which records a log has written, acknowledged and recovered while a crash test repeatedly kills the log's process. This class runs in the parent process. Each lifetime of the child process (an incarnation) begins with {@link #nextTask} and ends with {@link #killed}.
+ * Tracks which records a log has written, acknowledged and recovered while a crash test repeatedly
+ * kills the log's process. This class runs in the parent process. Each lifetime of the child
+ * process (an incarnation) begins with {@link #nextTask} and ends with {@link #killed}.
  */
 final class KilledLog implements VictimListener {
   /**

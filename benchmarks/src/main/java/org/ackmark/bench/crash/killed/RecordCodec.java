@@ -11,8 +11,8 @@ import java.util.List;
 
 /**
  * Serialises Java records for a child JVM of the same build. Supports numbers, booleans, strings,
- * enums, lists of numbers and nested records, all of which may be null. JSON is not used, because loading a JSON library would
- * dominate the child's start-up time.
+ * enums, lists of numbers and nested records, all of which may be null. JSON is not used, because
+ * loading a JSON library would dominate the child's start-up time.
  */
 final class RecordCodec {
   private RecordCodec() {}

@@ -11,9 +11,12 @@ import org.ackmark.bench.crash.lab.TestedLog;
  * @param script the records written so far
  * @param outstanding the maximum number of unacknowledged records in flight
  * @param snapshotEvery number of records between snapshots; 0 for none
- * @param trap the file operation at which the log stops and waits to be killed, or null if the log does not stop. Must be null for a third-party log
- * @param paceNs the minimum average interval between writes; 0 for no rate limit. Without a limit, a log that syncs in the background could write all its records before its first sync
- * @param waits whether to delay writing until the parent {@link VictimProcess#release signals} all logs in the child JVM to start
+ * @param trap the file operation at which the log stops and waits to be killed, or null if the log
+ *     does not stop. Must be null for a third-party log
+ * @param paceNs the minimum average interval between writes; 0 for no rate limit. Without a limit,
+ *     a log that syncs in the background could write all its records before its first sync
+ * @param waits whether to delay writing until the parent {@link VictimProcess#release signals} all
+ *     logs in the child JVM to start
  */
 record VictimTask(
     String directory,

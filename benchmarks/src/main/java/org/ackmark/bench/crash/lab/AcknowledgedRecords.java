@@ -5,8 +5,8 @@ import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
 
 /**
  * Tracks which log records were acknowledged, and when. Writer threads report each acknowledgement
- * only after receiving it, so the recorded time is never too early. A record that a crash test reports as lost was therefore certainly acknowledged before the crash.
- * Thread-safe.
+ * only after receiving it, so the recorded time is never too early. A record that a crash test
+ * reports as lost was therefore certainly acknowledged before the crash. Thread-safe.
  */
 public final class AcknowledgedRecords {
   private static final int FIRST_CAPACITY = 1 << 12;

@@ -19,11 +19,16 @@ import org.ackmark.wal.store.StoreRecord;
  * From the seed alone, any process can compute the record at an LSN and the store's content at that
  * point. Immutable.
  *
- * <p>Each record is a batch of one to three changes to a few keys, so that the test can detect a partly applied batch. If recovery truncates the log and writing continues, LSNs are reused. The new records differ from the old records with the same LSNs ({@link #resumedAfter}), so that the test can detect a truncated record that reappears.
+ * <p>Each record is a batch of one to three changes to a few keys, so that the test can detect a
+ * partly applied batch. If recovery truncates the log and writing continues, LSNs are reused. The
+ * new records differ from the old records with the same LSNs ({@link #resumedAfter}), so that the
+ * test can detect a truncated record that reappears.
  *
- * @param valueBytes the maximum size of an ordinary value. If this is less than 8, every record has the smallest size that the store can write, and some records are identical
+ * @param valueBytes the maximum size of an ordinary value. If this is less than 8, every record has
+ *     the smallest size that the store can write, and some records are identical
  * @param largeBytes the maximum size of the occasional large value; 0 disables large values
- * @param resumptions the LSNs after which writing resumed following a recovery, in chronological order
+ * @param resumptions the LSNs after which writing resumed following a recovery, in chronological
+ *     order
  */
 public record RecordScript(long seed, int valueBytes, int largeBytes, List<Long> resumptions) {
   /** Few keys, so that most records of a log affect the store's content. */

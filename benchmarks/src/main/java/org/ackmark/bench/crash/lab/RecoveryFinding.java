@@ -6,7 +6,8 @@ import java.util.function.Supplier;
  * The result of recovering a log after a crash and verifying its records against the data written.
  * Lost acknowledged records are counted separately, by {@link StateVerdict}.
  *
- * @param lsn the last LSN of the recovered log. If verification failed, this is an LSN up to which all records are intact
+ * @param lsn the last LSN of the recovered log. If verification failed, this is an LSN up to which
+ *     all records are intact
  * @param detail a description of the failure; empty if there was no failure
  * @param recoveryNs the time taken to open and recover the log
  */

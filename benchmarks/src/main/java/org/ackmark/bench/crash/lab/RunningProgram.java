@@ -3,8 +3,8 @@ package org.ackmark.bench.crash.lab;
 import java.util.Optional;
 
 /**
- * The progress of a log or user program that runs in a child process during disk fault injection. Not
- * thread-safe.
+ * The progress of a log or user program that runs in a child process during disk fault injection.
+ * Not thread-safe.
  */
 public interface RunningProgram {
   /** Returns the number of operations that it has acknowledged so far. */

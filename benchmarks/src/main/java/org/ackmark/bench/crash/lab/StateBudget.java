@@ -1,7 +1,9 @@
 package org.ackmark.bench.crash.lab;
 
 /**
- * Limits how long one log is crash-tested. Testing stops after a given number of distinct post-crash disk states or after a given time, whichever comes first. The time is extended if too few states have been tested for a verdict, as can happen on a busy machine.
+ * Limits how long one log is crash-tested. Testing stops after a given number of distinct
+ * post-crash disk states or after a given time, whichever comes first. The time is extended if too
+ * few states have been tested for a verdict, as can happen on a busy machine.
  *
  * @param byClock whether the time limit is strict and is never extended
  */

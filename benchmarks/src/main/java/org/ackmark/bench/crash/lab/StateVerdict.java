@@ -4,11 +4,14 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashedLog;
 
 /**
- * The result of a recovery, compared with what had been acknowledged before the crash. When a user's program is tested instead of a log, each of its operations counts as one record. Immutable.
+ * The result of a recovery, compared with what had been acknowledged before the crash. When a
+ * user's program is tested instead of a log, each of its operations counts as one record.
+ * Immutable.
  *
  * @param ackedLsn last record acknowledged before the crash
  * @param loss the acknowledged records that are missing
- * @param oldestLost the acknowledgement of the oldest operation that a user's program lost; null if a log was tested, or if no operation is known to be lost
+ * @param oldestLost the acknowledgement of the oldest operation that a user's program lost; null if
+ *     a log was tested, or if no operation is known to be lost
  */
 public record StateVerdict(
     RecoveryFinding found, long ackedLsn, LostRecords loss, Acknowledgement oldestLost) {

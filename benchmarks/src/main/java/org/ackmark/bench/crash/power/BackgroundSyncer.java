@@ -13,10 +13,12 @@ import java.util.concurrent.TimeUnit;
 /**
  * A background process that syncs an unrelated file on the tested file system, as happens on any
  * real machine. Each sync commits the journal, which persists the names and sizes of all files but
- * not their data. These journal commits expose some bugs and hide others, so only some crash test runs start the process. Not
- * thread-safe.
+ * not their data. These journal commits expose some bugs and hide others, so only some crash test
+ * runs start the process. Not thread-safe.
  *
- * <p>The syncs run in a separate process because this JVM emulates the block device. If the JVM were killed while one of its own threads was waiting for the device, that thread could never terminate.
+ * <p>The syncs run in a separate process because this JVM emulates the block device. If the JVM
+ * were killed while one of its own threads was waiting for the device, that thread could never
+ * terminate.
  */
 final class BackgroundSyncer implements AutoCloseable {
   /** What a neighbour does during a run. */

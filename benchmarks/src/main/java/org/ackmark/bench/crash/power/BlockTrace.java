@@ -12,7 +12,8 @@ import org.ackmark.bench.machine.device.PagedImage;
  * The initial content of a block device, and all its writes and flushes up to a simulated power
  * loss. Immutable.
  *
- * <p>Each write or flush is an event, and a crash can be simulated before any event. A parameter named {@code cut} is the index of the first event that the crash prevents.
+ * <p>Each write or flush is an event, and a crash can be simulated before any event. A parameter
+ * named {@code cut} is the index of the first event that the crash prevents.
  */
 final class BlockTrace {
   private final PagedImage base;

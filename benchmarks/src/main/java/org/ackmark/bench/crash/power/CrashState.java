@@ -4,7 +4,9 @@ import java.util.List;
 import org.ackmark.results.crash.CrashClass;
 
 /**
- * One possible state of a block device after a crash. The state contains all writes recorded before the crash, except for some data that had not been flushed. The writes and flushes (events) are identified by their index in a {@link BlockTrace}. Immutable.
+ * One possible state of a block device after a crash. The state contains all writes recorded before
+ * the crash, except for some data that had not been flushed. The writes and flushes (events) are
+ * identified by their index in a {@link BlockTrace}. Immutable.
  *
  * @param shape the pattern of data loss, such as losing one write or all unflushed writes
  * @param from the number of events at the start of the trace that are certainly durable

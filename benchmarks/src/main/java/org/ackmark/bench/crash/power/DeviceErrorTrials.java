@@ -14,8 +14,9 @@ import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.power.Recording.Defect;
 
 /**
- * Injects device errors while a log is writing. After an error, the log must retain all acknowledged records and reject all further writes. The log must not retry, because a retried sync can succeed even though data was lost. Not
- * thread-safe.
+ * Injects device errors while a log is writing. After an error, the log must retain all
+ * acknowledged records and reject all further writes. The log must not retry, because a retried
+ * sync can succeed even though data was lost. Not thread-safe.
  */
 record DeviceErrorTrials(PowerHarness harness, SmallestFailures failures, SplittableRandom random) {
   private static final int STATES = 30;

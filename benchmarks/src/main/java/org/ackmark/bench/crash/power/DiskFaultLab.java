@@ -18,8 +18,8 @@ import org.ackmark.results.crash.CrashClass;
 
 /**
  * Tests logs and programs on a real file system that fills up, or whose device fails or stalls.
- * After the fault is cleared, the log or program must recover all data that its durability guarantee covers. Has the same
- * system requirements as {@link PowerLab}.
+ * After the fault is cleared, the log or program must recover all data that its durability
+ * guarantee covers. Has the same system requirements as {@link PowerLab}.
  *
  * @param fault the kind of disk fault; {@link CrashClass#isFault} must be true
  * @param budget limits the number of faults and the test duration for each log or program

@@ -18,10 +18,13 @@ import org.ackmark.results.crash.Diagnosis;
 /**
  * One recorded run of a crash test driver: its operations, system calls and block I/O trace.
  *
- * @param testedFs the file system before the run, including the files from the driver's prepare step
+ * @param testedFs the file system before the run, including the files from the driver's prepare
+ *     step
  * @param held the keys and values that existed after the prepare step
- * @param lateNs the maximum delay with which the test may have read an acknowledgement on a busy machine
- * @param calls the driver's system calls on files in the test directory, including calls made shortly after the simulated power loss
+ * @param lateNs the maximum delay with which the test may have read an acknowledgement on a busy
+ *     machine
+ * @param calls the driver's system calls on files in the test directory, including calls made
+ *     shortly after the simulated power loss
  */
 record DriverRun(
     Driver driver,

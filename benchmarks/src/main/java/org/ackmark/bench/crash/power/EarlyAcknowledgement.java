@@ -11,7 +11,11 @@ import java.util.Map;
 import org.ackmark.bench.crash.lab.RecordScript;
 
 /**
- * Scans a block I/O trace for records that a log acknowledged before they were fully durable. The scan does not mount the file system. Instead, it recognises each part of a record in the written data by eight bytes that are unique to the record. If a part was flushed only after the acknowledgement, a crash simulated just before that flush exposes the bug. Not thread-safe; single use.
+ * Scans a block I/O trace for records that a log acknowledged before they were fully durable. The
+ * scan does not mount the file system. Instead, it recognises each part of a record in the written
+ * data by eight bytes that are unique to the record. If a part was flushed only after the
+ * acknowledgement, a crash simulated just before that flush exposes the bug. Not thread-safe;
+ * single use.
  */
 final class EarlyAcknowledgement {
   /**

@@ -11,7 +11,9 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashControl;
 
 /**
- * A control experiment that verifies that disk fault injection works. The experiment runs a deliberately incorrect program, which syncs each record but acknowledges the record even if the sync fails or hangs. This program loses data only if the injected fault takes effect.
+ * A control experiment that verifies that disk fault injection works. The experiment runs a
+ * deliberately incorrect program, which syncs each record but acknowledges the record even if the
+ * sync fails or hangs. This program loses data only if the injected fault takes effect.
  */
 final class FaultControl {
   /** A file system hides many failures: it repeats a write, or has a second copy. */

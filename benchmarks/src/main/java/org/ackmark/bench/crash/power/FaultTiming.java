@@ -19,7 +19,8 @@ import org.ackmark.results.crash.CrashClass;
  * </pre>
  *
  * @param acknowledgements number of acknowledgements in the fault-free run
- * @param writtenBytes the bytes written to the device in the fault-free run; used as an upper bound on the disk space that the program needs
+ * @param writtenBytes the bytes written to the device in the fault-free run; used as an upper bound
+ *     on the disk space that the program needs
  * @param stallNs the length of a stall
  */
 record FaultTiming(

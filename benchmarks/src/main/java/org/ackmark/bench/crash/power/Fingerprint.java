@@ -8,9 +8,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Computes a hash of the disk contents after a simulated crash. The hash is derived from the block I/O trace, without building the disk image. The
- * hash is a sum of sector hashes, each mixed with the sector's position. Crashes must be hashed
- * in chronological order. Not thread-safe.
+ * Computes a hash of the disk contents after a simulated crash. The hash is derived from the block
+ * I/O trace, without building the disk image. The hash is a sum of sector hashes, each mixed with
+ * the sector's position. Crashes must be hashed in chronological order. Not thread-safe.
  */
 final class Fingerprint {
   static final int SECTOR_BYTES = 512;

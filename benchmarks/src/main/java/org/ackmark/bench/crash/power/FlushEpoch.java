@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
 
 /**
  * The writes pending just before a device flush completes, when the most data is at risk. Generates
- * the disk states that a crash at that point can leave, or a representative sample if there are too many possible states. Immutable.
+ * the disk states that a crash at that point can leave, or a representative sample if there are too
+ * many possible states. Immutable.
  */
 final class FlushEpoch {
   /** Limit for each shape, because a cache with thousands of writes would use up all states. */

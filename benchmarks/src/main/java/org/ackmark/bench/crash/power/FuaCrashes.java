@@ -14,7 +14,8 @@ import org.ackmark.bench.machine.trace.FileCall.Flag;
 /**
  * Finds unsynced direct writes that survive on the test device but could be lost on a device with
  * FUA (force unit access). With FUA, a direct {@code O_DSYNC} write that changes no metadata
- * persists only its own data. The loop device used for tests lacks FUA, so the kernel flushes the device's whole cache instead, which also persists the earlier unsynced writes. Not thread-safe.
+ * persists only its own data. The loop device used for tests lacks FUA, so the kernel flushes the
+ * device's whole cache instead, which also persists the earlier unsynced writes. Not thread-safe.
  */
 final class FuaCrashes {
   private static final int MAX_STATES = 3;
@@ -31,7 +32,9 @@ final class FuaCrashes {
    */
   record Suspect(CrashState state, FileCall lost, FileCall synced) {
     String sentence() {
-      return ("a device with FUA (force unit access) can lose the unsynced direct `%s` at offset %s of `%s`; it survived this test only because the `O_DSYNC` write at offset %s of `%s` flushed the whole device cache")
+      return ("a device with FUA (force unit access) can lose the unsynced direct `%s` at offset %s"
+              + " of `%s`; it survived this test only because the `O_DSYNC` write at offset %s"
+              + " of `%s` flushed the whole device cache")
           .formatted(lost.name(), lost.offset(), lost.path(), synced.offset(), synced.path());
     }
   }

@@ -11,7 +11,8 @@ import org.ackmark.results.Quantities;
 
 /**
  * An injected disk fault that fills the file system, so that writes fail with a real ENOSPC. A
- * separate process writes the filler file, because this JVM emulates the block device and could deadlock if it accessed files on that device.
+ * separate process writes the filler file, because this JVM emulates the block device and could
+ * deadlock if it accessed files on that device.
  */
 final class FullDisk implements DiskFault {
   /**

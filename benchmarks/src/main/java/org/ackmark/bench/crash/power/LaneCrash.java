@@ -12,7 +12,9 @@ import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.results.crash.CrashClass;
 
 /**
- * Mounts a post-crash disk image on an in-memory device ({@link RecoveryLane}), so that the cause of a failed crash test can be analysed. Two instances from the same run are equal if they describe the same crash. Not thread-safe.
+ * Mounts a post-crash disk image on an in-memory device ({@link RecoveryLane}), so that the cause
+ * of a failed crash test can be analysed. Two instances from the same run are equal if they
+ * describe the same crash. Not thread-safe.
  */
 final class LaneCrash implements Crash {
   private static final int OTHER_CUTS = 3; // before this one, and as many spread over the run

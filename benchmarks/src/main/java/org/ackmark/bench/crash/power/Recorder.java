@@ -11,7 +11,8 @@ import org.ackmark.bench.machine.device.FuseBlockDevices;
 import org.ackmark.bench.machine.device.MountedFileSystem;
 
 /**
- * Records the writes and flushes that other processes send to an emulated block device, and then simulates a power loss. Not thread-safe.
+ * Records the writes and flushes that other processes send to an emulated block device, and then
+ * simulates a power loss. Not thread-safe.
  */
 final class Recorder implements AutoCloseable {
   private static final long TIMEOUT_NS = 60_000_000_000L;

@@ -26,8 +26,10 @@ import org.ackmark.bench.machine.device.PagedImage;
 import org.ackmark.results.crash.FailingState;
 
 /**
- * A compressed file that reproduces a failed crash test. The file contains the flushed contents of the device, the writes issued since the last flush, and a list of the writes that the crash lost. A seed alone cannot reproduce a failure, because
- * kernel thread scheduling is not deterministic. Immutable.
+ * A compressed file that reproduces a failed crash test. The file contains the flushed contents of
+ * the device, the writes issued since the last flush, and a list of the writes that the crash lost.
+ * A seed alone cannot reproduce a failure, because kernel thread scheduling is not deterministic.
+ * Immutable.
  */
 public record Reproducer(Note note, BlockTrace trace) {
   private static final long MAGIC = 0x41434b_504f574552L; // "ACKPOWER", shortened

@@ -10,8 +10,9 @@ import org.ackmark.results.Quantities;
 /**
  * An injected disk fault that blocks all writes and flushes for a while, and then completes them.
  *
- * <p>A faulty program may time out during the stall and acknowledge its write anyway. That bug would go unnoticed, because the write eventually completes. The
- * test therefore also simulates a machine reset at the last moment of the stall.
+ * <p>A faulty program may time out during the stall and acknowledge its write anyway. That bug
+ * would go unnoticed, because the write eventually completes. The test therefore also simulates a
+ * machine reset at the last moment of the stall.
  */
 final class Stall implements DiskFault {
   private final long number;

@@ -24,7 +24,10 @@ import org.ackmark.results.crash.Timeline.Kind;
 
 /**
  * Simulates crashes immediately after a file is truncated to zero length. The file stays empty if
- * the file system journal commits before the file is rewritten. The interval between truncating and rewriting lasts only microseconds, so a recorded run rarely contains such a journal commit. This class therefore takes the disk image from just before the truncation, and empties the file in that image. Immutable.
+ * the file system journal commits before the file is rewritten. The interval between truncating and
+ * rewriting lasts only microseconds, so a recorded run rarely contains such a journal commit. This
+ * class therefore takes the disk image from just before the truncation, and empties the file in
+ * that image. Immutable.
  */
 final class Truncations {
   private static final int MAX_STATES = 2;

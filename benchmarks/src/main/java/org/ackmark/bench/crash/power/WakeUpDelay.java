@@ -2,8 +2,8 @@ package org.ackmark.bench.crash.power;
 
 /**
  * Measures scheduling latency during a crash test, using a thread that sleeps repeatedly and
- * records how late it wakes. The result estimates how long scheduling may have delayed the delivery of an acknowledgement to a writer thread.
- * Thread-safe.
+ * records how late it wakes. The result estimates how long scheduling may have delayed the delivery
+ * of an acknowledgement to a writer thread. Thread-safe.
  */
 final class WakeUpDelay implements AutoCloseable {
   private static final long SLEEP_MS = 1;

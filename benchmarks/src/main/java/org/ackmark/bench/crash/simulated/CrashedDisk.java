@@ -9,7 +9,9 @@ import org.ackmark.wal.sim.SimDisk;
  * A simulated disk after a crash, and the log records that recovery must find on it.
  *
  * @param ackedLsn last record acknowledged before the crash
- * @param safeLsn the LSN up to which records must survive regardless of the log's durability guarantee, because the log had reported them as durable or had recovered them after an earlier crash
+ * @param safeLsn the LSN up to which records must survive regardless of the log's durability
+ *     guarantee, because the log had reported them as durable or had recovered them after an
+ *     earlier crash
  * @param writtenLsn the LSN up to which records must survive a process crash
  * @param depth number of earlier crashes
  */

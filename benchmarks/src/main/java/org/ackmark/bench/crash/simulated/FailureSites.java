@@ -12,8 +12,8 @@ import org.ackmark.wal.sim.SimDisk;
  * Injects an I/O error at each call site ("place") where a log or its store modifies the disk,
  * while other threads write. A call site is identified by the operation and its top stack frames,
  * because different callers may handle the same failed sync differently. Call sites are discovered
- * at run time. Testing proceeds in rounds. The first round injects one error at each call site that syncs, and every later round injects one error at every call site.
- * Thread-safe.
+ * at run time. Testing proceeds in rounds. The first round injects one error at each call site that
+ * syncs, and every later round injects one error at every call site. Thread-safe.
  */
 final class FailureSites {
   private static final StackWalker STACK = StackWalker.getInstance();

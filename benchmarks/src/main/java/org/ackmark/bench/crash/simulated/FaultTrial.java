@@ -13,7 +13,10 @@ import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.wal.io.Disk;
 
-/** Injects one fault while a log is writing. Then checks how the log reacted, and whether its acknowledged records survive a crash. */
+/**
+ * Injects one fault while a log is writing. Then checks how the log reacted, and whether its
+ * acknowledged records survive a crash.
+ */
 final class FaultTrial {
   private static final int MAX_BEFORE = 200; // records
   private static final int MAX_AFTER = 2_000; // enough to fill all prepared segments

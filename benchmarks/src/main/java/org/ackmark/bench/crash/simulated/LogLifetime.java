@@ -16,8 +16,10 @@ import org.ackmark.wal.sim.Strictness;
 import org.ackmark.wal.store.StoreOptions;
 
 /**
- * One randomised crash test of a log, starting from an empty simulated disk. The test consists of cycles, called incarnations. In each cycle the log is opened, written to, and then closed, killed or stopped by a disk
- * fault. Crashes are also simulated at random points within each cycle. Not thread-safe.
+ * One randomised crash test of a log, starting from an empty simulated disk. The test consists of
+ * cycles, called incarnations. In each cycle the log is opened, written to, and then closed, killed
+ * or stopped by a disk fault. Crashes are also simulated at random points within each cycle. Not
+ * thread-safe.
  */
 final class LogLifetime {
   private static final int DAMAGED_BITS = 3; // for each closed log

@@ -11,10 +11,13 @@ import org.ackmark.bench.crash.lab.TestedLog;
  *
  * @param valueBytes the maximum size of an ordinary value
  * @param largeBytes the maximum size of the occasional large value; 0 disables large values
- * @param incarnations the maximum number of cycles in which the log is opened, written to, and then crashed or closed
+ * @param incarnations the maximum number of cycles in which the log is opened, written to, and then
+ *     crashed or closed
  * @param records the maximum number of records written in one cycle
- * @param shortened whether a cycle may write fewer records than the maximum, with writer threads that use the log in more demanding ways
- * @param rarer the factor by which the frequency of simulated crashes is reduced, for tests in which each crash takes long to check
+ * @param shortened whether a cycle may write fewer records than the maximum, with writer threads
+ *     that use the log in more demanding ways
+ * @param rarer the factor by which the frequency of simulated crashes is reduced, for tests in
+ *     which each crash takes long to check
  */
 record RecordSizes(
     int valueBytes,

@@ -24,10 +24,14 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Measures how many acknowledged records a replicated log loses when some of its replicas lose power. The production code runs under load on simulated disks, which discard all unsynced data at the power loss.
+ * Measures how many acknowledged records a replicated log loses when some of its replicas lose
+ * power. The production code runs under load on simulated disks, which discard all unsynced data at
+ * the power loss.
  *
- * @param seed determines the crash points and the disk and network delays, but not the thread scheduling
- * @param timeNs the total time for all test cases. Every case is tested with at least a few power losses, even if this time is exceeded
+ * @param seed determines the crash points and the disk and network delays, but not the thread
+ *     scheduling
+ * @param timeNs the total time for all test cases. Every case is tested with at least a few power
+ *     losses, even if this time is exceeded
  */
 public record ReplicaCutLab(long seed, long timeNs) {
   /** More than the CPU count, because a cut mostly waits for syncs and messages. */

@@ -8,7 +8,8 @@ import org.ackmark.results.crash.ReplicaLoss.Fate;
 
 /**
  * A scenario in which some replicas of a log lose power simultaneously. Determines from the quorum
- * rules whether a leader can start afterwards, and whether acknowledged records must survive. Immutable.
+ * rules whether a leader can start afterwards, and whether acknowledged records must survive.
+ * Immutable.
  *
  * @param failing the indexes of the replicas that lose power; replica 0 is the leader
  */

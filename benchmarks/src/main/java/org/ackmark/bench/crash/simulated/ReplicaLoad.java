@@ -23,7 +23,9 @@ import org.ackmark.wal.sim.SimDisk;
  * latency of each disk and network link, and the acknowledgement that triggers the power loss.
  * Single use.
  *
- * <p>A commit needs only a write quorum of W replicas, so the remaining replicas may lag arbitrarily far behind. Such a lag rarely arises by chance in a short run. The {@code lagging} option therefore disconnects the remaining replicas while the last few records are written.
+ * <p>A commit needs only a write quorum of W replicas, so the remaining replicas may lag
+ * arbitrarily far behind. Such a lag rarely arises by chance in a short run. The {@code lagging}
+ * option therefore disconnects the remaining replicas while the last few records are written.
  */
 final class ReplicaLoad {
   private static final int IN_FLIGHT = 64;

@@ -19,9 +19,12 @@ import org.ackmark.wal.segment.EntryCursor;
 import org.ackmark.wal.segment.Recovery;
 
 /**
- * Scans a log's segment files after a simulated crash, to decide whether the crash is worth checking with a full recovery. The scan is about twenty times faster than recovery.
+ * Scans a log's segment files after a simulated crash, to decide whether the crash is worth
+ * checking with a full recovery. The scan is about twenty times faster than recovery.
  *
- * <p>Each record and each marker entry stores the LSN up to which the log was durable when the entry was written. The scan also extracts this LSN for checking, because recovery relies on it never being too high. Immutable.
+ * <p>Each record and each marker entry stores the LSN up to which the log was durable when the
+ * entry was written. The scan also extracts this LSN for checking, because recovery relies on it
+ * never being too high. Immutable.
  */
 final class SegmentEntries {
   private final Set<Long> records = new HashSet<>();

@@ -29,7 +29,8 @@ import org.ackmark.wal.WalOptions;
 /**
  * Crash-tests logs on simulated disks, using two threads per CPU.
  *
- * @param seed determines the random choices. Runs with the same seed start alike, but may diverge because thread scheduling varies
+ * @param seed determines the random choices. Runs with the same seed start alike, but may diverge
+ *     because thread scheduling varies
  * @param budget limits the number of crashes and the test duration for each log
  * @param failed the directory in which the files of failed tests are saved; need not exist
  */

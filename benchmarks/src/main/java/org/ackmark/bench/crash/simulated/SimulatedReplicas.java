@@ -29,8 +29,8 @@ import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.LogOpener;
 
 /**
- * Runs the replicas of a replicated log in this process, using the production code on
- * simulated disks. Not thread-safe, except for {@code disconnect}.
+ * Runs the replicas of a replicated log in this process, using the production code on simulated
+ * disks. Not thread-safe, except for {@code disconnect}.
  */
 final class SimulatedReplicas implements Closeable {
   /** Only a defect takes this long, even on a busy machine. */

@@ -1,15 +1,30 @@
 /**
- * Crash-tests write-ahead logs on a simulated disk. The disk generates hundreds of possible post-crash states per second, including states with the greatest data loss that POSIX allows.
+ * Crash-tests write-ahead logs on a simulated disk. The disk generates hundreds of possible
+ * post-crash states per second, including states with the greatest data loss that POSIX allows.
  *
- * <p>A {@code LogLifetime} is one test of one log. Starting with an empty disk, the log writes generated records, switches segments, takes snapshots and is truncated. Crashes are simulated just before disk operations. After each crash, the production code recovers the log, and the test compares the recovered records with the written records. Sometimes a second crash is simulated during recovery or after further writes. Records that were recovered once must then still be present, and truncated records must not reappear.
+ * <p>A {@code LogLifetime} is one test of one log. Starting with an empty disk, the log writes
+ * generated records, switches segments, takes snapshots and is truncated. Crashes are simulated
+ * just before disk operations. After each crash, the production code recovers the log, and the test
+ * compares the recovered records with the written records. Sometimes a second crash is simulated
+ * during recovery or after further writes. Records that were recovered once must then still be
+ * present, and truncated records must not reappear.
  *
- * <p>Half of the tests inject an I/O error while other threads are writing. {@code FailureSites} moves the error through all call sites at which the log modifies the disk. Other tests truncate the log, or write a few huge records or hundreds of tiny records ({@code RecordSizes}).
+ * <p>Half of the tests inject an I/O error while other threads are writing. {@code FailureSites}
+ * moves the error through all call sites at which the log modifies the disk. Other tests truncate
+ * the log, or write a few huge records or hundreds of tiny records ({@code RecordSizes}).
  *
- * <p>The tests also flip bits in the files of a cleanly closed log. The log may then refuse to open, but must not mistake the corruption for a torn final write. {@code SnapshotReplica} checks that a snapshot survives a crash once a replica has received it.
+ * <p>The tests also flip bits in the files of a cleanly closed log. The log may then refuse to
+ * open, but must not mistake the corruption for a torn final write. {@code SnapshotReplica} checks
+ * that a snapshot survives a crash once a replica has received it.
  *
- * <p>{@code FaultLab} tests how a log reacts to each kind of disk fault and to thread interrupts. After a disk failure, the log must reject all further writes. After an interrupt, the log must continue to work.
+ * <p>{@code FaultLab} tests how a log reacts to each kind of disk fault and to thread interrupts.
+ * After a disk failure, the log must reject all further writes. After an interrupt, the log must
+ * continue to work.
  *
- * <p>{@code ReplicaCutLab} simulates power loss on the replicas of a replicated log. {@code ReplicaLoad} writes to the log until a randomly chosen moment, and captures the replicas' disks in a {@code ReplicaCut}. For each combination of failed replicas ({@code ReplicaFailure}), the test then starts a leader and counts the acknowledged records that are missing.
+ * <p>{@code ReplicaCutLab} simulates power loss on the replicas of a replicated log. {@code
+ * ReplicaLoad} writes to the log until a randomly chosen moment, and captures the replicas' disks
+ * in a {@code ReplicaCut}. For each combination of failed replicas ({@code ReplicaFailure}), the
+ * test then starts a leader and counts the acknowledged records that are missing.
  *
  * <p>This package tests the log against a model of the kernel. The {@code power} package tests it
  * against the real kernel.

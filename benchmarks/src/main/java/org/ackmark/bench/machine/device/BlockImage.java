@@ -11,7 +11,9 @@ import java.nio.ByteBuffer;
  * device. The kernel blocks until each call returns, so an implementation must not access files on
  * the device or wait for a thread that accesses them.
  *
- * <p>An {@link IOException} is normally reported to the file system as EIO. A {@link org.ackmark.wal.io.NoSpaceException} is reported as ENOSPC, and an {@link java.io.InterruptedIOException} is reported as EINTR.
+ * <p>An {@link IOException} is normally reported to the file system as EIO. A {@link
+ * org.ackmark.wal.io.NoSpaceException} is reported as ENOSPC, and an {@link
+ * java.io.InterruptedIOException} is reported as EINTR.
  */
 public interface BlockImage {
   /** Returns the device's size, which never changes. */

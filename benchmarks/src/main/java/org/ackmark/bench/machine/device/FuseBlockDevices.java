@@ -12,7 +12,8 @@ import java.nio.file.Path;
  * </pre>
  *
  * <p>Open one instance per process. Thread-safe. Only other processes may access files on these
- * devices. If a thread of this JVM took a page fault on such a file, the JVM could deadlock. The faulting thread would wait for the FUSE server threads, which a JVM safepoint may have stopped.
+ * devices. If a thread of this JVM took a page fault on such a file, the JVM could deadlock. The
+ * faulting thread would wait for the FUSE server threads, which a JVM safepoint may have stopped.
  */
 public final class FuseBlockDevices implements AutoCloseable {
   private final String owner = MountOwner.self().text();

@@ -17,7 +17,8 @@ import java.util.Set;
  * A FUSE server for one mounted directory of disk images. Each server thread reads and handles one
  * request at a time from {@code /dev/fuse} (fuse(4)).
  *
- * <p>When this process dies, the kernel closes the FUSE connection, and all further access to the images fails.
+ * <p>When this process dies, the kernel closes the FUSE connection, and all further access to the
+ * images fails.
  */
 final class FuseServer implements AutoCloseable {
   /** Several threads, so that a slow request does not delay those of other devices. */

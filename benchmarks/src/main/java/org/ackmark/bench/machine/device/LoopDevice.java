@@ -15,7 +15,9 @@ import org.ackmark.bench.machine.Mount;
  * A loop device (loop(4)) owned by this process. The kernel detaches the device when the process
  * exits, unless the device is still mounted.
  *
- * <p>The kernel detaches the device as soon as nothing has it open, so this process keeps it open. As a result, the device's page cache persists between mounts. Call {@link #dropCache} after changing the backing file.
+ * <p>The kernel detaches the device as soon as nothing has it open, so this process keeps it open.
+ * As a result, the device's page cache persists between mounts. Call {@link #dropCache} after
+ * changing the backing file.
  */
 record LoopDevice(Path path, int fd) implements AutoCloseable {
   /** The flag that passes writes to the backing file unchanged, without the page cache. */
@@ -79,7 +81,8 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
         }
       }
       throw new IOException(
-          "could not attach a loop device because other processes kept claiming the free devices: tries="
+          "could not attach a loop device because other processes kept claiming the free devices:"
+              + " tries="
               + TRIES);
     } finally {
       SystemCalls.close(control);

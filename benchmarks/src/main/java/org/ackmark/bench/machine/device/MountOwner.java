@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
  * is embedded in the resource's name. This lets cleanup distinguish a killed process's leftovers
  * from resources that are still in use or belong to other programs.
  *
- * @param pidNamespace the PID namespace of {@code pid}, which is needed because one container cannot see the processes of another container
+ * @param pidNamespace the PID namespace of {@code pid}, which is needed because one container
+ *     cannot see the processes of another container
  * @param startTicks start time since boot, which distinguishes processes with the same PID
  */
 public record MountOwner(long pidNamespace, long pid, long startTicks) {

@@ -9,7 +9,9 @@ import org.ackmark.results.text.Wrapping;
 
 /**
  * Formats the results of the {@code ackmark doctor} checks briefly, with one line per warning.
- * Findings that are normal for a virtual machine are merged into one line. If a failed check prevents the benchmark from running, the full report is shown, because the user must fix the problem.
+ * Findings that are normal for a virtual machine are merged into one line. If a failed check
+ * prevents the benchmark from running, the full report is shown, because the user must fix the
+ * problem.
  */
 final class BriefDiagnosis {
   private static final String SYNC_TIME = "D15";

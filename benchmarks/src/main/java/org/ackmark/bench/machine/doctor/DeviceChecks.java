@@ -73,7 +73,8 @@ final class DeviceChecks {
       return Symptom.warning(
           WRITE_CACHE + ": unknown",
           "no queue/write_cache",
-          "ask the vendor whether the device has a volatile cache, and whether the cache survives a power loss");
+          "ask the vendor whether the device has a volatile cache, and whether the cache survives a"
+              + " power loss");
     }
     String evidence =
         s.disks().stream()
@@ -92,7 +93,8 @@ final class DeviceChecks {
         : Symptom.warning(
             "the kernel sends no flushes to the device because write_cache is set to write through",
             evidence,
-            "make sure that queue/write_cache was not set by hand, or that the cache survives a power loss");
+            "make sure that queue/write_cache was not set by hand, or that the cache survives a"
+                + " power loss");
   }
 
   private static Symptom scheduler(ExaminedMachine s) {

@@ -9,7 +9,8 @@ import org.ackmark.results.Finding.Severity;
  * The results of the {@code ackmark doctor} checks, which determine whether a machine is suitable
  * for benchmarking.
  *
- * @param findings one finding per check, ordered by ID. If a prerequisite check fails, the list contains only the prerequisite checks
+ * @param findings one finding per check, ordered by ID. If a prerequisite check fails, the list
+ *     contains only the prerequisite checks
  * @param strict whether warnings also prevent the benchmark from running
  */
 public record Diagnosis(List<Finding> findings, boolean strict) {

@@ -13,7 +13,8 @@ import org.ackmark.bench.machine.probe.DirectTrial;
  * The results of the short I/O tests that {@code ackmark doctor} runs in the benchmark directory. A
  * result is empty if its test could not run.
  *
- * @param underLoad the pauses that were observed while the machine was under load; absent if pauses were not measured
+ * @param underLoad the pauses that were observed while the machine was under load; absent if pauses
+ *     were not measured
  * @param directRefusal why {@code O_DIRECT} is refused; absent if it is accepted
  * @param directCached whether {@code O_DIRECT} is accepted, but writes go through the page cache
  * @param failure the reason why a test failed; absent if no test failed

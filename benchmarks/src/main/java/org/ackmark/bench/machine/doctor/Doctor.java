@@ -12,17 +12,17 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.DirectoryException;
+import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Mount;
-import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.results.Finding;
 import org.ackmark.results.environment.Environment;
 
 /**
- * Checks whether a machine and a directory are suitable for benchmarking. The checks take a
- * few seconds.
+ * Checks whether a machine and a directory are suitable for benchmarking. The checks take a few
+ * seconds.
  */
 public final class Doctor {
   private static final Map<String, Function<ExaminedMachine, Symptom>> CHECKS =

@@ -1,10 +1,9 @@
 package org.ackmark.bench.machine.doctor;
 
-import org.ackmark.results.Quantities;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
+import org.ackmark.results.Quantities;
 import org.ackmark.results.text.Wrapping;
 
 /**

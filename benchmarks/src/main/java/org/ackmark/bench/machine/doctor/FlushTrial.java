@@ -14,7 +14,8 @@ import org.ackmark.wal.io.PosixDisk;
  * fdatasync}, and counts the resulting device flushes.
  *
  * @param medianNs median time of one write and its sync
- * @param flushes the number of device flushes during the test, including flushes caused by other processes; absent if the device has no flush counter
+ * @param flushes the number of device flushes during the test, including flushes caused by other
+ *     processes; absent if the device has no flush counter
  */
 record FlushTrial(int syncs, long medianNs, OptionalLong flushes) {
   private static final String FILE_NAME = ".ackmark-flush-trial";

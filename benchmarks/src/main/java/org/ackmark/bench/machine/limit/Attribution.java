@@ -9,11 +9,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Attributes each slow commit to a cause, such as a process pause, a log segment switch or disk I/O. A cause is chosen if it accounts for at least half of the commit's latency, measured from the scheduled start to the acknowledgement. Immutable.
+ * Attributes each slow commit to a cause, such as a process pause, a log segment switch or disk
+ * I/O. A cause is chosen if it accounts for at least half of the commit's latency, measured from
+ * the scheduled start to the acknowledgement. Immutable.
  *
- * <p>Causes can overlap. Time during which the process was paused counts only as a pause, even if a sync was in progress. Time spent waiting for the disk during a segment switch counts as part of the switch.
+ * <p>Causes can overlap. Time during which the process was paused counts only as a pause, even if a
+ * sync was in progress. Time spent waiting for the disk during a segment switch counts as part of
+ * the switch.
  *
- * <p>If none of these causes is chosen, the class checks whether the load generator sent the commit late, or whether the commit was queued behind other records. Otherwise the cause is reported as unknown.
+ * <p>If none of these causes is chosen, the class checks whether the load generator sent the commit
+ * late, or whether the commit was queued behind other records. Otherwise the cause is reported as
+ * unknown.
  */
 final class Attribution {
   /** A commit that spans many more calls than this waited for the records in front of it. */

@@ -119,7 +119,8 @@ final class BottleneckAnalysis {
       case SENDER ->
           sender("Records were sent late: append blocked, or the load generator waited for a CPU.");
       case QUEUE -> log.seenWhole() ? queue() : unseen();
-      case UNKNOWN -> device.declaredCap().or(device::otherWriters).orElseGet(BottleneckAnalysis::unknown);
+      case UNKNOWN ->
+          device.declaredCap().or(device::otherWriters).orElseGet(BottleneckAnalysis::unknown);
     };
   }
 
@@ -139,7 +140,8 @@ final class BottleneckAnalysis {
     return new Limit(
         Cause.CPU_QUOTA,
         "A cgroup quota limits this process" + allowed + ", and withheld " + withheld + ".",
-        "Raise the CPU quota, or use less CPU: a group commit delay reduces syncs and thread wake-ups.");
+        "Raise the CPU quota, or use less CPU: a group commit delay reduces syncs and thread"
+            + " wake-ups.");
   }
 
   private Limit pausedMachine() {
@@ -156,7 +158,8 @@ final class BottleneckAnalysis {
     return new Limit(
         Cause.PAUSED_MACHINE,
         (stood + stolen).strip(),
-        "The host may be enforcing a CPU quota. Try fewer syncs (a group commit delay) or dedicated CPUs.");
+        "The host may be enforcing a CPU quota. Try fewer syncs (a group commit delay) or dedicated"
+            + " CPUs.");
   }
 
   private Limit collections() {
@@ -199,7 +202,8 @@ final class BottleneckAnalysis {
   private static Limit unseen() {
     return new Limit(
         Cause.UNKNOWN,
-        "Most of the slow commits waited for something that is not measured, such as other replicas.",
+        "Most of the slow commits waited for something that is not measured, such as other"
+            + " replicas.",
         null);
   }
 

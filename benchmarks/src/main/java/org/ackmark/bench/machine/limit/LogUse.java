@@ -5,11 +5,14 @@ package org.ackmark.bench.machine.limit;
  *
  * @param bytesPerSecond the log's write rate, including headers and padding; 0 if not known
  * @param busyShare the fraction of the time that the log spent in writes and syncs
- * @param medianSyncNs the median sync latency; null if syncs were not timed or there were too few syncs
+ * @param medianSyncNs the median sync latency; null if syncs were not timed or there were too few
+ *     syncs
  * @param maxCallNs the duration of the longest write or sync; null if these calls were not timed
- * @param smallSyncNs the median latency of a small synced write, determined before the measurement; null if not known
+ * @param smallSyncNs the median latency of a small synced write, determined before the measurement;
+ *     null if not known
  * @param commitsWait whether an acknowledgement waits for a sync
- * @param mapped whether the log writes to a memory-mapped file, in which case a sync can write whole folios (groups of pages)
+ * @param mapped whether the log writes to a memory-mapped file, in which case a sync can write
+ *     whole folios (groups of pages)
  * @param seenWhole false if commits also wait for something unmeasured, such as other replicas
  */
 public record LogUse(

@@ -12,8 +12,10 @@ import org.ackmark.results.Limit;
  *
  * @param pauses the pauses, grouped by cause; causes that were not monitored have no entry
  * @param throttledNs the time for which a CPU quota throttled the process, summed over all CPUs
- * @param lostCpuPercent the percentage of the requested CPU time that was lost to hypervisor steal or quota throttling; null if not known
- * @param usedCpus the average number of CPUs that the measured processes kept busy; null if not known
+ * @param lostCpuPercent the percentage of the requested CPU time that was lost to hypervisor steal
+ *     or quota throttling; null if not known
+ * @param usedCpus the average number of CPUs that the measured processes kept busy; null if not
+ *     known
  * @param cpus the number of CPUs available to those processes
  * @param cpuQuota the cgroup's CPU quota, as a number of CPUs; null if there is no quota
  * @param device null if device write counters are unavailable

@@ -12,7 +12,9 @@ import org.ackmark.bench.machine.LostCpu;
 
 /**
  * Supplies {@link PauseMeter} with the real clock and the garbage collection, run-queue and
- * throttling counters. Only the creating thread may use an instance. The meter takes readings after each of its short sleeps. These readings allocate no memory, so they trigger no garbage collections.
+ * throttling counters. Only the creating thread may use an instance. The meter takes readings after
+ * each of its short sleeps. These readings allocate no memory, so they trigger no garbage
+ * collections.
  */
 final class SystemClocks implements PauseMeter.Clocks, AutoCloseable {
   /** Time on a CPU, time in the run queue, slices: Documentation/scheduler/sched-stats.rst. */

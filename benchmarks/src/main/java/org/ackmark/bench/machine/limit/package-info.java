@@ -8,7 +8,8 @@
  * Attribution of the slowest commits ──────▶ SlowCommits ─┘     └── DeviceBottleneck
  * </pre>
  *
- * <p>A pause of the machine or the JVM makes syncs appear slow, so the analysis rules out pauses before it considers the disk. If the
- * metrics match no cause, the bottleneck is reported as unknown.
+ * <p>A pause of the machine or the JVM makes syncs appear slow, so the analysis rules out pauses
+ * before it considers the disk. If the metrics match no cause, the bottleneck is reported as
+ * unknown.
  */
 package org.ackmark.bench.machine.limit;

@@ -13,7 +13,11 @@ import org.ackmark.bench.machine.TimerSlack;
 import org.ackmark.wal.io.Joining;
 
 /**
- * Runs the write streams of a {@link MixedProbe} for one time slice. The workload assigns a scheduled time to each batch of writes. In paced mode, threads wait until that time. In unpaced mode, threads run at full speed, but wait for each other whenever they have completed one second's worth of scheduled writes. The streams thus keep their relative write rates. Not thread-safe; single use.
+ * Runs the write streams of a {@link MixedProbe} for one time slice. The workload assigns a
+ * scheduled time to each batch of writes. In paced mode, threads wait until that time. In unpaced
+ * mode, threads run at full speed, but wait for each other whenever they have completed one
+ * second's worth of scheduled writes. The streams thus keep their relative write rates. Not
+ * thread-safe; single use.
  */
 final class MixedSlice {
   private static final double SECOND_NS = 1e9;

@@ -9,7 +9,9 @@ import org.ackmark.results.ProbePoint;
  * The raw write latency and throughput that the disk probe measured for each configuration.
  *
  * @param points the result for each configuration, in the order of the {@link ProbePlan}
- * @param driftPercent the difference between the fastest and the slowest repetition of one reference configuration, which is the first configuration that syncs its writes; absent if the measurement was not repeated
+ * @param driftPercent the difference between the fastest and the slowest repetition of one
+ *     reference configuration, which is the first configuration that syncs its writes; absent if
+ *     the measurement was not repeated
  */
 public record ProbeResult(List<ProbePoint> points, OptionalDouble driftPercent) {
 

@@ -3,7 +3,8 @@ package org.ackmark.bench.machine.probe;
 /**
  * One disk probe configuration: I/O method, write size and queue depth.
  *
- * @param queueDepth the number of writes in flight, which equals the number of threads that write and sync the same file
+ * @param queueDepth the number of writes in flight, which equals the number of threads that write
+ *     and sync the same file
  */
 public record Setting(ProbeMethod method, int sizeBytes, int queueDepth) {
 

@@ -8,10 +8,13 @@ import org.ackmark.wal.io.FileMethod;
  * Describes the repeating write pattern that {@link MixedProbe} applies to one kind of file. Each
  * repetition, called a step, is a batch of writes followed by an optional sync. Immutable.
  *
- * @param synced whether each step ends with a sync. An unsynced file is still synced when it is full and at the end of each time slice, to account for the data that the kernel would eventually write back
+ * @param synced whether each step ends with a sync. An unsynced file is still synced when it is
+ *     full and at the end of each time slice, to account for the data that the kernel would
+ *     eventually write back
  * @param stepsPerSecond the combined step rate of all threads
  * @param usualBytes the bytes written by three out of every four steps
- * @param fourthBytes the bytes written by every fourth step. Using two sizes lets the stream reproduce both the median and the mean size of a real workload
+ * @param fourthBytes the bytes written by every fourth step. Using two sizes lets the stream
+ *     reproduce both the median and the mean size of a real workload
  * @param writes the number of write calls per step
  * @param threads number of writer threads, each with its own file
  */

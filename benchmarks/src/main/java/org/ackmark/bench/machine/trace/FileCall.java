@@ -7,7 +7,8 @@ import java.util.Set;
  * never included. Stored as JSON with saved crash-test disk images. Immutable.
  *
  * @param name name of the system call, such as {@code pwrite64}
- * @param path the file's path at the time of the call, or its last path if the file had been deleted; empty if the call does not apply to one particular file
+ * @param path the file's path at the time of the call, or its last path if the file had been
+ *     deleted; empty if the call does not apply to one particular file
  * @param newPath the name that a rename or a hard link gives the file; otherwise empty
  * @param file ID of the file or directory, stable across renames and links, and never reused; 0 if
  *     the call concerns no single file

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * Converts paths to and from their form in kernel trace events. That form has one character per
- * byte, replaces control characters with dots, and ends a truncated path with three dots. The kernel treats the bytes as Latin-1, so it mistakes some bytes of UTF-8 sequences for control characters and replaces them too.
+ * byte, replaces control characters with dots, and ends a truncated path with three dots. The
+ * kernel treats the bytes as Latin-1, so it mistakes some bytes of UTF-8 sequences for control
+ * characters and replaces them too.
  */
 final class KernelPaths {
   /** The longest path that the kernel copies whole. */

@@ -9,8 +9,8 @@ import org.ackmark.bench.machine.trace.Name.Place;
 
 /**
  * An in-memory directory tree of the paths that traced programs have used. The real file system may
- * have changed by the time a trace event is read. The real file system is therefore consulted only the first time a
- * name appears, and only if an {@link Examiner} is set. Not thread-safe.
+ * have changed by the time a trace event is read. The real file system is therefore consulted only
+ * the first time a name appears, and only if an {@link Examiner} is set. Not thread-safe.
  */
 final class NameTree {
   /** The number of names that take about 50 MiB. */

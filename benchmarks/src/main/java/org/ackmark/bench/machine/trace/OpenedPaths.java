@@ -17,8 +17,10 @@ import java.util.stream.Stream;
  * file descriptor in {@code /proc}. Events contain no paths before Linux 6.19, and later kernels
  * truncate long paths.
  *
- * <p>A descriptor may be closed and reused before the lookup. Each batch of events is therefore held back until the next batch has been read, which shows whether the descriptor was reused. A file that was open only briefly remains
- * unnamed, but is never given a wrong path. Not thread-safe.
+ * <p>A descriptor may be closed and reused before the lookup. Each batch of events is therefore
+ * held back until the next batch has been read, which shows whether the descriptor was reused. A
+ * file that was open only briefly remains unnamed, but is never given a wrong path. Not
+ * thread-safe.
  */
 final class OpenedPaths {
   private static final Set<String> OPENS = Set.of("open", "openat", "openat2", "creat");

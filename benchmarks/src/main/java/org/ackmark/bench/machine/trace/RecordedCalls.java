@@ -6,7 +6,9 @@ import java.util.List;
  * The system calls traced in one directory tree, or the reason why tracing was unavailable. Stored
  * as JSON with saved crash-test disk images. Immutable.
  *
- * @param list the calls in the order in which they returned, including failed writes and syncs. Paths are relative to the traced directory, which itself appears as {@code .}. If a rename or link refers to a path outside that directory, the path is absolute
+ * @param list the calls in the order in which they returned, including failed writes and syncs.
+ *     Paths are relative to the traced directory, which itself appears as {@code .}. If a rename or
+ *     link refers to a path outside that directory, the path is absolute
  * @param missing why nothing was recorded, in one sentence; empty if there was a trace
  * @param gaps why calls may be absent from the list, in one sentence; empty if the list is complete
  */

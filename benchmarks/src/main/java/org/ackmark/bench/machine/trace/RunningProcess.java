@@ -16,7 +16,8 @@ import org.ackmark.bench.machine.KernelFiles;
  * process keeps running, so entries that disappear during a read are omitted. Paths are given as
  * the process itself sees them.
  *
- * @param jail the directory to which {@code chroot} has confined the process, or {@code /} if the process is not confined
+ * @param jail the directory to which {@code chroot} has confined the process, or {@code /} if the
+ *     process is not confined
  */
 record RunningProcess(Path proc, int pid, Path jail) {
   private static final String DELETED = " (deleted)";

@@ -18,7 +18,8 @@ import org.ackmark.bench.machine.KernelFiles;
 
 /**
  * A private tracefs instance, with its own ring buffers, enabled events and thread filter. Starting
- * and stopping the trace is fast. Removing the instance or adding a thread to the filter takes tenths of a second, because the kernel must synchronise with all CPUs. Not thread-safe.
+ * and stopping the trace is fast. Removing the instance or adding a thread to the filter takes
+ * tenths of a second, because the kernel must synchronise with all CPUs. Not thread-safe.
  */
 final class TraceInstance implements AutoCloseable {
   private static final String REGISTERS = "raw_syscalls/sys_enter";
@@ -190,7 +191,8 @@ final class TraceInstance implements AutoCloseable {
       if (event instanceof TraceEvent.Marker(long ns, int thread)) {
         if (ns < beforeNs - CLOCK_TOLERANCE_NS || ns > afterNs + CLOCK_TOLERANCE_NS) {
           throw new NoTraceException(
-              "the kernel trace clock differs from this process's clock, possibly because of a time namespace");
+              "the kernel trace clock differs from this process's clock, possibly because of a time"
+                  + " namespace");
         }
         return thread;
       }

@@ -1,9 +1,5 @@
 package org.ackmark.bench.replicas.etcd;
 
-import org.ackmark.bench.replicas.node.Closing;
-import org.ackmark.bench.replicas.node.ReservedPort;
-import org.ackmark.bench.replicas.node.NodeException;
-import org.ackmark.bench.replicas.node.Names;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,9 +7,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.ackmark.bench.input.Label;
-import org.ackmark.quorum.Quorum;
-import org.ackmark.wal.Level;
+import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.replicas.node.Names;
+import org.ackmark.bench.replicas.node.NodeException;
+import org.ackmark.bench.replicas.node.ReservedPort;
 import org.ackmark.wal.WalCounters;
 
 /**
@@ -30,14 +27,13 @@ public final class EtcdCluster implements AutoCloseable {
 
   private EtcdCluster() {}
 
-
-
   /**
    * Starts a member in each directory. Blocks until they have elected a leader.
    *
    * @throws IOException if a member ends, or there is no leader in time; none is left running then
    */
-  public static EtcdCluster start(EtcdProgram program, List<Path> folders, Duration timeout, Duration requestTimeout)
+  public static EtcdCluster start(
+      EtcdProgram program, List<Path> folders, Duration timeout, Duration requestTimeout)
       throws IOException, InterruptedException {
     EtcdCluster cluster = new EtcdCluster();
     try {

@@ -1,6 +1,5 @@
 package org.ackmark.bench.replicas.etcd;
 
-import org.ackmark.bench.replicas.node.NodeException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.replicas.node.NodeException;
 
 /**
  * An etcd server running as a child process. It listens only on loopback, and is killed when the

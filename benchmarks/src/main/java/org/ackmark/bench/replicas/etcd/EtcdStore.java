@@ -28,8 +28,9 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
  * A minimal benchmark client for one etcd member, using the gRPC library bundled with Apache Ratis.
- * It supports unconditional puts and linearizable gets, and sends each operation as a separate request. All requests share one
- * connection and are never retried. The returned futures are completed on the connection's thread. Thread-safe.
+ * It supports unconditional puts and linearizable gets, and sends each operation as a separate
+ * request. All requests share one connection and are never retried. The returned futures are
+ * completed on the connection's thread. Thread-safe.
  */
 final class EtcdStore implements KeyValue {
   /** A strong reference, because a garbage-collected logger loses its level. */

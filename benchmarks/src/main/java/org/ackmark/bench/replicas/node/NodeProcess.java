@@ -1,6 +1,5 @@
 package org.ackmark.bench.replicas.node;
 
-import org.ackmark.bench.replicas.spec.Hosts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,6 +12,7 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ackmark.bench.process.JavaCommand;
+import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.quorum.net.NodeId;
 
 /**

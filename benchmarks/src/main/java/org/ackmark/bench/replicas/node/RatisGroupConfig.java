@@ -16,9 +16,9 @@ import org.ackmark.wal.WalCounters;
 
 /**
  * The options that all replicas of one Apache Ratis group must share. The replicas communicate by
- * gRPC over loopback even within one process, because Ratis has no in-process transport.
- * Ratis is configured not to record its commit index in the log, because those extra entries would cost syncs without making writes safer.
- * Immutable.
+ * gRPC over loopback even within one process, because Ratis has no in-process transport. Ratis is
+ * configured not to record its commit index in the log, because those extra entries would cost
+ * syncs without making writes safer. Immutable.
  *
  * @param addresses the addresses of all replicas as host:port, ordered by replica number
  */

@@ -28,7 +28,8 @@ import org.ackmark.wal.store.StoreOptions;
  * @param ratis the options for an Apache Ratis replica, which uses them instead of the other
  *     options; null for any other kind of replica
  */
-public record ReplicaConfig(Role role, WalOptions options, Level level, boolean snapshots, RatisGroupConfig ratis) {
+public record ReplicaConfig(
+    Role role, WalOptions options, Level level, boolean snapshots, RatisGroupConfig ratis) {
 
   public enum Role {
     FOLLOWER,

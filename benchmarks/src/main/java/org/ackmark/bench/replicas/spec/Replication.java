@@ -88,11 +88,12 @@ public record Replication(
     }
     if (protocol == Protocol.ETCD) {
       requireFitForEtcd(quorum, placement, link, fault);
-}
-}
+    }
+  }
 
   /** Throws an {@link IllegalArgumentException} unless etcd can be measured in this way. */
-  private static void requireFitForEtcd(Quorum quorum, Placement placement, Link link, Fault fault) {
+  private static void requireFitForEtcd(
+      Quorum quorum, Placement placement, Link link, Fault fault) {
     Numbers majority = Numbers.majority(quorum.n());
     if (!quorum.equals(majority.at(Level.SYNCED))) {
       throw new IllegalArgumentException(
@@ -116,7 +117,6 @@ public record Replication(
           "delay, loss or a fault, which protocol 'etcd' does not support");
     }
   }
-
 
   /** Ratis opens its own files and connections, which this program can't delay or authenticate. */
   private static void requireReached(Placement placement, Link link, Fault fault) {

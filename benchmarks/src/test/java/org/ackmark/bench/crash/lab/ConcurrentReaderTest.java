@@ -50,7 +50,8 @@ class ConcurrentReaderTest {
           @Override
           public void acknowledged(RecordScript written, long lsn, Level level) {}
         };
-    new ConcurrentReader(log, ledger, new SplittableRandom(1)).follow(() -> rounds.getAndIncrement() < 2);
+    new ConcurrentReader(log, ledger, new SplittableRandom(1))
+        .follow(() -> rounds.getAndIncrement() < 2);
   }
 
   @Test

@@ -120,7 +120,8 @@ class DiskFaultIT {
 
   @Test
   void shouldNotCountAFaultThatNeverStruck() throws Exception {
-    FaultInjection course = new FaultInjection(new FailedRequest(Recording.Request.WRITE, 1_000_000), 1);
+    FaultInjection course =
+        new FaultInjection(new FailedRequest(Recording.Request.WRITE, 1_000_000), 1);
 
     DriverRuns.of(CAREFUL, harness).through(course);
 

@@ -228,7 +228,10 @@ class DriverPowerIT {
     Path source = Path.of(DriverPowerIT.class.getResource("direct.py").toURI());
     Driver driver =
         Driver.of(
-                python(source, syncs ? "syncs" : "hopes"), "", DriverGuarantee.POWER, 60_000_000_000L)
+                python(source, syncs ? "syncs" : "hopes"),
+                "",
+                DriverGuarantee.POWER,
+                60_000_000_000L)
             .withOperations(100);
     DriverRun run = (DriverRun) DriverRuns.of(driver, harness).next();
     assumeTrue(run.calls().missing().isEmpty(), "SKIPPED: " + run.calls().missing());

@@ -143,7 +143,8 @@ class PowerLabIT {
   void shouldKeepWhatWasAcknowledgedBeforeADeviceFailed() throws Exception {
     try (PowerHarness harness = PowerHarness.open(EXT4, folder)) {
       SmallestFailures failures = new SmallestFailures(folder.resolve("failed"));
-      DeviceErrorTrials defects = new DeviceErrorTrials(harness, failures, new SplittableRandom(seed));
+      DeviceErrorTrials defects =
+          new DeviceErrorTrials(harness, failures, new SplittableRandom(seed));
       for (Defect defect : Defect.values()) {
         assertEquals(
             0,

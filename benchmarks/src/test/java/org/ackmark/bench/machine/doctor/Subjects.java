@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.machine.CannedTree;
 import org.ackmark.bench.machine.DirectoryException;
+import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
-import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.bench.machine.limit.Samples;
 
 /** Inputs for the doctor's rules: recorded machines, and trials with given results. */

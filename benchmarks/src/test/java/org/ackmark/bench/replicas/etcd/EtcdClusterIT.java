@@ -1,6 +1,5 @@
 package org.ackmark.bench.replicas.etcd;
 
-import org.ackmark.bench.replicas.Replicas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.bench.replicas.Replicas;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.store.Bytes;
 import org.junit.jupiter.api.Test;

@@ -22,9 +22,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NodeSessionTest {
   private static final NodeId NODE = new NodeId(0, "node");
   private static final ReplicaConfig PART =
-      new ReplicaConfig(ReplicaConfig.Role.FOLLOWER, WalOptions.of(Variant.GROUP), Level.SYNCED, false);
+      new ReplicaConfig(
+          ReplicaConfig.Role.FOLLOWER, WalOptions.of(Variant.GROUP), Level.SYNCED, false);
   private static final ReplicaConfig UNUSABLE =
-      new ReplicaConfig(ReplicaConfig.Role.RATIS, WalOptions.of(Variant.GROUP), Level.SYNCED, false);
+      new ReplicaConfig(
+          ReplicaConfig.Role.RATIS, WalOptions.of(Variant.GROUP), Level.SYNCED, false);
 
   @TempDir private Path parent;
 

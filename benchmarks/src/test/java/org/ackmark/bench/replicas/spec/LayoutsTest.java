@@ -1,6 +1,5 @@
 package org.ackmark.bench.replicas.spec;
 
-import org.ackmark.bench.replicas.MeasuredRoutes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,6 +14,7 @@ import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.ReplicaTerms.Failures;
 import org.ackmark.bench.objective.ZoneTerms;
 import org.ackmark.bench.process.JvmAssignment;
+import org.ackmark.bench.replicas.MeasuredRoutes;
 import org.ackmark.wal.Level;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,8 +1,8 @@
 package org.ackmark.results.report.chart;
 
+import java.util.List;
 import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.view.RunView;
-import java.util.List;
 import org.ackmark.results.text.Columns;
 
 /**

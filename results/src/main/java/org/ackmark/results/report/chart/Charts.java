@@ -1,11 +1,10 @@
 package org.ackmark.results.report.chart;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.RunView;
-import java.util.Optional;
-
-import java.util.List;
-import java.util.Set;
 
 /** Lists the charts of the HTML report and selects the charts that apply to a benchmark run. */
 public final class Charts {

@@ -1,13 +1,5 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.svg.Lanes;
-import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.svg.Labels;
-import org.ackmark.results.report.view.RunView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,7 +10,15 @@ import java.util.stream.Stream;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.Frame;
+import org.ackmark.results.report.svg.Labels;
+import org.ackmark.results.report.svg.Lanes;
 import org.ackmark.results.report.svg.Lanes.Lane;
+import org.ackmark.results.report.svg.LinearScale;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.report.view.Words;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Columns;
 
@@ -70,7 +70,10 @@ final class CostChart extends Chart<CostChart.Row> {
     super(
         "costs",
         "Device work per commit",
-        "Shorter bars mean less I/O. Fewer than 1 sync per commit means that commits share syncs. Bytes written beyond the record size are headers and padding. More than 1 flush per sync means that the file system adds flushes. Fewer than 1 flush per sync means that syncs were merged or did not reach the device.");
+        "Shorter bars mean less I/O. Fewer than 1 sync per commit means that commits share syncs."
+            + " Bytes written beyond the record size are headers and padding. More than 1 flush per"
+            + " sync means that the file system adds flushes. Fewer than 1 flush per sync means"
+            + " that syncs were merged or did not reach the device.");
   }
 
   @Override

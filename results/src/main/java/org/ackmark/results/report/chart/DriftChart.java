@@ -1,12 +1,5 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.svg.SeriesStyle;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Plot;
-import org.ackmark.results.report.view.RunView;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +12,14 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.Frame;
+import org.ackmark.results.report.svg.LinearScale;
+import org.ackmark.results.report.svg.LogScale;
+import org.ackmark.results.report.svg.Plot;
 import org.ackmark.results.report.svg.Plot.Spot;
+import org.ackmark.results.report.svg.SeriesStyle;
+import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.text.Columns;
 
 /**

@@ -1,15 +1,5 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.view.LatencySeries;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.SvgPath;
-import org.ackmark.results.report.svg.Labels;
-import org.ackmark.results.report.svg.Plot;
-import org.ackmark.results.report.view.RunView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,8 +13,18 @@ import java.util.stream.Stream;
 import org.ackmark.results.Fault;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
-import org.ackmark.results.report.view.LatencySeries.Interval;
 import org.ackmark.results.report.chart.FaultTimeSeries.Phase;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.Frame;
+import org.ackmark.results.report.svg.Labels;
+import org.ackmark.results.report.svg.LinearScale;
+import org.ackmark.results.report.svg.LogScale;
+import org.ackmark.results.report.svg.Plot;
+import org.ackmark.results.report.svg.SvgPath;
+import org.ackmark.results.report.view.LatencySeries;
+import org.ackmark.results.report.view.LatencySeries.Interval;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Phrases;
@@ -124,7 +124,11 @@ final class FaultChart extends Chart<FaultChart.Panel> {
     List<FaultTimeSeries> courses =
         point.blocks().stream().flatMap(course -> FaultTimeSeries.of(course).stream()).toList();
     return new Panel(
-        point.fault().orElseThrow(), Quorums.of(point), apart, Throughput.unit(point.summary()), courses);
+        point.fault().orElseThrow(),
+        Quorums.of(point),
+        apart,
+        Throughput.unit(point.summary()),
+        courses);
   }
 
   /** Names the worst panel, and the best one under the same fault. */
@@ -163,7 +167,8 @@ final class FaultChart extends Chart<FaultChart.Panel> {
                 + (panel.left() < KEPT ? "fell to " : "stayed at ")
                 + panel.percentLeft();
     return silence > 0
-        ? "acknowledged nothing for %s, and its %s".formatted(LatencySeries.seconds(silence), throughput)
+        ? "acknowledged nothing for %s, and its %s"
+            .formatted(LatencySeries.seconds(silence), throughput)
         : "kept working in every interval; its " + throughput;
   }
 

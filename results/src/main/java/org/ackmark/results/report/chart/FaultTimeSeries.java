@@ -1,6 +1,5 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.view.LatencySeries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +8,7 @@ import java.util.SortedMap;
 import org.ackmark.results.Fault;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Status;
+import org.ackmark.results.report.view.LatencySeries;
 import org.ackmark.results.report.view.LatencySeries.Interval;
 
 /**
@@ -52,7 +52,8 @@ record FaultTimeSeries(int block, boolean unreliable, List<Interval> slices, dou
         new FaultTimeSeries(observation.block(), observation.status() != Status.OK, slices, over));
   }
 
-  private static List<Interval> slices(LatencySeries course, double durationSeconds, double atSeconds) {
+  private static List<Interval> slices(
+      LatencySeries course, double durationSeconds, double atSeconds) {
     double usual =
         course.intervals().stream()
             .mapToDouble(Interval::lengthSeconds)

@@ -1,14 +1,5 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.svg.Lanes;
-import org.ackmark.results.report.svg.SeriesStyle;
-import org.ackmark.results.report.svg.Element;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Labels;
-import org.ackmark.results.report.view.RunView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +9,16 @@ import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.svg.Frame;
+import org.ackmark.results.report.svg.Labels;
+import org.ackmark.results.report.svg.Lanes;
 import org.ackmark.results.report.svg.Lanes.Lane;
+import org.ackmark.results.report.svg.LogScale;
+import org.ackmark.results.report.svg.SeriesStyle;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.text.Columns;
 
 /**

@@ -1,14 +1,5 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.svg.Lanes;
-import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.svg.SvgPath;
-import org.ackmark.results.report.svg.Labels;
-import org.ackmark.results.report.view.RunView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,8 +11,17 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Effect;
 import org.ackmark.results.compare.Verdict;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.Frame;
+import org.ackmark.results.report.svg.Labels;
+import org.ackmark.results.report.svg.Lanes;
 import org.ackmark.results.report.svg.Lanes.Band;
 import org.ackmark.results.report.svg.Lanes.Lane;
+import org.ackmark.results.report.svg.LinearScale;
+import org.ackmark.results.report.svg.SvgPath;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.report.view.Words;
 import org.ackmark.results.text.Columns;
 
 /**
@@ -98,7 +98,11 @@ final class ForestChart extends Chart<ForestChart.Panel> {
     super(
         "effects",
         "Candidate compared with baseline",
-        "For every metric, improvements are plotted to the right. A square is the estimated change, and its line is the 95 % confidence interval. The grey band is the tolerance margin, and the small ticks mark the smallest detectable change. Only the primary metric (bold) determines the verdict. Hollow squares have no verdict or compare the baseline with itself.");
+        "For every metric, improvements are plotted to the right. A square is the estimated change,"
+            + " and its line is the 95 % confidence interval. The grey band is the tolerance"
+            + " margin, and the small ticks mark the smallest detectable change. Only the primary"
+            + " metric (bold) determines the verdict. Hollow squares have no verdict or compare the"
+            + " baseline with itself.");
   }
 
   @Override

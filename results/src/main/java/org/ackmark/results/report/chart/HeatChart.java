@@ -1,15 +1,5 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.view.LatencySeries;
-import org.ackmark.results.report.svg.SeriesStyle;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.svg.SvgPath;
-import org.ackmark.results.report.svg.Plot;
-import org.ackmark.results.report.view.RunView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +8,18 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.latency.Timing;
-import org.ackmark.results.report.view.LatencySeries.Interval;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.LinearScale;
+import org.ackmark.results.report.svg.LogScale;
+import org.ackmark.results.report.svg.Plot;
 import org.ackmark.results.report.svg.Plot.Spot;
+import org.ackmark.results.report.svg.SeriesStyle;
+import org.ackmark.results.report.svg.SvgPath;
+import org.ackmark.results.report.view.LatencySeries;
+import org.ackmark.results.report.view.LatencySeries.Interval;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.report.view.Words;
 import org.ackmark.results.text.Columns;
 
 /** Draws a heat map of latency over time; a more intense colour means more commits. */
@@ -156,7 +156,8 @@ final class HeatChart extends Chart<HeatChart.Panel> {
   private static Spot spot(Interval interval) {
     String tooltip =
         "At %s: maximum latency %s"
-            .formatted(LatencySeries.seconds(interval.startSeconds()), Quantities.time(interval.maxNs()));
+            .formatted(
+                LatencySeries.seconds(interval.startSeconds()), Quantities.time(interval.maxNs()));
     return new Spot(interval.middle(), interval.maxNs(), false, tooltip);
   }
 

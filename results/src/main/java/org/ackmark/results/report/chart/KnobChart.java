@@ -1,17 +1,17 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.svg.SeriesStyle;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Plot;
-import org.ackmark.results.report.view.RunView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.Frame;
+import org.ackmark.results.report.svg.LogScale;
+import org.ackmark.results.report.svg.Plot;
 import org.ackmark.results.report.svg.Plot.Spot;
+import org.ackmark.results.report.svg.SeriesStyle;
+import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.tune.KnobCurve;
 import org.ackmark.results.tune.KnobCurve.Point;

@@ -1,9 +1,5 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.view.RunView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +14,10 @@ import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossLabels;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.report.view.Words;
 import org.ackmark.results.text.Columns;
 
 /**
@@ -111,7 +111,11 @@ final class LossChart extends Chart<LossChart.Data> {
     super(
         "loss",
         "Commit latency and data loss",
-        "Each row is one log variant. The left side shows its p99 commit latency, and the right side shows its worst data loss in the power-loss tests. Loss is measured as the time span of the lost commits. A vertical line marks the most that the variant is allowed to lose, and an arrow means that there is no limit. The lowest latency in each group is bold.");
+        "Each row is one log variant. The left side shows its p99 commit latency, and the right"
+            + " side shows its worst data loss in the power-loss tests. Loss is measured as the"
+            + " time span of the lost commits. A vertical line marks the most that the variant is"
+            + " allowed to lose, and an arrow means that there is no limit. The lowest latency in"
+            + " each group is bold. Hollow marks are unreliable measurements.");
   }
 
   @Override
@@ -211,7 +215,10 @@ final class LossChart extends Chart<LossChart.Data> {
     Long windowNs = row.loss.log().statedWindowNs();
     return switch (row.kind()) {
       case NOTHING -> "for commits that survive a power loss";
-      case BOUNDED -> windowNs == null ? "with a limited amount of data at risk" : "with up to " + Quantities.exactTime(windowNs) + " of commits at risk";
+      case BOUNDED ->
+          windowNs == null
+              ? "with a limited amount of data at risk"
+              : "with up to " + Quantities.exactTime(windowNs) + " of commits at risk";
       default -> "with all unsynced commits at risk";
     };
   }

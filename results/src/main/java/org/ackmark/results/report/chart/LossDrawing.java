@@ -1,20 +1,20 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.svg.Lanes;
-import org.ackmark.results.report.svg.SeriesStyle;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.SvgPath;
-import org.ackmark.results.report.svg.Labels;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossLabels;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.Frame;
+import org.ackmark.results.report.svg.Labels;
+import org.ackmark.results.report.svg.Lanes;
 import org.ackmark.results.report.svg.Lanes.Lane;
+import org.ackmark.results.report.svg.LogScale;
+import org.ackmark.results.report.svg.SeriesStyle;
+import org.ackmark.results.report.svg.SvgPath;
+import org.ackmark.results.report.view.PointResult;
 
 /**
  * Draws {@link LossChart}, with commit latency on the left and data loss on the right. Each log
@@ -67,7 +67,8 @@ final class LossDrawing {
       canvas.axisBelow(frames.get(i), times, Quantities::exactTime, "");
     }
     head(loss, canvas.broad() ? "worst data loss in power-loss tests" : "worst data loss");
-    if (data.rows().stream().anyMatch(row -> window(row.loss()) > 0 || row.loss().log().statedWindowNs() != null)) {
+    if (data.rows().stream()
+        .anyMatch(row -> window(row.loss()) > 0 || row.loss().log().statedWindowNs() != null)) {
       canvas.axisBelow(timed(loss), windows, Quantities::exactTime, "");
     }
     canvas.line("zero", loss.left(), loss.top(), loss.left(), loss.bottom());
@@ -157,13 +158,17 @@ final class LossDrawing {
     } else if (loss.log().statedWindowNs() != null) {
       end = Math.max(x, timed(frame).x(windows, loss.log().statedWindowNs()));
       canvas.line("promise", end, y - 8, end, y + 8);
+      if (!measured) {
+        text = "stated limit";
+      }
     }
     if (measured) {
-style
-        .mark(canvas, x, y, RADIUS, false)
-        .tooltip(
-            "%s: lost %s, may lose %s".formatted(row.name(), text, LossLabels.allowed(loss.log())));
-}
+      style
+          .mark(canvas, x, y, RADIUS, false)
+          .tooltip(
+              "%s: lost %s, may lose %s"
+                  .formatted(row.name(), text, LossLabels.allowed(loss.log())));
+    }
     beside("quiet inband", frame, x, end, y, text);
   }
 }

@@ -1,21 +1,21 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.svg.Lanes;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.svg.SvgPath;
-import org.ackmark.results.report.view.RunView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.Frame;
+import org.ackmark.results.report.svg.Lanes;
 import org.ackmark.results.report.svg.Lanes.Band;
 import org.ackmark.results.report.svg.Lanes.Lane;
+import org.ackmark.results.report.svg.LogScale;
+import org.ackmark.results.report.svg.SvgPath;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.report.view.Words;
 import org.ackmark.results.text.Columns;
 
 /**
@@ -76,7 +76,9 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
     super(
         "pareto",
         "Latency by durability guarantee",
-        "Further left is faster, and higher is more durable. Marker area represents throughput. The line joins the fastest variant of each guarantee, unless a more durable variant is faster. Hollow markers are unreliable measurements.");
+        "Further left is faster, and higher is more durable. Marker area represents throughput. The"
+            + " line joins the fastest variant of each guarantee, unless a more durable variant is"
+            + " faster. Hollow markers are unreliable measurements.");
   }
 
   @Override

@@ -1,12 +1,5 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.svg.Plot;
-import org.ackmark.results.report.view.Distribution;
-import org.ackmark.results.report.view.RunView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -17,7 +10,14 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.latency.Timing;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.LogScale;
+import org.ackmark.results.report.svg.Plot;
 import org.ackmark.results.report.svg.Plot.Spot;
+import org.ackmark.results.report.view.Distribution;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.report.view.Words;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Columns;
 
@@ -80,7 +80,9 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
     super(
         "percentiles",
         "Tail latency",
-        "Commit latency by percentile, for all measurement blocks combined. A flat line means consistent latency. Each line ends at the highest percentile that at least ten commits exceed.");
+        "Commit latency by percentile, for all measurement blocks combined. A flat line means"
+            + " consistent latency. Each line ends at the highest percentile that at least ten"
+            + " commits exceed.");
   }
 
   @Override
@@ -153,7 +155,8 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
   @Override
   public String remark(List<Panel> panels, List<Panel> all) {
     return anyFromIntendedStart(panels)
-        ? "Dashed lines show service time (from submission). Solid lines show response time (from the scheduled start)."
+        ? "Dashed lines show service time (from submission). Solid lines show response time (from"
+            + " the scheduled start)."
         : "";
   }
 

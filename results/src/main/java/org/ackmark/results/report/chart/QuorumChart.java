@@ -1,16 +1,16 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Tiles;
-import org.ackmark.results.report.view.RunView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.LogScale;
+import org.ackmark.results.report.svg.Tiles;
 import org.ackmark.results.report.svg.Tiles.Tile;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.text.Columns;
 

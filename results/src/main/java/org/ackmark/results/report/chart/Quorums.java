@@ -1,7 +1,5 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.view.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,6 +7,8 @@ import java.util.Map;
 import java.util.function.Function;
 import org.ackmark.results.Fault;
 import org.ackmark.results.Replication;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.Words;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Phrases;

@@ -1,7 +1,5 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.view.Words;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -9,6 +7,8 @@ import java.util.SequencedMap;
 import java.util.function.Function;
 import org.ackmark.results.Point;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.Words;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Phrases;

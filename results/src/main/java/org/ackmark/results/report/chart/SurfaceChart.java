@@ -1,11 +1,5 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.svg.Tiles;
-import org.ackmark.results.report.view.RunView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
@@ -13,7 +7,13 @@ import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.LogScale;
+import org.ackmark.results.report.svg.Tiles;
 import org.ackmark.results.report.svg.Tiles.Tile;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.report.view.Words;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Columns;
 
@@ -73,7 +73,8 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
     super(
         "surface",
         "Does a group commit delay help?",
-        "Rows show how long a group commit waits for more commits. Columns show the number of concurrent writes. A more intense colour means a higher value.");
+        "Rows show how long a group commit waits for more commits. Columns show the number of"
+            + " concurrent writes. A more intense colour means a higher value.");
   }
 
   private static long delayNs(PointResult point) {

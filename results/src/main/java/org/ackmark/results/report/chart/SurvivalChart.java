@@ -1,12 +1,5 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.svg.Lanes;
-import org.ackmark.results.report.svg.SeriesStyle;
-import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Scale;
-import org.ackmark.results.report.view.RunView;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.results.Quantities;
@@ -14,7 +7,14 @@ import org.ackmark.results.answer.Answer;
 import org.ackmark.results.answer.QuorumChoice;
 import org.ackmark.results.answer.QuorumSetting;
 import org.ackmark.results.crash.ReplicaLoss;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.Frame;
+import org.ackmark.results.report.svg.Lanes;
 import org.ackmark.results.report.svg.Lanes.Lane;
+import org.ackmark.results.report.svg.LinearScale;
+import org.ackmark.results.report.svg.Scale;
+import org.ackmark.results.report.svg.SeriesStyle;
+import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.text.Columns;
 
 /**
@@ -64,7 +64,13 @@ final class SurvivalChart extends Chart<SurvivalChart.Panel> {
     super(
         "survival",
         "Throughput and fault tolerance",
-        "Higher rows tolerate more failures, and further right is faster. Each line spans the slowest to the fastest measurement; where lines overlap, the difference may be noise. Surviving a machine failure means that no acknowledged write is lost and writes continue. If the leader fails, writes wait until you start another leader. 'Lost' gives two numbers from simulations: the most records lost when one replica lost power, and the most lost when all replicas did. Hollow markers are unreliable measurements.");
+        "Higher rows tolerate more failures, and further right is faster. Each line spans the"
+            + " slowest to the fastest measurement; where lines overlap, the difference may be"
+            + " noise. Surviving a machine failure means that no acknowledged write is lost and"
+            + " writes continue. If the leader fails, writes wait until you start another leader."
+            + " 'Lost' gives two numbers from simulations: the most records lost when one replica"
+            + " lost power, and the most lost when all replicas did. Hollow markers are unreliable"
+            + " measurements.");
   }
 
   @Override

@@ -1,12 +1,5 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.view.LatencySeries;
-import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.svg.SvgPath;
-import org.ackmark.results.report.svg.Plot;
-import org.ackmark.results.report.view.RunView;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -16,7 +9,14 @@ import java.util.Optional;
 import java.util.stream.DoubleStream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.LinearScale;
+import org.ackmark.results.report.svg.Plot;
+import org.ackmark.results.report.svg.SvgPath;
+import org.ackmark.results.report.view.LatencySeries;
 import org.ackmark.results.report.view.LatencySeries.Interval;
+import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.report.view.Words;
 import org.ackmark.results.text.Columns;
 
 /** Draws throughput over time: the acknowledgements per second in each interval. */

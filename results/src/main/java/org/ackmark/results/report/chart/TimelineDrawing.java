@@ -1,12 +1,5 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.svg.Element;
-import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.SvgPath;
-import org.ackmark.results.report.svg.Scale;
-import org.ackmark.results.report.svg.Labels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -17,6 +10,13 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.Timeline;
 import org.ackmark.results.crash.Timeline.Event;
 import org.ackmark.results.crash.Timeline.Kind;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.svg.Frame;
+import org.ackmark.results.report.svg.Labels;
+import org.ackmark.results.report.svg.LinearScale;
+import org.ackmark.results.report.svg.Scale;
+import org.ackmark.results.report.svg.SvgPath;
 
 /**
  * Draws a timeline of the I/O events before a crash, with one row per file. Events are evenly

@@ -1,16 +1,16 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.svg.Lanes;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.SvgPath;
-import org.ackmark.results.report.view.RunView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.Frame;
+import org.ackmark.results.report.svg.Lanes;
 import org.ackmark.results.report.svg.Lanes.Lane;
+import org.ackmark.results.report.svg.LogScale;
+import org.ackmark.results.report.svg.SvgPath;
+import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.tune.TuneResult;
@@ -33,7 +33,10 @@ final class TuneChart extends Chart<TuneResult> {
     super(
         "tune",
         "Response time and possible data loss",
-        "Settings further left are faster, and settings higher up can lose less data. Settings above and to the left of the line meet the requirement. Bars show the 90 % confidence interval of the p99. Hollow markers were measured only in short trials.");
+        "Settings further left are faster, and settings higher up can lose less data. Settings"
+            + " above and to the left of the line meet the requirement. Bars show the 90 %"
+            + " confidence interval of the p99. Hollow markers were measured only in short"
+            + " trials.");
   }
 
   @Override

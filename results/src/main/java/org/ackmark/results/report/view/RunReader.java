@@ -235,7 +235,8 @@ public final class RunReader {
                   .toList();
           if (own.size() >= LatencySeries.MIN_INTERVALS) {
             Instant start = own.getFirst().startedAt();
-            List<LatencySeries.Interval> course = own.stream().map(i -> interval(i, start)).toList();
+            List<LatencySeries.Interval> course =
+                own.stream().map(i -> interval(i, start)).toList();
             courses.add(new LatencySeries(observation, timing, begin(observation, start), course));
           }
         }

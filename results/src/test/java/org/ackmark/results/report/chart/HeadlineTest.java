@@ -1,12 +1,5 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.view.LatencySeries;
-import org.ackmark.results.report.RunWithHoles;
-import org.ackmark.results.report.view.PointResult;
-import org.ackmark.results.report.view.Words;
-import org.ackmark.results.report.RankedPoints;
-import org.ackmark.results.report.view.Distribution;
-import org.ackmark.results.report.view.RunView;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,6 +17,14 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.latency.Timing;
+import org.ackmark.results.report.RankedPoints;
+import org.ackmark.results.report.RunWithHoles;
+import org.ackmark.results.report.view.Distribution;
+import org.ackmark.results.report.view.LatencySeries;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.report.view.Words;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
  * blocks, counts and whole points. Each claim is read from its words and checked without the
  * chart's code.
  */
+@Tag("deep")
 class HeadlineTest {
   private static final int RUNS = 400;
 
@@ -203,7 +205,8 @@ class HeadlineTest {
 
   private static final Pattern WAITING =
       Pattern.compile(
-          "A longer delay does not help: with (.+?), none of the longer delays|With (.+?), a delay of (.+?) reduces");
+          "A longer delay does not help: with (.+?), none of the longer delays|With (.+?), a delay"
+              + " of (.+?) reduces");
 
   private void waiting(Matcher claim, RunView run, String where) {
     String load = claim.group(1) == null ? claim.group(2) : claim.group(1);

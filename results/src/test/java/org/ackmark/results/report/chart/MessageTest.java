@@ -1,7 +1,5 @@
 package org.ackmark.results.report.chart;
 
-import org.ackmark.results.report.SampleRun;
-import org.ackmark.results.report.ParsedPage;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -12,6 +10,8 @@ import org.ackmark.results.Replication;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Samples;
 import org.ackmark.results.compare.Verdict;
+import org.ackmark.results.report.ParsedPage;
+import org.ackmark.results.report.SampleRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,8 +37,8 @@ class MessageTest {
   void shouldSayASmallLeadInPercentAndThatOneBlockProvesLittle() {
     says(
         run().add(ok("group", 0, 1_300)).add(ok("sync", 0, 1_000)),
-        "With 64 writes in flight, group commits 30 % faster than sync, at the same guarantee, based on a"
-            + " single measurement");
+        "With 64 writes in flight, group commits 30 % faster than sync, at the same guarantee,"
+            + " based on a single measurement");
   }
 
   @Test
@@ -67,8 +67,8 @@ class MessageTest {
         run()
             .add(ok("group", 0, 900))
             .add(Samples.ok(SampleRun.point("async", Guarantee.PROCESS_CRASH, 64), 0, 90, 5_000)),
-        "With 64 writes in flight, surviving a power loss costs 800 µs at the 99th percentile (group), and"
-            + " surviving a process crash costs 10.0 µs (async)");
+        "With 64 writes in flight, surviving a power loss costs 800 µs at the 99th percentile"
+            + " (group), and surviving a process crash costs 10.0 µs (async)");
   }
 
   @Test
