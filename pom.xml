@@ -38,8 +38,8 @@
     <!-- The JUnit tags of the tests that run; the profile deep runs all. -->
     <ackmark.unit-tests>!deep</ackmark.unit-tests>
     <ackmark.integration-tests>quick</ackmark.integration-tests>
-    <!-- Short tests end before the optimising compiler pays off. The profile deep removes these flags. -->
-    <ackmark.test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</ackmark.test-flags>
+    <!-- For fast JVM starts in short tests. The profile deep removes these flags. -->
+    <ackmark.test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</ackmark.test-flags>
     <!-- jvm.options holds the flags that the launcher uses too. The class DiskWait explains the last one. -->
     <ackmark.test-jvm>@"${maven.multiModuleProjectDirectory}/jvm.options" -Xmx2g ${ackmark.test-flags} -Dackmark.longestDiskWaitMs=100</ackmark.test-jvm>
     <!-- Failsafe itself does not heed -DskipTests. -->
@@ -77,6 +77,8 @@
     <error-prone.matters-of-taste>-Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF</error-prone.matters-of-taste>
     <!-- Text is the same wherever it is made: %s writes whole numbers, Locale.ROOT is for other formats and for case. -->
     <error-prone.one-locale>-Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</error-prone.one-locale>
+    <!-- The slowest checks for libraries that the project does not use. -->
+    <error-prone.other-libraries>-Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:DirectInvocationOnMock:OFF -Xep:FloggerArgumentToString:OFF -Xep:ForOverride:OFF -Xep:FutureTransformAsync:OFF -Xep:JUnit3TestNotRun:OFF -Xep:JodaToSelf:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:MockNotUsedInProduction:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:TruthIncompatibleType:OFF</error-prone.other-libraries>
     <google-java-format.version>2.0.0</google-java-format.version>
   </properties>
 
@@ -340,7 +342,6 @@
           <configuration>
             <argLine>${ackmark.test-jvm}</argLine>
             <groups>${ackmark.integration-tests}</groups>
-            <!-- Fewer than for unit tests: these start JVMs of their own, which have deadlines to keep. -->
             <forkCount>2</forkCount>
             <!-- The same on every machine, and the longest classes do not come last. -->
             <runOrder>reversealphabetical</runOrder>
@@ -389,8 +390,7 @@
           <configuration>
             <argLine>${ackmark.test-jvm}</argLine>
             <groups>${ackmark.unit-tests}</groups>
-            <!-- More than two cores can run at once: many tests wait, for a thread or a disk. -->
-            <forkCount>3</forkCount>
+            <forkCount>2</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <excludedEnvironmentVariables>${ackmark.hidden-from-tests}</excludedEnvironmentVariables>
             <!-- A class that -Dtest names is in one module only. -->
@@ -669,11 +669,13 @@
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                  <arg>-Xplugin:ErrorProne ${error-prone.matters-of-taste} ${error-prone.one-locale} -XepExcludedPaths:.*/generated(-test)?-sources/.*</arg>
+                  <arg>-Xplugin:ErrorProne ${error-prone.matters-of-taste} ${error-prone.one-locale} ${error-prone.other-libraries} -XepExcludedPaths:.*/generated(-test)?-sources/.*</arg>
                   <!-- For the javac that Maven forks if it runs on an older Java itself; otherwise .mvn/jvm.config applies. -->
                   <arg>-J-XX:TieredStopAtLevel=1</arg>
                   <arg>-J-XX:+UseParallelGC</arg>
                   <arg>-J-Xms1g</arg>
+                  <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
+                  <arg>-J-XX:-BytecodeVerificationRemote</arg>
                   <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
                   <arg>-J-XX:+UseTransparentHugePages</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>

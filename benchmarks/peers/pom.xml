@@ -13,6 +13,12 @@
   <name>Ackmark peers</name>
   <description>Logs of other projects, to be measured beside Ackmark's. Nothing depends on this module.</description>
 
+  <!-- The default build leaves this module out, so any build that includes it runs all its tests. -->
+  <properties>
+    <ackmark.unit-tests>any() | none()</ackmark.unit-tests>
+    <ackmark.integration-tests>any() | none()</ackmark.integration-tests>
+  </properties>
+
   <dependencies>
     <!-- The program that loads these logs brings it. -->
     <dependency>
