@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Measure each machine with the same profile, such as ackmark run quick. Disks that were"
           + " measured in different ways are listed separately, and are not ranked against each"
-          + " other. If a disk was measured several times, only its newest run is shown.",
+          + " other. If one HOST's disk was measured several times, only its newest run is shown.",
       "",
       "The price file has one line per host, in any currency:",
       "  db1: 40 € a month",

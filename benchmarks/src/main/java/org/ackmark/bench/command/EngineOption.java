@@ -13,7 +13,7 @@ public final class EngineOption {
   @Option(
       names = "--engine",
       description =
-          "Replicate with this engine: ratis (Apache Ratis), the same as --protocol ratis.")
+          "Replicate with this engine: ratis (Apache Ratis).")
   private String name;
 
   /** Returns the protocol of the engine; empty if none was named. */

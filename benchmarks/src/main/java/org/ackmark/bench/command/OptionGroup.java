@@ -44,7 +44,7 @@ public record OptionGroup(String heading, List<OptionSpec> options) {
           new Topic(
               "Replica placement", "--hosts --processes --namespaces --zones --leader --failures"),
           new Topic("Network emulation", "--delay --loss --bandwidth"),
-          new Topic("Apache Ratis", "--sync --reads --engine"),
+          new Topic("Apache Ratis", "--engine --sync --reads"),
           new Topic(
               "General", "--help --verbose --json --list --allow-busy --strict --resume --seed"));
 

@@ -42,7 +42,7 @@ final class ExecOptions {
       paramLabel = "COMMAND",
       description =
           "With --run, a command that exits with code 0 if the files are valid after a crash."
-              + " ACKMARK_DONE is 1 if --run finished before the crash, otherwise 0.")
+              + " ACKMARK_DONE is 1 if --run succeeded before the crash, otherwise 0.")
   private String check;
 
   @Option(

@@ -35,7 +35,7 @@ class HarnessState {
   private static final String DIRECTORY_PROPERTY = "ackmark.dir";
 
   private Path workspace; // null unless started by hand
-  private Path table; // socket of the turn table; null if there are no turns
+  private Path table; // socket of the time slice coordinator; null if there are no turns
   private Trial trial;
   private TimeSliceRunner turns; // null unless the next or current iteration runs in turns
   private boolean warmingUp;

@@ -75,7 +75,7 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
     words.addAll(List.of("-p", "recordBytes=" + assignment.log().recordBytes()));
     words.addAll(List.of("-f", host.forks() ? "1" : "0", "-foe", "true", "-to", ITERATION_TIMEOUT));
     // Else JMH's clock runs while the log opens, and one that prepares files gets no warm-up.
-    // Arms that take turns open alike, and the turn table has the clock.
+    // Arms that take turns open alike, and the time slice coordinator has the clock.
     words.addAll(List.of("-si", Boolean.toString(assignment.turns() == null)));
     words.addAll(List.of("-prof", MeterProfiler.class.getName()));
     words.addAll(List.of("-rf", "json", "-rff", resultFile.toString()));

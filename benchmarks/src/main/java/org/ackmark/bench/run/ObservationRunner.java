@@ -166,7 +166,7 @@ record ObservationRunner(
   }
 
   /**
-   * Runs the JVM of an observation, and blocks until it has ended. Without a turn table, the arms
+   * Runs the JVM of an observation, and blocks until it has ended. Without a time slice coordinator, the arms
    * take no turns.
    */
   private ObservationAttempt measure(

@@ -34,6 +34,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * The {@code ackmark systems} command, which measures and shows the performance and crash data loss
@@ -41,6 +44,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "systems",
+ modelTransformer = SystemsCommand.WithoutLogOption.class,
     description = {
       "Show measured performance and data loss for the durability settings of PostgreSQL, SQLite,"
           + " Redis and others.",
@@ -68,6 +72,15 @@ public final class SystemsCommand extends ResultCommand {
   private static final String FOLDER = "systems";
   private static final String PAGE = "systems.md";
   private static final long COST_NS = 3_000_000_000L;
+
+  /** Hides {@code --log}: the settings name the logs here, but released scripts may still pass it. */
+  static final class WithoutLogOption implements IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec command) {
+      OptionSpec log = command.findOption("--log");
+      return command.remove(log).addOption(log.toBuilder().hidden(true).build());
+    }
+  }
 
   @Mixin private DirectoryOption directory;
   @Mixin private ThirdPartyLogOptions logs;

@@ -1,5 +1,7 @@
 package org.ackmark.bench.process;
 
+import org.junit.jupiter.api.Tag;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -83,11 +85,10 @@ class ToolTest {
   }
 
   @Test
+@Tag("deep")
   void shouldKillAllDescendantsAtTheTimeLimit() throws Exception {
-    // A busy machine may need more than one attempt to start the tree within the limit.
-    for (Duration limit = SHORT; !Files.exists(pids()); limit = limit.multipliedBy(2)) {
-      assertFails(Reason.KILLED, shell(TREE, limit));
-    }
+    // The limit leaves a busy machine time to start the whole tree.
+assertFails(Reason.KILLED, shell(TREE, Duration.ofSeconds(5)));
     awaitEndOfTree();
   }
 

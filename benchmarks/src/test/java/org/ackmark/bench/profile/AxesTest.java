@@ -1,5 +1,7 @@
 package org.ackmark.bench.profile;
 
+import org.junit.jupiter.api.Tag;
+
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -46,6 +48,7 @@ class AxesTest {
   }
 
   @Test
+@Tag("deep")
   void shouldRefuseMoreReplicationsThanAMachineCanHold(@TempDir Path folder) throws IOException {
     String file = folder.resolve("hedged.yaml").toString();
     String workload =

@@ -35,9 +35,9 @@ record PageFrame(String title, String toolVersion) {
             .add(Element.of("style").text(STYLE_SHEET));
     Element body =
         Element.of("body")
-            .add(Html.link("#main", "Skip to the results").with("class", "skip"))
+            .add(Html.link("#results", "Skip to the results").with("class", "skip"))
             .add(header)
-            .add(Element.of("main").with("id", "main").add(sections))
+            .add(Element.of("main").add(sections))
             .add(footer)
             .add(Html.text("div", "tip", "").with("role", "status").with("aria-live", "polite"))
             .add(Element.of("script").text(SCRIPT));
@@ -53,7 +53,7 @@ record PageFrame(String title, String toolVersion) {
             Element.of("p", "brand")
                 .add(Html.text("span", "Ackmark"))
                 .add(Element.of("span", "tools")))
-        .add(Html.text("h1", heading));
+        .add(Html.text("h1", heading).with("id", "results"));
   }
 
   private static Element meta(String kind, String name, String content) {

@@ -1,5 +1,7 @@
 package org.ackmark.results.history;
 
+import org.junit.jupiter.api.Tag;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -151,6 +153,7 @@ class HistoryTest {
   }
 
   @Test
+@Tag("deep")
   void shouldShowAnUnreliableRunButNotSearchIt() {
     runs.nights(0, 8, 40_000);
     Observation disturbed =

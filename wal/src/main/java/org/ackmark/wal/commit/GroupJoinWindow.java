@@ -75,7 +75,10 @@ final class GroupJoinWindow {
 
   /** How long the committer may sleep before it checks again; 0 to sleep until signalled. */
   long pollIntervalNs() {
-    long nowNs = System.nanoTime();
+    return pollIntervalNs(System.nanoTime());
+}
+
+long pollIntervalNs(long nowNs) {
     if (isOpen() && nowNs - deadlineNs >= WATCH_NS) {
       end();
       return POLL_INTERVAL_NS; // checks once more, for threads that have relied on it until now

@@ -7,49 +7,44 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** How long a reunion is watched. */
+/** Tests when and how often the committer polls a join window. */
 class GroupJoinWindowTest {
-  private final GroupJoinWindow reunion = new GroupJoinWindow();
+  private final GroupJoinWindow window = new GroupJoinWindow();
 
   @Test
   void shouldBeWatchedUntilItsDeadline() {
-    reunion.begin(7, System.nanoTime() + TimeUnit.HOURS.toNanos(1));
+    window.begin(7, System.nanoTime() + TimeUnit.HOURS.toNanos(1));
 
-    assertTrue(reunion.pollIntervalNs() > 0);
-    assertTrue(reunion.isWatched());
-    assertTrue(reunion.isAwaited());
+    assertTrue(window.pollIntervalNs() > 0);
+    assertTrue(window.isWatched());
+    assertTrue(window.isAwaited());
   }
 
   @Test
   void shouldLetTheCommitterSleepWhenNobodyComesBack() throws Exception {
     long deadlineNs = System.nanoTime();
-    reunion.begin(7, deadlineNs);
+    window.begin(7, deadlineNs);
     TimeUnit.MILLISECONDS.sleep(6);
 
-    assertTrue(reunion.pollIntervalNs() > 0, "one more poll");
-    assertFalse(reunion.isOpen());
-    assertEquals(0, reunion.pollIntervalNs());
-    assertFalse(reunion.isWatched());
+    assertTrue(window.pollIntervalNs() > 0, "one more poll");
+    assertFalse(window.isOpen());
+    assertEquals(0, window.pollIntervalNs());
+    assertFalse(window.isWatched());
   }
 
   @Test
   void shouldBeCheckedSeldomOnlyUntilAnAlert() {
     long millisecondNs = TimeUnit.MILLISECONDS.toNanos(1);
-    reunion.relax();
-    assertTrue(maxPollIntervalNs() > millisecondNs);
+    window.relax();
+    assertTrue(intervalAtDeadlineNs() > millisecondNs);
 
-    assertTrue(reunion.alert(), "the committer sleeps too long");
-    assertFalse(reunion.alert(), "one signal is enough");
-    assertTrue(maxPollIntervalNs() < millisecondNs);
+    assertTrue(window.alert(), "the committer sleeps too long");
+    assertFalse(window.alert(), "one signal is enough");
+    assertTrue(intervalAtDeadlineNs() < millisecondNs);
   }
 
-  /** Tries often, because a stall of this thread ends a reunion. */
-  private long maxPollIntervalNs() {
-    long longestNs = 0;
-    for (int i = 0; i < 100; i++) {
-      reunion.begin(7, System.nanoTime());
-      longestNs = Math.max(longestNs, reunion.pollIntervalNs());
-    }
-    return longestNs;
+  private long intervalAtDeadlineNs() {
+window.begin(7, 1);
+return window.pollIntervalNs(1);
   }
 }

@@ -1,5 +1,7 @@
 package org.ackmark.wal.segment;
 
+import org.junit.jupiter.api.Tag;
+
 import static org.ackmark.wal.segment.Records.run;
 import static org.ackmark.wal.segment.Records.runs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -71,6 +73,7 @@ class CutTest {
   /** W3: a cut is durable when it returns, and with it all that it keeps. */
   @ParameterizedTest
   @EnumSource(mode = Mode.EXCLUDE, names = "MEMORY")
+@Tag("deep")
   void shouldSurvivePowerLossOnceTheCutReturned(Variant variant) throws Exception {
     for (long lsn = 0; lsn <= RECORDS; lsn++) {
       SimDisk disk = new SimDisk("cut at " + lsn);

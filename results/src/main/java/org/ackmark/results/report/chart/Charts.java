@@ -47,12 +47,13 @@ public final class Charts {
     if (!run.run().claimsFigures()) {
       return Optional.empty();
     }
-    return of(List.of(run)).stream().filter(chart -> isDrawn(chart, run)).findFirst();
+    return of(List.of(run)).stream().filter(chart -> canLead(chart, run)).findFirst();
   }
 
-  private static <P> boolean isDrawn(Chart<P> chart, RunView run) {
+  private static <P> boolean canLead(Chart<P> chart, RunView run) {
     List<P> panels = chart.shown(chart.panels(run));
-    return !panels.isEmpty() && chart.drawable(panels);
+    // A comparison leads even without a drawing, because its heading is the verdict.
+ return !panels.isEmpty() && (chart instanceof ForestChart || chart.drawable(panels));
   }
 
   /** Returns the series names of the runs, so that each series looks the same in every chart. */
