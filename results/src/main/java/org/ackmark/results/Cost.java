@@ -1,8 +1,7 @@
 package org.ackmark.results;
 
 /**
- * The commit throughput and per-commit resource usage of one benchmark measurement. Ratios are
- * absent where they were not measured.
+ * The commit throughput and per-commit resource usage of one benchmark measurement. A value that was not measured is null.
  *
  * @param commits acknowledged commits
  * @param commitsPerSecond acknowledged commits per second of the measured time

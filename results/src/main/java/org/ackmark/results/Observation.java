@@ -142,7 +142,7 @@ public record Observation(
     boolean needsReason = status != Status.OK && status != Status.SKIPPED;
     if (needsReason != (reason != null) || (status == Status.SKIPPED) != (skipped != null)) {
       throw new IllegalArgumentException(
-          "status " + status.label() + " with reason=" + reason + " and skipped=" + skipped);
+          "reason=" + reason + " and skipped=" + skipped + " are not valid for status " + status.label());
     }
   }
 
@@ -150,10 +150,10 @@ public record Observation(
     boolean needsMeasurements = status != Status.FAILED && status != Status.SKIPPED;
     if (needsMeasurements && (!measured || durationNs == 0)) {
       throw new IllegalArgumentException(
-          "status " + status.label() + " without commits, metrics or durationNs");
+          "status " + status.label() + " requires durationNs, and either commits or metrics");
     }
     if (status == Status.SKIPPED && measured) {
-      throw new IllegalArgumentException("status skipped with measurements");
+      throw new IllegalArgumentException("a skipped observation must have no commits or metrics");
     }
   }
 }

@@ -43,7 +43,7 @@ public record ProbePoint(
     }
     if (opsPerSecond != null && opsPerSecond == 0) {
       throw new IllegalArgumentException(
-          "opsPerSecond=0: omit it and give the reason in the field skipped");
+          "opsPerSecond=0 is not allowed; omit opsPerSecond and give a reason in 'skipped'");
     }
   }
 

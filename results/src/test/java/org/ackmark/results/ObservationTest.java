@@ -14,24 +14,24 @@ class ObservationTest {
 
   @Test
   void shouldRejectAnOkObservationWithoutMeasurements() {
-    assertRefused("status ok without commits, metrics or durationNs", builder::ok);
+    assertRefused("status ok requires durationNs, and either commits or metrics", builder::ok);
   }
 
   @Test
   void shouldRejectMeasurementsWithZeroDuration() {
     builder.time(Samples.START, 0).cost(Samples.cost(10, 1));
-    assertRefused("status ok without commits, metrics or durationNs", builder::ok);
+    assertRefused("status ok requires durationNs, and either commits or metrics", builder::ok);
   }
 
   @Test
   void shouldRejectASkippedObservationWithMeasurements() {
     builder.cost(Samples.cost(10, 1));
-    assertRefused("status skipped with measurements", () -> builder.skipped("no O_DIRECT"));
+    assertRefused("a skipped observation must have no commits or metrics", () -> builder.skipped("no O_DIRECT"));
   }
 
   @Test
   void shouldRejectAFailureWithoutReason() {
-    assertRefused("status failed with reason=null and skipped=null", () -> builder.failed(null));
+    assertRefused("reason=null and skipped=null are not valid for status failed", () -> builder.failed(null));
   }
 
   @Test

@@ -66,10 +66,10 @@ final class Choices {
     }
     leftOut().ifPresent(notes::add);
     if (losses.results().isEmpty()) {
-      notes.add("Loss: not measured with this code and these settings; run ackmark crash.");
+      notes.add("Data loss is untested for these log versions and settings; run ackmark crash.");
     }
     if (contenders.stream().anyMatch(this::hasSimulatedLoss)) {
-      notes.add("The simulation is scaled down; run sudo ackmark crash to measure real loss.");
+      notes.add("Simulated crashes use scaled-down logs; sudo ackmark crash measures real loss.");
     }
     return new Answers(answers, notes);
   }

@@ -15,8 +15,7 @@ import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Phrases;
 
 /**
- * Formats the recommended quorum setting for the replicated log, and the trade-offs of faster and
- * safer alternatives. Immutable.
+ * Builds the text that recommends a quorum setting for the replicated log. The text also explains the trade-offs of choosing a faster or a safer setting. Immutable.
  *
  * @param settings the quorum settings to compare, safest first; not empty
  */
@@ -142,15 +141,15 @@ record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses) {
     List<String> notes = new ArrayList<>();
     named(this::broken)
         .ifPresent(
-            names -> notes.add("Excluded for losing more than the guarantee allows: " + names));
+            names -> notes.add("Settings excluded because they lost more data than their guarantee allows: " + names));
     named(it -> !it.measured().valid())
         .ifPresent(names ->
-            notes.add("Excluded because the measurement was disturbed or failed: " + names));
+            notes.add("Settings excluded because their measurements failed or were unreliable: " + names));
     int blocks = settings.stream().mapToInt(it -> it.measured().all().size()).max().orElseThrow();
     if (blocks < QuorumSetting.MIN_BLOCKS) {
       notes.add(
-          "Based on %s, too few to distinguish differences from noise."
-              .formatted(Quantities.count(blocks, "block")));
+          "The run has only %s, so differences may be noise."
+              .formatted(Quantities.count(blocks, "measurement block")));
     }
     notes.add(conditions());
     return notes;

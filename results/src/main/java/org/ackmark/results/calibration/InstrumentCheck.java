@@ -80,7 +80,7 @@ public final class InstrumentCheck {
     this.blocks = List.copyOf(byBlock.values());
     if (blocksEach < 2 || blocks.size() < 2 * blocksEach) {
       throw new IllegalArgumentException(
-          "blocks=%s in run=%s, blocksEach=%s: too few for two comparisons"
+          "blocks=%s in run=%s, blocksEach=%s: blocksEach must be at least 2 and at most half the number of blocks"
               .formatted(blocks.size(), stored.run().id(), blocksEach));
     }
   }
@@ -100,7 +100,7 @@ public final class InstrumentCheck {
             .findFirst()
             .orElseThrow(() ->
                 new IllegalArgumentException(
-                    "arm=" + arm.name() + ", no valid block measured both this arm and the base"));
+                    "arm=" + arm.name() + ", no measurement block has valid results for both this build and the base build"));
     return new Checked(
         arm.name(),
         arm.role(),

@@ -1,6 +1,6 @@
 /**
- * Estimates a machine's measurement noise, and derives the tolerance (margin) and number of
- * repetitions (blocks) for regression checks. Also measures the accuracy of those checks on a long
- * run with known differences.
+ * Calibrates regression checks for a machine. The machine's measurement noise determines how large a change is tolerated (the margin) and how often each benchmark is repeated (the number of blocks).
+ *
+ * <p>The package also measures how accurate the checks are. It applies them to a long benchmark run of builds whose true performance differences are known.
  */
 package org.ackmark.results.calibration;

@@ -12,7 +12,7 @@ import org.ackmark.results.text.Markdown;
 /**
  * Writes a regression check as a GitHub Actions step summary in Markdown: the verdict, a table of
  * the worst benchmarks, and a collapsed table of the rest. GitHub drops an oversized summary
- * entirely, so it is truncated here.
+ * entirely, so this class truncates the summary to fit.
  */
 public final class StepSummary {
   /** The size limit of one step's summary; GitHub allows 1,024 KiB. */

@@ -11,7 +11,7 @@ import org.ackmark.results.Run;
 
 /**
  * The benchmark configurations on which a candidate build is compared with a base build. A
- * configuration is left out if this machine cannot run it with either build.
+ * configuration is left out if neither build can run it on this machine.
  *
  * @param run the run whose profile declares the primary metrics
  */

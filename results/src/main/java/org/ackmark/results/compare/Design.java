@@ -1,8 +1,7 @@
 package org.ackmark.results.compare;
 
 /**
- * The way in which the two sides of a performance comparison were measured, such as interleaved in
- * one run or in separate runs. This determines whether the comparison can give a verdict.
+ * The experimental design of a performance comparison. For example, the base and candidate builds may be measured alternately in one run, or in separate runs. Only some designs allow a verdict.
  */
 public enum Design {
   /** Interleaved arms of one run, paired by block. */

@@ -14,11 +14,10 @@ import org.ackmark.results.environment.Environment;
 import org.ackmark.results.environment.Fingerprint;
 
 /**
- * A difference between the machines of two runs that may explain a difference in their results.
- * Only differences in stable properties, such as the CPU model, change the machine fingerprint.
+ * A hardware or software difference that may explain why two benchmark runs gave different results. If a stable property such as the CPU model differs, the runs also have different machine fingerprints (hashes that identify the machine). Other properties do not affect the fingerprint.
  *
  * <p>For names, paths and serial numbers, the output states that they differ but does not show the
- * values. A value that is redacted in either run is treated as unchanged. Immutable.
+ * values. The redacted parts of a value are assumed to be the same in both runs. Immutable.
  *
  * @param fact the name of the property in the environment file
  * @param base the property's value in the base run; {@code absent} if it has none

@@ -19,7 +19,7 @@ public record Margin(double percent, String source, boolean blind) {
 
   public Margin {
     if (!(percent > 0 && percent < 1000)) {
-      throw new IllegalArgumentException("percent=" + percent + ", must be above 0, below 1000");
+      throw new IllegalArgumentException("percent=" + percent + ", must be above 0 and below 1000");
     }
     Checks.text("source", source);
   }

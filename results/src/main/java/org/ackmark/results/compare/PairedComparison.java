@@ -21,10 +21,7 @@ import org.ackmark.results.stats.SignFlip;
 import org.ackmark.results.stats.SignedRank;
 
 /**
- * Compares two builds that were measured alternately in one benchmark run. Each measurement round
- * (block) gives one value of ln(candidate ÷ base) per metric. The change is the Hodges–Lehmann
- * estimate over these values. Its confidence interval comes from their signed ranks, and its p
- * value from the sign-flip test. Pure.
+ * Compares two builds that were measured alternately in one benchmark run. Each measurement round (block) gives one log ratio, ln(candidate ÷ base), per metric. The reported change is the Hodges–Lehmann estimate of the typical log ratio. The confidence interval is computed by the Wilcoxon signed-rank method, and the p value by the sign-flip permutation test. Pure.
  *
  * <p>With n rounds, the p value cannot be below 2/2ⁿ. If even that value would not be significant
  * after Holm's correction, the run is too short and gets no verdict.
@@ -59,12 +56,12 @@ public final class PairedComparison {
   public static List<Comparison> of(StoredRun stored, List<Arm> candidates, Margins margins) {
     for (Arm candidate : candidates) {
       if (stored.run().arms() == null || !stored.run().arms().contains(candidate)) {
-        throw new IllegalArgumentException("candidate=" + candidate + ", not an arm of the run");
+        throw new IllegalArgumentException("candidate=" + candidate + ", the run did not measure this build");
       }
     }
     List<Arm> bases = stored.run().arms(Arm.Role.BASE);
     if (bases.isEmpty()) {
-      throw new IllegalArgumentException("arms=" + stored.run().arms() + ", none is the base");
+      throw new IllegalArgumentException("arms=" + stored.run().arms() + ", the run has no base build to compare with");
     }
     return new PairedComparison(stored, margins).compared(bases.getFirst(), candidates);
   }
@@ -196,8 +193,7 @@ public final class PairedComparison {
     if (size > 0 && Holm.largestFamily(smallest, Rules.STANDARD.alpha()) < size) {
       return String.format(
           Locale.ROOT,
-          "too few blocks (%s): the smallest possible p value is %.2g, but %s primary metrics"
-              + " require p below %.2g; at least %s blocks are needed",
+          "too few blocks (%s): the smallest possible p value is %.2g, but %s primary metrics require p below %.2g; at least %s blocks are needed",
           blocks.count(),
           smallest,
           size,
@@ -210,14 +206,13 @@ public final class PairedComparison {
   private List<String> notes() {
     List<String> notes = new ArrayList<>();
     if (stored.torn()) {
-      notes.add("a crash truncated the last observation");
+      notes.add("the last measurement is ignored because a crash left it partly written");
     }
     switch (run.status()) {
       case COMPLETE -> {}
       case INTERRUPTED ->
           notes.add(
-              "the run was interrupted; only the blocks measured so far are used; continue with"
-                  + " ackmark run --resume");
+              "the run was interrupted, so the comparison uses partial results; continue with ackmark run --resume");
       case FAILED -> notes.add("the run failed: " + run.reason());
     }
     return notes;

@@ -16,8 +16,7 @@ import org.ackmark.results.Status;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * The natural logarithms of the metric values on one side of a comparison between two sets of
- * benchmark runs. Only valid measurements are used. If a run measured several builds, only the
+ * Extracts metric values from a set of benchmark runs, for comparison with another set. The values are returned as natural logarithms. Only valid measurements are used. If a run measured several builds, only the
  * values of its base build are used.
  */
 final class RunValues {

@@ -22,8 +22,7 @@ import org.ackmark.results.stats.SessionSpread;
 
 /**
  * Compares candidate benchmark runs with base runs that were made at other times. Each run
- * (session) contributes one value, its median. Student's t test then compares the difference with
- * the variation between runs. Pure.
+ * (session) contributes one value, its median. Student's t test then checks whether candidate and base differ by more than the usual run-to-run variation. Pure.
  *
  * <p>If the variation between runs cannot be estimated, a rank-sum confidence interval is computed
  * from the individual measurements instead. Such a comparison gets no verdict, because results vary
@@ -44,7 +43,7 @@ public final class SessionComparison {
               + base.size()
               + " runs, candidate="
               + candidate.size()
-              + " runs, neither may be 0");
+              + " runs, a comparison needs at least one run on each side");
     }
     this.base = List.copyOf(base);
     this.candidate = List.copyOf(candidate);
@@ -66,8 +65,7 @@ public final class SessionComparison {
     List<String> obstacles = methodAndProfile(base, candidate);
     String why =
         obstacles.isEmpty()
-            ? "environments are compared: differences are attributed to the environment, not a"
-                + " regression"
+            ? "environments are compared: differences are attributed to the environment, not a regression"
             : String.join("; ", obstacles);
     return comparison.comparison(Design.ENVIRONMENTS, differences, why);
   }
@@ -144,7 +142,7 @@ public final class SessionComparison {
     for (Point point : contrast.points()) {
       if (!observedByBoth(point)) {
         boolean inBase = baseValues.coverage().points().contains(point);
-        notes.add("only the %s has ".formatted(inBase ? "base" : "candidate") + point.title());
+        notes.add("only the %s has results for ".formatted(inBase ? "base" : "candidate") + point.title());
       }
     }
     Stream.concat(base.stream(), candidate.stream())

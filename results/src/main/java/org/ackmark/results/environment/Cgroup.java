@@ -3,7 +3,7 @@ package org.ackmark.results.environment;
 import java.util.List;
 
 /**
- * The limits of the process's control group.
+ * The resource limits of the Linux cgroup in which the benchmark process ran.
  *
  * @param cpus its CPU quota, in processors; absent if unlimited
  * @param memoryMaxBytes memory that it may use; absent if unlimited

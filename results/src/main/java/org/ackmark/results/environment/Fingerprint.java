@@ -19,10 +19,10 @@ import java.util.TreeMap;
  *   <li>{@code kernel}: name, release, virtualization
  *   <li>{@code jdk}: vendor, version
  *   <li>{@code cgroup}: cpus, memoryMaxBytes, ioMax without the device numbers
- *   <li>each of {@code targets}: fileSystem, the mountOptions that hold no path
- *   <li>each of its {@code devices}: kind, model, firmware, sizeBytes, writeCache, fua, scheduler,
+ *   <li>{@code targets} (benchmark directories): fileSystem, mountOptions that contain no path
+ *   <li>each target's {@code devices}: kind, model, firmware, sizeBytes, writeCache, fua, scheduler,
  *       rotational, logicalBlockBytes, physicalBlockBytes
- *   <li>each physical one of {@code networkInterfaces}: driver, model
+ *   <li>{@code networkInterfaces} (physical interfaces only): driver, model
  * </ul>
  *
  * <p>Everything else is recorded but not hashed: names, serial numbers and paths, which say nothing

@@ -10,7 +10,7 @@ import org.ackmark.results.environment.Fingerprint;
 /**
  * Hashes the effective settings of a benchmark profile to 16 hexadecimal digits. Runs with equal
  * hashes measured the same workloads. The hash ignores settings that do not affect the workloads:
- * the name, the description, the {@code figures} key, the random seed, the number of measurement
+ * the name, the description, whether performance figures are reported ({@code figures}), the random seed, the number of measurement
  * rounds and the time budget for power-loss tests. Pure.
  */
 public final class ProfileHash {

@@ -70,7 +70,7 @@ final class TarStream extends InputStream {
     }
     int count = in.read(bytes, offset, (int) Math.min(length, left));
     if (count < 0) {
-      throw new EOFException("the archive ends within a file");
+      throw new EOFException("the archive is truncated in the middle of an entry");
     }
     left -= count;
     return count;

@@ -70,7 +70,7 @@ public final class JsonReader {
     }
     throw new ResultsException(
         file,
-        "schemaVersion " + text + " cannot be read, only " + SchemaVersion.CURRENT.major() + ".x");
+        "schemaVersion " + text + " is not supported; this release reads only " + SchemaVersion.CURRENT.major() + ".x");
   }
 
   public <T> T object(Path file, Class<T> type) {

@@ -109,15 +109,15 @@ public final class HistogramFiles {
             histogram);
       }
     } catch (IllegalArgumentException | IndexOutOfBoundsException | NoSuchElementException e) {
-      throw new ResultsException(file, line, "not an interval of a histogram log", e);
+      throw new ResultsException(file, line, "the line is not a valid HdrHistogram log entry", e);
     }
-    throw new ResultsException(file, line, "not an interval of a histogram log");
+    throw new ResultsException(file, line, "the line is not a valid HdrHistogram log entry");
   }
 
   private static Timing timing(Path file, int line, String tag) {
     return Timing.labelled(tag)
         .orElseThrow(() ->
-            new ResultsException(file, line, "tag " + tag + " is neither service nor response"));
+            new ResultsException(file, line, "the histogram tag must be 'service' or 'response', but is " + tag));
   }
 
   private static void write(Path file, ByteArrayOutputStream bytes) {

@@ -4,7 +4,7 @@ import org.ackmark.results.answer.CandidateLog;
 import org.ackmark.results.crash.CrashRow;
 
 /**
- * The fastest log that guarantees durability across power loss, for one disk and number of writers.
+ * The fastest durable log on one disk, at a given number of writers. A log counts as durable if it guarantees that acknowledged writes survive power loss.
  * Immutable.
  *
  * @param loss its loss in crash tests; null if the run has no record of any

@@ -220,7 +220,7 @@ public record MeasuredDisk(
       remarks.add("profile " + run.profileName() + " is too short to measure commit performance");
     }
     if (run.claimsFigures() && logs.isEmpty()) {
-      remarks.add("the run measured no commits to an unreplicated log");
+      remarks.add("the run has no commit results for a single-node log");
     }
     if (run.status() == RunStatus.INTERRUPTED) {
       remarks.add("the run did not finish");
@@ -245,7 +245,7 @@ public record MeasuredDisk(
   private static void addIfUnreliable(List<String> remarks, DurableLog log, String load) {
     if (log != null && !log.contender().valid()) {
       remarks.add(
-          "%s with %s was %s in some or all blocks"
+          "at least one measurement of %s with %s has the status '%s'"
               .formatted(log.variant(), load, log.contender().summary().worst().label()));
     }
   }

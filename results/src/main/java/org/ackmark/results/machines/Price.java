@@ -49,7 +49,7 @@ public record Price(String text, double amount, String unit) {
         throw new ResultsException(
             file,
             i + 1,
-            "write a host and its price with one number, as in db1: 1200.50 €, not '" + line + "'");
+            "expected a host and one price, as in 'db1: 1200.50 €', but found '" + line + "'");
       }
       List<String> readings = readings(form.group(1), form.group(2), form.group(3));
       if (readings.size() > 1) {

@@ -1,8 +1,7 @@
 package org.ackmark.results.systems;
 
 /**
- * Describes how a storage system was run in a test: its other non-default settings, and any work
- * that the test harness adds. The durability setting under test is not part of the setup. Results
+ * Describes how a storage system was run in a test. The setup lists all non-default settings except the durability setting under test. It also states any extra work that the test harness does. Results
  * of different setups are never combined. Immutable.
  *
  * @param settings all other settings that differ from the system's defaults; absent if none is

@@ -56,7 +56,7 @@ class AnswersTest {
         If 20 ms and 4 MiB may be lost, take
             async: 530,000 commits/s with 64 writers, p99 800 µs;
             sync: 4,880 commits/s with 1 writer, p99 800 µs.
-        Loss: not measured with this code and these settings; run ackmark crash.
+        Data loss is untested for these log versions and settings; run ackmark crash.
 
         """,
         text());
@@ -76,7 +76,7 @@ class AnswersTest {
             "mmap lost nothing in simulated process crashes."),
         answers.all().stream().map(Answer::remark).toList());
     assertTrue(
-        answers.notes().getLast().startsWith("The simulation is scaled down"), answers::toString);
+        answers.notes().getLast().startsWith("Simulated crashes use scaled-down logs"), answers::toString);
   }
 
   @Test

@@ -90,7 +90,7 @@ class RunDirectoryTest {
   void shouldRejectAnotherMajorSchemaVersionBeforeReadingMore() throws IOException {
     Path file = runFile("\"schemaVersion\": \"2.3\", \"whatever\": [ ]");
     assertProblem(
-        file + ": schemaVersion 2.3 cannot be read, only 1.x",
+        file + ": schemaVersion 2.3 is not supported; this release reads only 1.x",
         () -> RunDirectory.open(file.getParent()));
   }
 

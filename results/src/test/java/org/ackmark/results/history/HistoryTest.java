@@ -220,7 +220,7 @@ class HistoryTest {
                 null,
                 "run.json: schemaVersion 9."
                     + SchemaVersion.CURRENT.minor()
-                    + " cannot be read, only 1.x"),
+                    + " is not supported; this release reads only 1.x"),
             new LeftOut(name(damaged), null, "observations.jsonl:1: unknown field bench"),
             new LeftOut(name(noRun), null, "has no run.json"),
             new LeftOut(name(arms), null, "contains only a comparison of builds"),

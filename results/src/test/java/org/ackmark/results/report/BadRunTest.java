@@ -35,7 +35,7 @@ class BadRunTest {
     String other = text.replaceFirst("(\"schemaVersion\": )\"[^\"]*\"", "$1\"9.0\"");
     assertFalse(other.equals(text));
     Files.writeString(json, other);
-    refused(run, "schemaVersion 9.0 cannot be read");
+    refused(run, "schemaVersion 9.0 is not supported");
   }
 
   @Test

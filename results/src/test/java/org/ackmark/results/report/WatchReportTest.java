@@ -103,7 +103,7 @@ class WatchReportTest {
   void shouldRefuseAnotherMajorVersionButReadANewerMinorOne() throws IOException {
     String current = '"' + SchemaVersion.CURRENT.toString() + '"';
     assertEquals(
-        "watch.json: schemaVersion 2.0 cannot be read, only 1.x",
+        "watch.json: schemaVersion 2.0 is not supported; this release reads only 1.x",
         refusal(JSON.replace(current, "\"2.0\"")));
     stored(JSON.replace(current, "\"1.99\", \"later\": 1"));
     assertEquals("postgres", WatchResult.read(folder).program());

@@ -100,8 +100,7 @@ public final class RunReader {
     if (costs.isEmpty()) {
       throw new ResultsException(
           directory.path(),
-          "contains crash test results but no performance measurements; see the report of the next"
-              + " ackmark run, or test a driver with --cost");
+          "contains crash test results but no performance measurements. Use 'ackmark run', whose report includes earlier crash test results, or add --cost when you crash-test a driver");
     }
     return new RunDirectory.Observations(costs, false);
   }
