@@ -43,13 +43,12 @@ import picocli.CommandLine.Parameters;
     name = CrashCommand.NAME,
     description = {
       "Crash-test logs or programs, and show which acknowledged writes are lost.",
-      "Kills processes and simulates power loss on in-memory disks. If run as root, also simulates"
-          + " power loss on real file systems."
+      "Kills processes and simulates power loss on in-memory disks. If run as root, also simulates power loss on real file systems."
     },
     exitCodeList = {
       "0:every log kept its guarantee",
       "3:a control experiment failed, or an injected fault never triggered",
-      "4:the machine failed the doctor checks that --cost requires",
+      "4:with --cost, the machine failed the checks of 'ackmark doctor'",
       "6:a log lost acknowledged data that its guarantee covers",
       "130:interrupted; partial results are saved"
     },
@@ -75,7 +74,7 @@ public final class CrashCommand extends RecordingCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "EXTENT",
-      description = "How much to test: quick (minutes) or night (default: quick).")
+      description = "Length of the test: quick takes minutes, and night runs overnight (default: quick).")
   private CrashExtent extent;
 
   @Option(
@@ -90,47 +89,40 @@ public final class CrashCommand extends RecordingCommand {
       split = ",",
       paramLabel = "CLASS",
       description =
-          "Kind of crash: kill (the process), kernel, power, simulated (default: all that this"
-              + " machine allows). Also accepts a disk fault to inject: full, eio, stall."
-              + " Repeatable.")
+          "Kind of crash: kill (process crash), kernel (kernel crash), power (power loss) or simulated (crash on an in-memory disk). By default, all kinds that this machine supports are tested. To inject a disk fault, use full, eio or stall. Repeatable.")
   private List<CrashClass> classes = new ArrayList<>();
 
   @Option(
       names = "--fs",
       split = ",",
       description =
-          "File system for kernel crash, power loss and disk fault tests: ext4, xfs, btrfs;"
-              + " repeatable (default: all available).")
+          "File system for kernel crash, power loss and disk fault tests: ext4, xfs, btrfs; repeatable (default: all available).")
   private List<String> fileSystems = new ArrayList<>();
 
   @Option(
       names = "--like",
       paramLabel = "DIR",
       description =
-          "For kernel crash and power loss tests, format the test disk to match this directory's"
-              + " file system as closely as possible.")
+          "For kernel crash and power loss tests, format the test disk to match this directory's file system as closely as possible.")
   private Path like;
 
   @Option(
       names = "--size",
       description =
-          "Disk size for kernel crash and power loss tests, such as 1GiB (default: the minimum for"
-              + " each file system).")
+          "Disk size for kernel crash and power loss tests, such as 1GiB (default: the minimum for each file system).")
   @Within(min = "64MiB", max = "16GiB")
   private Long size;
 
   @Option(
       names = "--states",
       description =
-          "Number of crash states (or process kills) to test per log and crash class, with no time"
-              + " limit.")
+          "Number of crashes to test for each log and each kind of crash. The test then has no time limit.")
   private Long states;
 
   @Option(
       names = "--time",
       description =
-          "Approximate test duration, such as 1h, as an alternative to --states. The results up to"
-              + " that time are saved.")
+          "Approximate test duration, such as 1h, as an alternative to --states. When the time is up, the test stops and saves its results.")
   @Within(min = "1ns", max = "8760h")
   private Long time;
 
@@ -154,7 +146,7 @@ public final class CrashCommand extends RecordingCommand {
         .replication()
         .ifPresent(on ->
             terminal.note(
-                "the tuned setting uses %s replicas; only a single replica's log is crash-tested"
+                "the --tuned file specifies %s replicas, but only a single replica's log is crash-tested"
                     .formatted(on.quorum().n())));
     CrashNotes notes = new CrashNotes(this::begin, this::progress);
     if (dryRun) {

@@ -34,23 +34,20 @@ final class ReplayOptions {
       names = "--replay",
       paramLabel = "STATE",
       description =
-          "Rerun recovery on a crash state saved by a failed test. Accepts a directory that"
-              + " contains exactly one saved state.")
+          "Rerun recovery on the disk contents (crash state) that a failed test saved. Give the path of the state, or of a directory that contains exactly one state.")
   private Path replay;
 
   @Option(
       names = "--mount",
       description =
-          "With --replay, mount the crash state for inspection instead of recovering it. Press"
-              + " Enter to unmount.")
+          "With --replay, mount the crash state for inspection instead of recovering it. Press Enter to unmount.")
   private boolean mount;
 
   @Option(
       names = "--before",
       paramLabel = "EVENT",
       description =
-          "When replaying a driver test, move the power loss to just before the device event with"
-              + " this number. All unflushed writes are lost.")
+          "When replaying the test of a program, cut the power just before the disk write or flush that has this event number. All unflushed writes are lost.")
   private Integer event;
 
   boolean wanted() {
@@ -141,7 +138,7 @@ final class ReplayOptions {
   private void requireNothingOfDrivers(ExecOptions program) {
     if (program.option().isPresent() || program.driver().isPresent() || event != null) {
       throw new UsageException(
-          "--replay: %s was saved by a log test, not a driver test; omit %s"
+          "--replay: %s was saved by the test of a log, not of a program; omit %s"
               .formatted(replay, program.option().orElse("--before")));
     }
   }

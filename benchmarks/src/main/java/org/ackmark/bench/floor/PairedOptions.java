@@ -42,8 +42,7 @@ final class PairedOptions {
   @Option(
       names = "--variant",
       description =
-          "Compare this log variant with raw writes and syncs (the floor), in alternating time"
-              + " slices.")
+          "Compare this log variant with raw writes and syncs (the floor). The two are measured alternately.")
   @Formerly("--against")
   private Variant variant;
 
@@ -58,16 +57,14 @@ final class PairedOptions {
       paramLabel = "KIND",
       defaultValue = "callbacks",
       description =
-          "With --variant: threading model of the writers: platform, virtual (threads), callbacks"
-              + " or event-loop (default: ${DEFAULT-VALUE}).")
+          "With --variant: threading model of the writers: platform (OS threads), virtual (virtual threads), callbacks or event-loop (default: ${DEFAULT-VALUE}).")
   private ThreadKind threads;
 
   @Option(
       names = "--pairs",
       defaultValue = "20",
       description =
-          "With --variant: number of times to alternate between the log and raw writes (default:"
-              + " ${DEFAULT-VALUE}).")
+          "With --variant: number of times to alternate between the log and raw writes (default: ${DEFAULT-VALUE}).")
   private int pairs;
 
   @Option(
@@ -81,9 +78,7 @@ final class PairedOptions {
   @Option(
       names = "--replication",
       description =
-          "With --variant: replication setup, such as log-3-2-2-synced-processes. The log is then"
-              + " compared with one round trip plus a parallel sync on all replicas, and commit"
-              + " latency is split into network, sync and queueing time.")
+          "With --variant: replication setup, such as log-3-2-2-synced-processes. The baseline is then the time for one network round trip in which all replicas sync in parallel. The log's commit latency is split into network, sync and queueing time.")
   private String replication;
 
   @Spec(Spec.Target.MIXEE)
@@ -114,7 +109,7 @@ final class PairedOptions {
     long recordBytes = OptionValues.read("--record-bytes", record, Quantity::bytes);
     if (recordBytes < 1 || recordBytes > MAX_GROUP_BYTES / writers) {
       throw new UsageException(
-          "--record-bytes is %s, but --record-bytes times --writers must be from 1B to 16MiB,"
+          "--record-bytes is %s, but the product of --record-bytes and --writers must be from 1B to 16MiB,"
                   .formatted(record)
               + " because each raw write holds one record per writer");
     }
@@ -132,8 +127,7 @@ final class PairedOptions {
         .orElseThrow(() ->
             new IllegalArgumentException(
                 label
-                    + ": probe supports only protocol log with several replicas in processes or"
-                    + " namespaces, such as log-3-2-2-synced-processes"));
+                    + ": probe supports only protocol log (Ackmark's own), and needs at least 2 replicas in separate processes or namespaces; for example, use log-3-2-2-synced-processes"));
   }
 
   ProbeEstimate estimate(PairedLoad load) {
@@ -155,7 +149,7 @@ final class PairedOptions {
     long seconds = estimate.timeNs() / 1_000_000_000 + 1;
     terminal
         .err()
-        .println("warming up, then " + pairs + " pairs of time slices: about " + seconds + " s");
+        .println("warming up, then measuring the log and raw writes in turn (--pairs " + pairs + "): about " + seconds + " s");
     Pairing pairing;
     try (Sides sides = Sides.open(folder, load, WarmUp.AUTO, PosixDisk::new)) {
       pairing =

@@ -108,18 +108,16 @@ final class PairedText {
             .formatted(load.fair() ? "efficiency" : "ratio"));
     if (!load.fair()) {
       notes.add(
-          "each raw write is synced, but %s acknowledges before a sync, so its guarantee is weaker"
+          "%s acknowledges commits before syncing them, so it is less durable than the raw writes, which are all synced"
               .formatted(load.log().label()));
     }
     if (!pairing.parts().isEmpty()) {
       notes.add(
-          "network: p50 of a single commit that W replicas write without syncing; includes"
-              + " messaging, thread wake-ups and the writes");
+          "network: median commit latency with one writer and no syncs; includes messaging, thread wake-ups and the writes on a quorum of replicas");
       notes.add(
-          "sync: latency added when the replicas sync; queue: latency added by concurrent writers");
+          "sync: extra commit latency caused by syncing; queue: extra commit latency caused by concurrent writers");
       notes.add(
-          "latency components are derived from adjacent time slices, so noise can make a component"
-              + " negative");
+          "the sync and queue times are differences between separate measurements, so noise can make them negative");
     }
     return notes;
   }

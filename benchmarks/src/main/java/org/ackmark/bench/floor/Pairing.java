@@ -6,7 +6,7 @@ import org.ackmark.results.Quartiles;
 
 /**
  * The result of comparing a log's commit throughput with a baseline of raw writes and syncs (the
- * floor). The log and the baseline are measured in alternating time slices.
+ * floor). The log and the baseline are measured alternately, for short periods called slices.
  *
  * @param pairs the measurement of each time slice of the log, paired with the adjacent baseline
  *     measurement

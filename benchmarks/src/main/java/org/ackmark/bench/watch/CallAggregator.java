@@ -108,7 +108,7 @@ final class CallAggregator implements ProgramListener {
       case "syncfs" -> SyncMethod.SYNCFS;
       case "sync" -> SyncMethod.SYNC;
       default ->
-          throw new IllegalArgumentException("call=" + call.name() + ", expected a sync call");
+          throw new IllegalArgumentException("call=" + call.name() + " is not a sync call");
     };
   }
 

@@ -18,7 +18,7 @@ import org.ackmark.bench.process.Tool;
 /**
  * Starts the user's command in a suspended state, so that tracing can attach before its first
  * system call. A wrapper shell stops itself with SIGSTOP and executes the command when resumed.
- * After that, Ackmark never signals the command, which may outlive this process.
+ * Ackmark sends no further signals, so the command may keep running after Ackmark exits.
  */
 final class SuspendedCommand implements AutoCloseable {
   /** Its output goes to standard error, since standard output is the result's. */

@@ -56,7 +56,7 @@ class ReplayTest {
     assertRefused("contains no saved crash state", replay(folder));
     Path state = state("a", 7);
     assertRefused(
-        "was saved by a log test, not a driver test", replay(state, "--exec", "./driver"));
+        "was saved by the test of a log, not of a program", replay(state, "--exec", "./driver"));
     assertRefused("omit --check", replay(state, "--check", "true"));
     assertRefused("omit --before", replay(state, "--before", "3"));
     state("b", 7);

@@ -69,7 +69,7 @@ class PairedTextTest {
     String text = PairedText.render(load, PAIRING, TableStyle.plain());
     assertFalse(text.contains("efficiency  "), text);
     assertTrue(text.contains("survives: process crash"), text);
-    assertTrue(text.contains("buffered acknowledges before a sync"), text);
+    assertTrue(text.contains("buffered acknowledges commits before syncing them"), text);
   }
 
   @Test
@@ -94,7 +94,7 @@ class PairedTextTest {
             """),
         text);
     assertTrue(
-        text.contains("network: p50 of a single commit that W replicas write without syncing"),
+        text.contains("network: median commit latency with one writer and no syncs"),
         text);
     assertTrue(text.lines().skip(7).allMatch(line -> line.length() <= 100), text);
     JsonNode tree = new JsonMapper().readTree(PairedJson.render(load, hasParts));

@@ -13,8 +13,7 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * Derives from a program's traced system calls which file changes the program made, and when POSIX
- * guarantees that each change was durable. A real file system may persist a change earlier.
+ * Lists the file changes that a program made, based on its traced system calls. For each change, computes the time from which POSIX guarantees that the change is durable. A real file system may persist a change earlier.
  * Immutable.
  */
 final class CallModel {

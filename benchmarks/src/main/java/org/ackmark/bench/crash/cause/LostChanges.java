@@ -17,7 +17,7 @@ import org.ackmark.bench.machine.trace.FileCall.Kind;
  * Determines which unsynced file changes were lost in a crash. File contents cannot be compared,
  * because the system call trace does not include the written data. Instead, a write counts as lost
  * in three cases: the file is too short to contain the write, the file has a hole at the write's
- * offset, or the device persisted nothing to the affected sector after the call. Not thread-safe.
+ * offset, or the affected disk sector was last persisted before the write call. Not thread-safe.
  */
 final class LostChanges {
   private final Crash crash;

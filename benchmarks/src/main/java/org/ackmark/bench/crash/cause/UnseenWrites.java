@@ -18,8 +18,7 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * Explains why a crash lost an acknowledged operation when the system call trace shows no
- * successful write for that operation. There are four possible reasons: the write failed, the
+ * Explains the loss of an acknowledged operation that has no successful write in the system call trace. There are four possible reasons: the write failed, the
  * program wrote only after acknowledging, the program never wrote the data, or the program wrote
  * through a memory mapping.
  *

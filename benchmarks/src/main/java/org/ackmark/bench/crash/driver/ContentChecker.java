@@ -17,8 +17,7 @@ import org.ackmark.results.Guarantee;
 /**
  * Determines which operations survived a crash. Not thread-safe; single use.
  *
- * <p>Several operations may have written the same value. The value is then attributed to the newest
- * operation that could have written it, so that an ambiguity is never reported as a loss.
+ * <p>If several operations could have written a recovered value, the checker assumes that the newest one did. This assumption avoids false reports of data loss.
  */
 final class ContentChecker {
   private static final int GONE = -1; // not even the version from before the run exists

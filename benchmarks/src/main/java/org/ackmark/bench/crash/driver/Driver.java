@@ -16,7 +16,7 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashedLog;
 
 /**
- * A user-supplied program through which a crash test operates the system under test. With {@code
+ * A user-supplied program that a crash test calls to set up, run and check the tested software. With {@code
  * --exec}, the driver is one program that takes an action ({@code prepare}, {@code run} or {@code
  * check}) and a directory as arguments. With {@code --run}, the user gives a separate shell command
  * for each action. Stored as JSON when a failed test is saved. Immutable.

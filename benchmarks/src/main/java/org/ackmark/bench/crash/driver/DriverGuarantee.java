@@ -97,7 +97,7 @@ public record DriverGuarantee(Guarantee guarantee, long windowNs, boolean ordere
     long ns = Quantity.ns(text);
     if (ns < 1 || ns > MAX_NS) {
       throw new IllegalArgumentException(
-          "has loss window '%s', must be from 1ns to 10s".formatted(text));
+          "has a loss window of '%s', but the window must be from 1ns to 10s".formatted(text));
     }
     return ns;
   }

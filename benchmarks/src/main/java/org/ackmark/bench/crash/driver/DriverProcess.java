@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ObjLongConsumer;
 
 /**
- * The process of one crash test driver invocation. Its child processes are terminated with it. Not
+ * An operating system process that executes one action of a crash test driver. Terminating the process also terminates its children. Not
  * thread-safe; the output listener runs on a separate thread.
  */
 final class DriverProcess implements AutoCloseable {

@@ -13,7 +13,7 @@ import org.ackmark.results.latency.LatencyHistogram;
 /**
  * The operations of one crash test run, parsed from the driver's output. An acknowledgement is
  * timestamped when the test reads it. If reading is delayed, an operation may appear to have been
- * acknowledged only after the crash. The test can therefore miss a loss, but never reports a loss
+ * acknowledged only after the crash, and is then not required to survive. The test can therefore miss a loss, but never reports a loss
  * that did not happen. Thread-safe.
  */
 public final class OperationHistory {
@@ -128,7 +128,7 @@ public final class OperationHistory {
     Operation operation = open.remove(id);
     if (operation == null) {
       throw new UsageException(
-          "the driver reported a result for operation %s, which had not begun; print 'begin %s ...' first"
+          "the driver reported a result for operation %s without reporting its start; print 'begin %s ...' first"
               .formatted(id, id));
     }
     return operation;

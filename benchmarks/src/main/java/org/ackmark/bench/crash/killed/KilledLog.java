@@ -20,8 +20,7 @@ import org.ackmark.results.crash.CrashClass;
 
 /**
  * Tracks which records a log has written, acknowledged and recovered while a crash test repeatedly
- * kills the log's process. This class runs in the parent process. Each lifetime of the child
- * process (an incarnation) begins with {@link #nextTask} and ends with {@link #killed}.
+ * kills the log's process. This class runs in the parent process. The test calls {@link #nextTask} for each new child process (called an incarnation), and {@link #killed} after killing that process.
  */
 final class KilledLog implements VictimListener {
   /**

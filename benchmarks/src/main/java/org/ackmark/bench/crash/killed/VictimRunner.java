@@ -10,8 +10,7 @@ import org.ackmark.bench.crash.lab.RunningProgram;
 import org.ackmark.bench.crash.lab.TestedLog;
 
 /**
- * Writes to a log from child JVMs (victims) while the caller injects a crash, such as a power loss.
- * The child JVMs run at the highest scheduling priority, which requires root. Not thread-safe.
+ * Starts child JVMs (victims) that write to a log while the caller injects a crash, such as a power loss. Root privileges are needed to give the child JVMs the highest scheduling priority. Not thread-safe.
  */
 public final class VictimRunner implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

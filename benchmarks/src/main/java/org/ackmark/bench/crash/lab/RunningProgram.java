@@ -3,7 +3,7 @@ package org.ackmark.bench.crash.lab;
 import java.util.Optional;
 
 /**
- * The progress of a log or user program that runs in a child process during disk fault injection.
+ * Reports the progress of the tested log or program while a disk fault is injected. The log or program runs in a child process.
  * Not thread-safe.
  */
 public interface RunningProgram {

@@ -135,7 +135,7 @@ abstract sealed class ScriptedWal implements ScriptedLog {
       if (!held.equals(script.stateAfter(lastLsn))) {
         throw new FaultException(
             ContentFault.WRONG_BYTES,
-            "the records up to lsn=%s are right, but the store's content does not match them"
+            "the records up to lsn=%s are correct, but the key-value store's content does not match them"
                 .formatted(lastLsn));
       }
     }

@@ -12,9 +12,7 @@ import org.ackmark.bench.crash.lab.RecordScript;
 
 /**
  * Scans a block I/O trace for records that a log acknowledged before they were fully durable. The
- * scan does not mount the file system. Instead, it recognises each part of a record in the written
- * data by eight bytes that are unique to the record. If a part was flushed only after the
- * acknowledgement, a crash simulated just before that flush exposes the bug. Not thread-safe;
+ * scan does not mount the file system. Instead, it takes unique eight-byte samples from each record and searches the written blocks for them. If a sample was flushed only after its record was acknowledged, the test simulates a crash just before that flush to expose the bug. Not thread-safe;
  * single use.
  */
 final class EarlyAcknowledgement {

@@ -19,12 +19,9 @@ import org.ackmark.wal.segment.EntryCursor;
 import org.ackmark.wal.segment.Recovery;
 
 /**
- * Scans a log's segment files after a simulated crash, to decide whether the crash is worth
- * checking with a full recovery. The scan is about twenty times faster than recovery.
+ * Scans a log's segment files for missing records after a simulated crash. The scan is about twenty times faster than a full recovery, so the test uses it to select the crashes on which to run recovery.
  *
- * <p>Each record and each marker entry stores the LSN up to which the log was durable when the
- * entry was written. The scan also extracts this LSN for checking, because recovery relies on it
- * never being too high. Immutable.
+ * <p>Each entry in a segment stores the log's durable LSN at the time of writing. Recovery assumes that all records up to that LSN are on disk. The scan returns the highest such LSN, so that the test can verify this assumption. Immutable.
  */
 final class SegmentEntries {
   private final Set<Long> records = new HashSet<>();

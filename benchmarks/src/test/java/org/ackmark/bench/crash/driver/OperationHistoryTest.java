@@ -125,8 +125,7 @@ class OperationHistoryTest {
     StateVerdict emptied = history.judge(content(), START_NS + 9, process);
     assertEquals(ContentFault.HOLE, emptied.found().fault());
     assertEquals(
-        "key host is missing: it held db before the run, and no operation touched it; 1 more key is"
-            + " missing",
+        "key host is missing: it held db before the run, and no operation touched it; 1 more key is missing",
         emptied.text());
     assertEquals(
         "key a is missing: it held 0 before the run, and no operation deleted it",
@@ -212,7 +211,7 @@ class OperationHistoryTest {
     "begin 2 put k, printed an invalid line",
     "begin 2 putt k v, printed an invalid line",
     "ack, printed an invalid line",
-    "ack 7, which had not begun",
+    "ack 7, without reporting its start",
     "begin 1 put other v, twice",
     "begin 2 put k v, use one writer per key at a time"
   })
