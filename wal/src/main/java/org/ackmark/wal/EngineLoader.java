@@ -3,7 +3,7 @@ package org.ackmark.wal;
 import java.util.ServiceLoader;
 
 /**
- * Finds the {@link WalEngine} at the first use, with this library's own class loader. The thread's
+ * Loads the log implementation ({@link WalEngine}) on first use, with this library's own class loader. The thread's
  * context class loader is not used, because it may not find this library, or may find a different
  * copy of it. Thread-safe.
  */

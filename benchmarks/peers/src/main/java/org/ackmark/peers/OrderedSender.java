@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 /**
  * Passes records to a third-party log in token (sequence number) order, without holding a lock
  * during the call. If another thread is already sending, that thread also sends the caller's
- * record. A lock is avoided because it would be held while the library wakes its own thread. In a
+ * record. A lock would block all other writers while the library wakes its background thread. In a
  * measurement with 256 virtual threads, such a lock halved the throughput. Thread-safe.
  *
  * @param <T> a record in the form that the library takes

@@ -6,7 +6,7 @@ import java.util.OptionalInt;
 import java.util.function.IntFunction;
 
 /**
- * Formats tables of the smallest read quorum R for which every read returns an acknowledged write.
+ * Formats the results of simulated replica crashes as tables. Each cell shows the smallest read quorum R with which no read misses an acknowledged write.
  */
 final class MinReads {
   private MinReads() {}

@@ -24,10 +24,9 @@ import org.ackmark.wal.store.StoreOptions;
 
 /**
  * A simulated cluster in which exactly the first W of N replicas acknowledged one write; the other
- * replicas never received it. A replica that acknowledges at {@link Level#SYNCED} has a log of the
- * variant {@code sync}. A replica that acknowledges at a lower level uses the variant {@code
- * buffered}, which never syncs and is therefore the worst case for data loss. Sets of replicas are
- * bit masks. Not thread-safe.
+ * replicas never received it. Sets of replicas are represented as bit masks.
+ *
+ * <p>Replicas that must sync before they acknowledge ({@link Level#SYNCED}) use the {@code sync} log variant. The other replicas use the {@code buffered} variant, which never syncs and is therefore the worst case for data loss. Not thread-safe.
  */
 final class OneWrite implements AutoCloseable {
   private static final Bytes KEY = Bytes.utf8("key");

@@ -3,7 +3,7 @@ package org.ackmark.quorum.check;
 import java.util.Arrays;
 
 /**
- * Columnar storage for an operation history, in primitive arrays with 34 bytes per operation. Not
+ * Stores a history of client reads and writes in primitive arrays, one array per column. Each operation is a row of 34 bytes. Not
  * thread-safe. {@link HistoryRecorder} makes a row visible to other threads by writing its {@code
  * state} column last. {@link History} never changes the columns.
  */

@@ -22,7 +22,7 @@ import java.util.Locale;
 /**
  * Writes and reads an operation history as JSON for the Porcupine linearizability checker. A Go
  * program can decode each line into Porcupine's {@code Operation} type, and only has to define the
- * input and output types. Reading a written file gives the same history.
+ * input and output types. The conversion is lossless.
  *
  * <pre>
  *   {"clientId":0,"input":{"key":"x","op":"write","value":7},"call":10,"output":{"outcome":"ok"},"return":20}
@@ -33,7 +33,9 @@ import java.util.Locale;
  * <p>To check the file, give Porcupine the following model. The history is partitioned by key. The
  * state of each key is initially 0, and a read that found no value is recorded as returning 0. A
  * write that did not fail sets the state. A read with the outcome ok must return the state. All
- * other operations are legal and change nothing. An operation with an unknown outcome is given a
+ * other operations are legal and change nothing.
+ *
+ * <p>An operation with an unknown outcome is given a
  * return time later than all other operations. Porcupine can then place it at any point after its
  * call, including the very end, where no read observes it.
  */

@@ -1,9 +1,7 @@
 package org.ackmark.quorum.check;
 
 /**
- * The kinds of operations on a register. There is no compare-and-set, because registers don't
- * support it. There is no delete, because checking needs a unique value for every write. A checked
- * workload must therefore not delete keys.
+ * The operation types in a history that is checked for consistency: read and write. Compare-and-set is omitted because the replicated registers don't support it. A checked workload must not delete keys, because the checkers identify each write by its unique value, and a delete has no value.
  */
 public enum Kind {
   /** Returns the register's value. */

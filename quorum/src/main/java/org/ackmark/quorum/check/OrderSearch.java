@@ -9,7 +9,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
- * Searches for a legal order of operations on registers by trying every order. This is the search
+ * Searches by brute force for a sequential order of a history's reads and writes in which every read returns the latest value written to its key. This is the search
  * of Wing and Gong ("Testing and verifying concurrent objects", 1993), extended with a cache so
  * that no state is visited twice (Lowe, "Testing for linearizability", 2017). Its time is
  * exponential in the number of operations that may be concurrent. It is independent of the
@@ -41,7 +41,7 @@ final class OrderSearch {
       throw new IllegalArgumentException(
           "operations="
               + operations.size()
-              + " are too many for a search; at most "
+              + ": the history is too long for an exhaustive search; the limit is "
               + maxOperations);
     }
     required = maskOf(o -> o.outcome() == Outcome.OK);

@@ -1,6 +1,6 @@
 package org.ackmark.quorum.check;
 
-/** Counts the numbers below a bound in a sorted array, by binary search. */
+/** Uses binary search to count how many elements of a sorted array are below a given value. */
 final class Ranks {
   private Ranks() {}
 

@@ -92,7 +92,7 @@ final class Acknowledgements {
 
   void add(long lsn, Epoch since, Level level, AckListener listener) throws IOException {
     if (!queues.get(level).add(lsn, since, new Waiting(listener, timer.nowNs() + timeoutNs))) {
-      throw new WalClosedException("the log is closed, lsn=" + lsn);
+      throw new WalClosedException("the log is closed, so it can't acknowledge lsn=" + lsn);
     }
     try {
       if (lsn <= source.lsnAt(level) || source.ended() != null) {
@@ -156,7 +156,7 @@ final class Acknowledgements {
   /** Returns false after the timeout, when the log has ended, and when the record was truncated. */
   boolean await(long lsn, Epoch since, Level level) throws InterruptedException {
     if (!workers.mayBlock()) {
-      throw new IllegalStateException("lsn=" + lsn + ": a listener or a simulation must not block");
+      throw new IllegalStateException("lsn=" + lsn + ": a blocking wait is not allowed in an acknowledgement listener or in a simulation");
     }
     waiters.get(level).await(lsn, since, settled.get(level), System.nanoTime() + timeoutNs);
     return lsn <= source.lsnAt(level) && !since.hasLost(lsn); // in this order: LSNs are reused

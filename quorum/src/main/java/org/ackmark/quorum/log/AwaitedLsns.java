@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.wal.Level;
 
 /**
- * Tracks the highest awaited LSN for each durability level (received, written, synced).
+ * Tracks the highest LSN for which a caller of the replicated log has requested an acknowledgement. There is one such LSN for each durability level (received, written, synced).
  * Thread-safe.
  */
 final class AwaitedLsns {

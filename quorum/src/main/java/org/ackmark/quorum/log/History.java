@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * The term history of a replica's log: the leader term of each LSN range, and the last LSN. An LSN
- * and its term identify one record and everything before it. So two logs agree up to the highest
+ * Describes a replica's log by its last LSN and by the leader term in which each range of LSNs was written. If two logs have the same term at some LSN, they hold identical records up to that LSN. So two logs agree up to the highest
  * LSN at which both have the same term (the log matching property of Ongaro and Ousterhout). The
  * terms of records that were discarded from the start of the log may be unknown. Immutable.
  *

@@ -11,8 +11,7 @@ import org.ackmark.wal.store.CorruptSnapshotException;
 import org.ackmark.wal.store.SnapshotCopies;
 
 /**
- * Reads and installs the snapshots that bring a replica up to date when the required log records
- * have been deleted. Snapshots exist only if the log backs a key-value store. For any other log,
+ * Reads and installs snapshots for a lagging replica. A replica needs a snapshot when the log records that it lacks have already been deleted. Snapshots exist only if the log backs a key-value store. For any other log,
  * the replica simply skips the deleted records. Used by one thread at a time, except for {@link
  * #snapshotLsn}.
  */

@@ -23,8 +23,7 @@ import org.ackmark.wal.store.LogOpener;
 
 /**
  * A replicated write-ahead log with N replicas and write quorum W. The node that opens this object
- * is the log's leader. LSNs and record contents match the leader's local log. Each watermark (the
- * written or durable LSN) is the W-th largest of the replicas' watermarks, including the leader's.
+ * is the log's leader. LSNs and record contents match the leader's local log. The log's written LSN is the highest LSN that at least W replicas have written, and its durable LSN is the highest LSN that at least W replicas have synced. The leader counts as a replica.
  * So a record is acknowledged when the fastest W replicas have it, and a slow or failed replica
  * adds no latency while W replicas answer.
  *
@@ -135,7 +134,7 @@ public final class QuorumWal implements Wal {
       throw new IllegalArgumentException(
           "recordBytes="
               + recordBytes
-              + ": exceeds the replication network's limit of "
+              + ": the record size exceeds the replication network's limit of "
               + maxBytes);
     }
   }
@@ -143,7 +142,7 @@ public final class QuorumWal implements Wal {
   private void requireReachable(Level level) {
     if (own.log().level() == Level.RECEIVED && level != Level.RECEIVED) {
       throw new IllegalArgumentException(
-          "level=" + level + ": an in-memory log can't reach that level");
+          "level=" + level + ": an in-memory log supports only durability level RECEIVED");
     }
   }
 
@@ -257,7 +256,7 @@ public final class QuorumWal implements Wal {
   public long follow(long fromLsn, Level level, RecordVisitor visitor)
       throws IOException, InterruptedException {
     if (level == Level.RECEIVED) {
-      throw new IllegalArgumentException("level=" + level + ": only written records can be read");
+      throw new IllegalArgumentException("level=" + level + ": the log can be followed only at level WRITTEN or SYNCED");
     }
     requireReachable(level);
     requireOpen();
@@ -317,7 +316,7 @@ public final class QuorumWal implements Wal {
   /** Not supported: all replicas would have to skip the records at once. */
   @Override
   public void skipTo(long lsn) {
-    throw new UnsupportedOperationException("a replicated log can't skip records, lsn=" + lsn);
+    throw new UnsupportedOperationException("a replicated log can't skip to lsn=" + lsn);
   }
 
   /** {@inheritDoc} Counts only the leader's own log. */

@@ -24,13 +24,13 @@ import org.ackmark.wal.store.LogOpener;
 
 /**
  * One replica of a replicated log, consisting of a local write-ahead log and a persistent record of
- * leader terms. The local log can be of any variant. It accepts requests only from the leader with
+ * leader terms. The local log can be of any variant. The replica accepts requests only from the leader with
  * the highest known term. The leader's local copy is also a replica.
  *
  * <p>Thread-safe; requests are handled one after another. Term changes and truncations block on
  * disk I/O. Appends do not block; the replica replies when the records reach the requested
- * durability level. The first I/O error permanently fails the replica and its log. An invalid
- * request gets a failure as its reply and has no other effect.
+ * durability level. After an I/O error, the replica and its log stay in a failed state. An invalid
+ * request gets an error reply and has no other effect.
  */
 public final class Replica implements Service, Closeable {
   /**

@@ -42,7 +42,7 @@ final class TermedLog {
           TermFile.NAME,
           0,
           log.appendedLsn(),
-          "missing in directory="
+          "the file of leader terms is missing from directory="
               + disk
               + ", although the log holds records: this is not a replica's directory");
     }

@@ -4,10 +4,9 @@ import java.io.IOException;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * A shared/exclusive lock for the replicated log. Replays and the removal of old records share the
- * lock, and tail truncation holds it exclusively. A tail truncation starts a new leader term, and
- * that start-up must finish within a timeout. The truncation therefore first waits for all running
- * replays, which could otherwise make the start-up time out. Thread-safe.
+ * A shared/exclusive lock for the replicated log. Replaying the log and removing its oldest records take the lock in shared mode. Removing the newest records (tail truncation) takes it in exclusive mode.
+ *
+ * <p>A tail truncation restarts the leader in a new term, and a running replay could delay that restart beyond its timeout. The lock makes the truncation wait for all replays before the restart begins. Thread-safe.
  */
 final class TruncationLock {
   /** A thread that has run out of stack can't notify, so those that wait also poll. */
@@ -36,14 +35,14 @@ final class TruncationLock {
       throw new IllegalStateException(
           "call="
               + call
-              + ": not allowed in a record visitor, because the call waits for all replays");
+              + " is not allowed in a RecordVisitor, because it would deadlock waiting for the visitor's own replay to finish");
     }
   }
 
   private void requireMayBlock(String call) {
     if (!workers.mayBlock()) {
       throw new IllegalStateException(
-          "call=" + call + ": would deadlock, waiting for replies that this thread must handle");
+          "call=" + call + " would deadlock, because it waits for network replies that the calling thread itself must process");
     }
   }
 

@@ -4,8 +4,7 @@ import java.util.concurrent.Executor;
 import org.ackmark.quorum.net.Timer;
 
 /**
- * The executors on which a replicated log runs listeners and background work, to keep that work off
- * the network and log threads. The protocol itself starts no thread, so it can run either on real
+ * Provides the executors for a replicated log's listeners and background tasks, so that these do not delay network or disk I/O. The protocol itself starts no thread, so it can run either on real
  * threads or on the single thread of a simulation.
  */
 public interface Workers extends AutoCloseable {

@@ -16,11 +16,13 @@
  *
  * There are N replicas, and W of them form a write quorum. A <em>history</em> is the sequence of
  * records in a log, together with their terms. A new <em>term</em> begins each time a leader
- * starts; {@link org.ackmark.quorum.log.Term} ensures that no two starts have the same term. A
- * replica that has <em>promised</em> a term refuses requests with a lower term. A replica
+ * starts; {@link org.ackmark.quorum.log.Term} ensures that no two starts have the same term.
+ *
+ * <p>A replica that has <em>promised</em> a term refuses requests with a lower term. A replica
  * <em>adopts</em> a term once it has stored and synced the whole history with which the leader
  * began that term. All records that the replica appends afterwards come from that leader, in order.
- * Records contain no term, so their bytes are the same as in an unreplicated log. Each replica
+ *
+ * <p>Records contain no term, so their bytes are the same as in an unreplicated log. Each replica
  * separately stores the LSN range of each term, called a <em>run</em>.
  *
  * <ol>
@@ -28,8 +30,7 @@
  *       the same term. It waits for N − W + 1 promises or W promises, whichever number is larger,
  *       counting its own. Among these replicas, it chooses the history with the highest adopted
  *       term, and breaks ties by the highest last LSN. Safety needs only N − W + 1 promises.
- *       However, the leader can't serve without W replicas, and by waiting for them it detects any
- *       higher term that they have promised before it chooses a history.
+ *       However, the leader needs W replicas to serve writes anyway. Waiting for W promises reveals, before a history is chosen, whether any of these replicas has promised a higher term.
  *   <li>The leader makes its own log match the chosen history: it truncates divergent records,
  *       fetches missing records, syncs everything and adopts the term.
  *   <li>Every follower updates its log and adopts the term in the same way. The leader begins to
@@ -112,13 +113,10 @@
  *       installation before it answers any request. Each of these steps can be repeated.
  *   <li><b>Truncation by the caller</b> ({@code truncateAfter}). The leader starts again on the
  *       same node, and H is its own log up to the truncation. The truncation is permanent once W
- *       replicas have adopted the new term. After an earlier crash, the next leader finds the log
- *       either whole or truncated, and continues in a new term, so LSNs that are reused never
- *       collide with old LSNs of the same term.
+ *       replicas have adopted the new term. If a crash occurs before then, the next leader finds the log either whole or truncated. That leader starts a new term, so no LSN is used twice within one term.
  * </ul>
  *
- * <p>{@code LogScheduleIT} crashes replicas at random moments and detects every rule that {@code
- * LogMutant} breaks. {@code ReplicaCrashTest} crashes one replica before every operation on its
+ * <p>{@code LogScheduleIT} crashes replicas at random moments. When {@code LogMutant} deliberately breaks a rule, that test detects the violation. {@code ReplicaCrashTest} crashes one replica before every operation on its
  * disk. {@code TermFileTest}, {@code PromiseTest}, {@code RestartTest}, {@code CatchUpTest} and
  * {@code IncompleteWriteTest} test single steps.
  *

@@ -6,8 +6,9 @@ import java.util.stream.IntStream;
 /**
  * Computes the distribution of the time until k of n nodes have answered. This time is the k-th
  * smallest of n independent draws, one from each node's measured latencies. The result is exact for
- * the given samples. The number of answers at a time t is a sum of independent Bernoulli variables,
- * one for each node (Wang, "On the number of successes in independent trials", Statistica Sinica 3,
+ * the given samples.
+ *
+ * <p>By a time t, each node has answered with a known probability. The number of answers is therefore a sum of independent Bernoulli variables (Wang, "On the number of successes in independent trials", Statistica Sinica 3,
  * 1993). The probability that this sum is at least k is computed from the per-node probabilities by
  * dynamic programming. Immutable.
  */

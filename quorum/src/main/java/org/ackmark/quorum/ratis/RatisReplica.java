@@ -98,9 +98,7 @@ public final class RatisReplica implements AutoCloseable {
       throw new IllegalArgumentException(
           "addresses="
               + group.addresses()
-              + ": Ratis connections have no authentication and no encryption; call"
-              + " RatisOptions.onTrustedNetwork() if the network is trusted, or use loopback"
-              + " addresses");
+              + ": Ratis connections have no authentication and no encryption; call RatisOptions.onTrustedNetwork() if the network is trusted, or use loopback addresses");
     }
   }
 
@@ -118,7 +116,7 @@ public final class RatisReplica implements AutoCloseable {
     String own = group.id().getUuid().toString();
     if (!others.isEmpty() && !others.equals(List.of(own))) {
       throw new IOException(
-          directory + " holds a replica of a group other than " + group.name() + ": " + others);
+          directory + " holds a replica of a Ratis group other than " + group.name() + "; the group IDs found are " + others);
     }
   }
 

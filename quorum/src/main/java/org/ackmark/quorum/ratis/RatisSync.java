@@ -4,9 +4,7 @@ import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
 
 /**
- * The sync modes of the Apache Ratis log, and their durability guarantees. Each mode has a
- * durability level, which a write has reached on a majority of the replicas by the time it is
- * acknowledged. The mode names come from Ratis and do not reliably indicate the level. The levels
+ * The sync modes of the Apache Ratis log, and their durability guarantees. The mode determines how durable a write is on a majority of the replicas when the write is acknowledged. The mode names come from Ratis and do not reliably indicate this durability level. The levels
  * were determined by experiments that counted and delayed the sync calls.
  *
  * <ul>
@@ -23,8 +21,7 @@ import org.ackmark.wal.Level;
  *       Any crash loses all writes since the replica started.
  * </ul>
  *
- * <p>These losses apply to a single replica. The group as a whole loses a write only if so many
- * replicas lose it that a replica without the write can be elected leader.
+ * <p>These losses apply to a single replica. The whole group loses a write only if a replica without the write is elected leader, which requires enough replicas to have lost the write.
  */
 public enum RatisSync {
   /**

@@ -124,7 +124,7 @@ public final class RegisterCodec implements Codec {
       case 0 -> Optional.empty();
       case 1 -> Optional.of(bytes(in));
       default ->
-          throw new BadMessageException("a value is marked neither as present nor as absent");
+          throw new BadMessageException("the message is invalid: the presence flag of a value must be 0 or 1");
     };
   }
 

@@ -16,7 +16,7 @@ public record FaultPace(long everyNs, long lastingNs, long slownessNs, long skew
   public FaultPace {
     if (everyNs < 1 || lastingNs < 1 || slownessNs < 1 || skewMicros < 1) {
       throw new IllegalArgumentException(
-          "everyNs=%s lastingNs=%s slownessNs=%s skewMicros=%s: none may be below 1"
+          "everyNs=%s lastingNs=%s slownessNs=%s skewMicros=%s: each value must be at least 1"
               .formatted(everyNs, lastingNs, slownessNs, skewMicros));
     }
   }

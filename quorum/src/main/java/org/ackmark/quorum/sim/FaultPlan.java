@@ -10,8 +10,7 @@ import org.ackmark.wal.sim.CrashClass;
 
 /**
  * Injects and clears random faults in a simulated cluster, deterministically for a given seed.
- * Faults can overlap. When any network fault (a partition, a one-way link failure or a slow link)
- * ends, all other such faults end with it. Crashed nodes start again, so any loss of quorum is
+ * Faults can overlap. Clearing one network fault (a partition, a one-way link failure or a slow link) clears all network faults. Crashed nodes start again, so any loss of quorum is
  * temporary. All nodes may be down at once.
  */
 public final class FaultPlan {

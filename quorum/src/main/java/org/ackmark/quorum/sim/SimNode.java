@@ -79,7 +79,7 @@ public final class SimNode {
     } catch (IOException e) {
       throw new UncheckedIOException("node=" + id + " failed to start", e);
     } catch (InterruptedException e) {
-      throw new IllegalStateException("a simulation is never interrupted", e);
+      throw new IllegalStateException("the simulation thread was unexpectedly interrupted", e);
     }
   }
 

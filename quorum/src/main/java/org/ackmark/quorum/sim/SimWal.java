@@ -42,7 +42,7 @@ final class SimWal implements Wal {
   @Override
   public void await(long lsn, Level level, AckListener listener) throws IOException {
     if (closed) {
-      throw new WalClosedException("the log is closed, lsn=" + lsn);
+      throw new WalClosedException("the log is closed, so it can't acknowledge lsn=" + lsn);
     }
     requireReachable(lsn, level);
     Waiter waiter = new Waiter(lsn, level, listener);
@@ -55,7 +55,7 @@ final class SimWal implements Wal {
       throw new IllegalArgumentException("lsn=" + lsn + " appendedLsn=" + log.appendedLsn());
     }
     if (log.level() == Level.RECEIVED && level != Level.RECEIVED) {
-      throw new IllegalArgumentException("level=" + level + ": this log can't reach that level");
+      throw new IllegalArgumentException("level=" + level + ": this log supports only durability level RECEIVED");
     }
   }
 
@@ -78,7 +78,7 @@ final class SimWal implements Wal {
     } catch (IOException e) {
       return e;
     } catch (InterruptedException e) {
-      throw new IllegalStateException("a simulation is never interrupted", e);
+      throw new IllegalStateException("the simulation thread was unexpectedly interrupted", e);
     }
   }
 
@@ -188,7 +188,7 @@ final class SimWal implements Wal {
     log.skipTo(lsn);
     notifyDropped(
         List.copyOf(waiters),
-        new IOException("the record was discarded; the log continues at lsn=" + lsn));
+        new IOException("the record was discarded because the log skipped to lsn=" + lsn));
   }
 
   @Override

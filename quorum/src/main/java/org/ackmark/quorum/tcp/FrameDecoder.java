@@ -9,8 +9,7 @@ import java.util.Locale;
 import org.ackmark.quorum.net.BadMessageException;
 
 /**
- * Splits the bytes of a connection into frames and checks them. Allocates nothing for a frame whose
- * header is wrong or that is longer than allowed. During the handshake only short frames are
+ * Splits a TCP byte stream into protocol frames and validates them. A frame with an invalid header or an excessive length is rejected before memory is allocated for it. During the handshake only short frames are
  * allowed.
  */
 final class FrameDecoder extends ByteToMessageDecoder {

@@ -24,7 +24,7 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
-/** Reads keys and certificates from PEM files, and names from certificates. Stateless. */
+/** Reads keys and certificates from PEM files, and extracts the names that a certificate was issued for. Stateless. */
 final class Pem {
   private static final long MAX_BYTES = 1 << 20;
   private static final int DNS_NAME = 2; // RFC 5280 §4.2.1.6, as X509Certificate numbers it
@@ -42,9 +42,9 @@ final class Pem {
       if (!found.isEmpty()) {
         return found.stream().map(X509Certificate.class::cast).toList();
       }
-      throw new IllegalArgumentException("file=" + file + " holds no certificate in PEM");
+      throw new IllegalArgumentException("file=" + file + " contains no certificate in PEM format");
     } catch (CertificateException e) {
-      throw new IllegalArgumentException("file=" + file + " holds no certificate in PEM", e);
+      throw new IllegalArgumentException("file=" + file + " contains no certificate in PEM format", e);
     }
   }
 
@@ -55,8 +55,7 @@ final class Pem {
       throw new IllegalArgumentException(
           "file="
               + file
-              + " contains no unencrypted PKCS#8 private key in PEM format; 'openssl pkcs8 -topk8"
-              + " -nocrypt' converts other keys");
+              + " contains no unencrypted PKCS#8 private key in PEM format; 'openssl pkcs8 -topk8 -nocrypt' converts other keys");
     }
     try {
       byte[] encoded = Base64.getMimeDecoder().decode(pem.group(1));
@@ -66,10 +65,10 @@ final class Pem {
       if (belong(key, publicKey)) {
         return key;
       }
-      throw new IllegalArgumentException("file=" + file + " is not the key of the certificate");
+      throw new IllegalArgumentException("file=" + file + " has no private key that matches the certificate");
     } catch (GeneralSecurityException e) {
       throw new IllegalArgumentException(
-          "file=" + file + " is not the key of the certificate: " + e.getMessage(), e);
+          "file=" + file + " has no private key that matches the certificate: " + e.getMessage(), e);
     }
   }
 

@@ -108,7 +108,7 @@ class RecordSizeTest {
             assertThrows(
                 IllegalArgumentException.class, () -> log.append(ByteBuffer.allocate(7169)));
         assertEquals(
-            "recordBytes=7169: exceeds the replication network's limit of 7168",
+            "recordBytes=7169: the record size exceeds the replication network's limit of 7168",
             refused.getMessage());
         log.commit(log.append(ByteBuffer.allocate(7168)));
         assertEquals(1, log.durableLsn());

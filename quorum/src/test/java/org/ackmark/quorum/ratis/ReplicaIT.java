@@ -252,7 +252,7 @@ class ReplicaIT {
     }
     RatisGroup other = RatisGroup.onThisMachine("other", 1);
     IOException another = assertThrows(IOException.class, () -> open(other, 0, own));
-    assertTrue(another.getMessage().contains("a group other than"), another.getMessage());
+    assertTrue(another.getMessage().contains("a Ratis group other than"), another.getMessage());
     Path file = Files.writeString(directory.resolve("file"), "");
     assertThrows(IOException.class, () -> open(other, 0, file));
     RatisReplica.open(group, 0, own, Replicas.SMALL).close();

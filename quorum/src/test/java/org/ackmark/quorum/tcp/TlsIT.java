@@ -153,7 +153,7 @@ class TlsIT {
     TcpNetwork delphi = network(new NodeId(3, "delphi"), IN_CLEAR.withTls(ours.of("coordinator")));
     delphi.reach(ATHENS, address);
     String refusal =
-        "the certificate of delphi contains only the names [coordinator, byzantium, cyrene]";
+        "the certificate of delphi lacks that node's name; it was issued for [coordinator, byzantium, cyrene]";
     while (!incidents.contains(refusal)) {
       Thread.sleep(1);
     }
@@ -165,7 +165,7 @@ class TlsIT {
     InetSocketAddress address = athens(IN_CLEAR.withTls(ours.of("coordinator")));
     TcpNetwork client = network(BYZANTIUM, IN_CLEAR.withTls(ours.of("coordinator")));
     assertRefused(
-        client, address, "the certificate of athens contains only the names [coordinator,");
+        client, address, "the certificate of athens lacks that node's name; it was issued for [coordinator,");
   }
 
   @Test
@@ -197,10 +197,10 @@ class TlsIT {
   @ParameterizedTest
   @CsvSource({
     "absent.pem,    athens.key,    authority.pem, is missing",
-    "athens.key,    athens.key,    authority.pem, holds no certificate in PEM",
+    "athens.key,    athens.key,    authority.pem, contains no certificate in PEM format",
     "athens.pem,    athens.pem,    authority.pem, contains no unencrypted PKCS#8 private key",
-    "athens.pem,    coordinator.key, authority.pem, is not the key of the certificate",
-    "athens.pem,    athens.key,    keys.p12,      holds no certificate in PEM",
+    "athens.pem,    coordinator.key, authority.pem, has no private key that matches the certificate",
+    "athens.pem,    athens.key,    keys.p12,      contains no certificate in PEM format",
     "athens.pem,    athens.key,    ../theirs/authority.pem, are not valid now",
     "expired.pem,   expired.key,   authority.pem, are not valid now",
   })

@@ -24,9 +24,7 @@ import java.util.regex.Pattern;
  * A path on the simulated file system, with Linux syntax. The empty path has one empty name
  * element.
  *
- * <p>A simulated power loss creates a copy of the file system. Some libraries keep the real paths
- * of their open files in a static set. An actual power loss would clear that set, but a simulated
- * power loss does not, so the files on the copy would appear to be open already. To avoid this,
+ * <p>A simulated power loss creates a copy of the file system. Some libraries track their open files in a static set of paths. That set survives the simulated power loss, because the JVM keeps running, so the library would consider the copied files already open. To make the paths differ,
  * {@code toRealPath} on the copy adds a unique prefix that does not change the path's meaning, as
  * in {@code /power-loss-7/../index}. This prefix, called the detour, is inherited by derived paths
  * and appears only in a path's string form.

@@ -13,8 +13,7 @@ import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.io.Joining;
 
 /**
- * Invokes a log's acknowledgement listeners on the completion thread, which starts when the first
- * listener is added. {@linkplain AckListener.Brief Non-blocking} listeners run directly on the
+ * Invokes a log's acknowledgement listeners. They normally run on a dedicated completion thread, which starts when the first listener is added. {@linkplain AckListener.Brief Non-blocking} listeners run directly on the
  * thread that advanced the written or durable LSN.
  *
  * <p>The completion thread spins only while it waits for a write to the page cache. It sleeps
@@ -74,7 +73,7 @@ final class Completions {
     }
     Listeners queue = listener instanceof AckListener.Brief ? brief : listeners;
     if (!queue.add(lsn, epoch, level, listener)) {
-      throw new WalClosedException("the log is closed, lsn=" + lsn);
+      throw new WalClosedException("the log is closed, so it can't acknowledge lsn=" + lsn);
     }
   }
 

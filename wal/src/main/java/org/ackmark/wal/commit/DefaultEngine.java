@@ -6,7 +6,7 @@ import org.ackmark.wal.WalEngine;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.Disk;
 
-/** Opens the logs of this package for {@link Wal#open}. Stateless. */
+/** Implements {@link Wal#open} for the built-in log variants. Stateless. */
 public final class DefaultEngine implements WalEngine {
   /** Called by {@link java.util.ServiceLoader}. */
   public DefaultEngine() {}

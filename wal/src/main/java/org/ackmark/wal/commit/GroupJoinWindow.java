@@ -1,14 +1,13 @@
 package org.ackmark.wal.commit;
 
 /**
- * The time window after a sync in which group commit waits for the acknowledged writers to submit
- * their next records. If the writers are blocking threads, the last thread to submit a record
- * writes and syncs the next group. If the writers use listeners, the window ends when all listeners
+ * A short wait between two group commits. It gives the writers whose records were just acknowledged time to submit new records and join the next group. If the writers are blocking threads, the last thread to submit a record
+ * writes and syncs the next group. If the writers use listeners, the wait ends when all listeners
  * have been called. If some writers have not submitted a record by the deadline, the background
  * committer thread writes and syncs the group. The committer polls for the deadline, so that it
  * does not have to be woken for every group.
  *
- * <p>The thread that performed the sync opens the window. Any thread may close it or read its
+ * <p>The thread that performed the sync starts the wait by opening the window. Any thread may close it or read its
  * state.
  */
 final class GroupJoinWindow {

@@ -12,8 +12,9 @@ package org.ackmark.wal.commit;
  * <p>Waiting helps if writers resubmit quickly, as they do with listeners, virtual threads or a
  * small number of platform threads. It does not help if records arrive at random times. Nor does it
  * help if waking the writers takes as long as a sync, because one group can then wake up while the
- * other group is being synced. This class therefore periodically tries the strategy that is not in
- * use, and switches to that strategy if it gives lower latency. Not thread-safe.
+ * other group is being synced.
+ *
+ * <p>Because the better choice depends on the workload, this class periodically compares the latency with and without waiting, and uses the faster strategy. Not thread-safe.
  */
 final class Linger {
   /** Rounds after a change of method before measuring starts. */

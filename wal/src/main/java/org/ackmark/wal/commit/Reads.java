@@ -90,7 +90,7 @@ final class Reads {
   long follow(long fromLsn, Level level, RecordVisitor visitor)
       throws IOException, InterruptedException {
     if (level == Level.RECEIVED) {
-      throw new IllegalArgumentException("level=" + level + ": only written records can be read");
+      throw new IllegalArgumentException("level=" + level + ": the log can be followed only at level WRITTEN or SYNCED");
     }
     progress.completions().requireMayWait("follow");
     replays.requireOutside("follow");

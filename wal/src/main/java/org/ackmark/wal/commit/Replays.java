@@ -6,8 +6,7 @@ import java.util.List;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * Tracks the log replays in progress. Segments being replayed must not be recycled, and tail
- * truncation and close must wait for replays to finish. No lock is held while a record visitor
+ * Tracks the log replays in progress. Segments being replayed must not be recycled. All replays must finish before the log is closed or its tail is truncated. No lock is held while a record visitor
  * runs, so visitors can call the log. Thread-safe.
  */
 final class Replays {
@@ -80,8 +79,7 @@ final class Replays {
       throw new IllegalStateException(
           "call="
               + call
-              + ": not allowed in a RecordVisitor, because the call waits for all replays to"
-              + " finish");
+              + " is not allowed in a RecordVisitor, because it would deadlock waiting for the visitor's own replay to finish");
     }
   }
 

@@ -8,8 +8,7 @@ import org.ackmark.wal.segment.Recovery;
 /**
  * Removes records from either end of a log, one call at a time. Thread-safe.
  *
- * <p>No thread waits for a replay while it holds the lock of this class, because the replay's
- * record visitor may need that lock. Removing the newest records first waits for running replays to
+ * <p>A replay's record visitor may itself truncate the log, which takes this object's lock. To avoid deadlock, no thread holds that lock while waiting for a replay. Removing the newest records first waits for running replays to
  * finish. Removing the oldest records does not wait for replays. Instead, segments still being read
  * are removed when the replays finish.
  */

@@ -115,7 +115,7 @@ final class FileCalls {
       long n = pwriteSome(fd, address + done, length - done, offset + done);
       if (n == 0) {
         throw new IOException(
-            "pwrite " + path + ": wrote 0 bytes, remaining bytes=" + (length - done));
+            "pwrite " + path + ": the call wrote nothing, although " + (length - done) + " bytes remained to be written");
       }
       if (n < 0 && errno(CALL_STATE.get()) != EINTR) {
         throw failure("pwrite", path, errno(CALL_STATE.get()));

@@ -143,7 +143,7 @@ public final class PosixDisk implements Disk {
 
   private LogLockedException inUse() {
     return new LogLockedException(
-        "directory=" + directory + " is in use by another log or process (its file LOCK is held)");
+        "directory=" + directory + " is in use by another log or process, which has locked the file named LOCK");
   }
 
   /**

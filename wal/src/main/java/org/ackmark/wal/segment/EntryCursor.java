@@ -12,8 +12,7 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * A buffered cursor over the entries of one log segment. {@link #next} moves from entry to entry;
- * {@link #search} checks every aligned offset. After either has returned true, the other methods
+ * A buffered cursor over the entries of one log segment. {@link #next} advances to the following entry. {@link #search} looks for a valid entry by trying every aligned file offset. After either has returned true, the other methods
  * describe the entry that was found. Not thread-safe.
  */
 public final class EntryCursor implements Closeable {

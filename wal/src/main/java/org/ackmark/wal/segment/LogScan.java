@@ -16,12 +16,9 @@ import org.ackmark.wal.io.Disk;
 /**
  * Scans a log's segments during recovery to find the valid records. The scan starts at the
  * low-water mark (the first LSN that the log keeps) and reads consecutive records up to the first
- * gap. It then searches the remaining bytes for valid entries. Each entry records the LSN up to
- * which the log was durable, and the scan takes the highest such LSN. An entry may also show that
- * the low-water mark was raised beyond the gap, which makes the gap harmless.
+ * gap. It then searches the remaining bytes for valid entries. Each entry stores the log's durable LSN at the time of writing, and the scan uses the highest value found. If an entry shows that the low-water mark was later raised beyond the gap, the missing records are no longer needed.
  *
- * <p>An unreadable record at or below the durable LSN is corruption; above that LSN it is a torn
- * tail. Not thread-safe; single use.
+ * <p>An unreadable record at or below the durable LSN means that the log is corrupt. An unreadable record above that LSN is treated as an incomplete write (a torn tail). Not thread-safe; single use.
  */
 final class LogScan {
   private final Disk disk;
@@ -266,7 +263,7 @@ final class LogScan {
           segments.get(endIndex).name(),
           endOffset,
           expectedLsn,
-          "no valid record here, though the log was durable up to lsn=" + durableLsn);
+          "the record is missing or corrupt, although the log was durable up to lsn=" + durableLsn);
     }
   }
 

@@ -20,8 +20,7 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * Recovers a log when it is opened: rejects a corrupt log, keeps the valid prefix of records, and
- * starts a new epoch. Also truncates the tail of an open log. The order of the steps is essential;
+ * Recovers a log when it is opened. Recovery rejects a corrupt log. Otherwise it keeps the valid prefix of records and starts a new segment with a higher epoch (generation) number. This class also truncates the tail of an open log. The order of the steps is essential;
  * the package documentation explains why a crash at any step loses no valid record.
  */
 public final class Recovery {
@@ -121,7 +120,7 @@ public final class Recovery {
           disk.toString(),
           0,
           options.knownDurableLsn(),
-          "the directory holds no log, though this LSN is known to have been durable");
+          "the directory holds no log, although knownDurableLsn indicates that it held durable records");
     }
     files.adopt(names);
     SegmentHeader header = new SegmentHeader(UUID.randomUUID(), 1, 0, 1, 0, 1, runAlignmentBytes);
@@ -152,7 +151,7 @@ public final class Recovery {
             name,
             0,
             0,
-            "the segment header contains number=" + header.number() + ": the file was renamed");
+            "the file was renamed: its name does not match the segment number=" + header.number() + " in its header");
       }
       return header;
     } catch (BadHeaderException e) {

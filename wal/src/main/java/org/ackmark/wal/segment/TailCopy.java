@@ -13,9 +13,7 @@ import org.ackmark.wal.format.SegmentHeader;
 import org.ackmark.wal.io.Disk;
 
 /**
- * Copies the records of nearly empty trailing segments into the new segment that is created when a
- * log is opened or truncated. The old segments can then be removed. Without this, every restart
- * would leave behind a segment with only one or two records.
+ * Prevents nearly empty log segments from accumulating. A log starts a new segment whenever it is opened or truncated, so each restart could leave behind a segment with only one or two records. This class copies the records of such segments from the end of the log into the new segment. The old segments can then be removed.
  */
 final class TailCopy {
   private final Disk disk;

@@ -6,8 +6,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * Makes the seeded random choices of which unsynced changes survive one simulated crash. The
- * survival probability is itself random per crash, so a few dozen seeds include crashes that
+ * Chooses at random, from a seed, which unsynced changes survive a simulated crash. Each crash also gets its own random survival probability, so a few dozen seeds include crashes that
  * preserve everything and crashes that preserve nothing.
  *
  * @param lastKept for {@link Strictness#PREFIX}: the sequence number of the last surviving change

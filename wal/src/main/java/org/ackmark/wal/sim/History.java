@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
 /**
- * The version history of one sector or file size on the simulated disk: the durable value, the
+ * Tracks the successive values of one item on the simulated disk, either a sector's contents or a file's size. It holds the durable value, the
  * unsynced versions (oldest first), and the value visible to readers. Guarded by the {@link Volume}
  * lock.
  */

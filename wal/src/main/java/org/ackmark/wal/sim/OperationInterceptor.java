@@ -48,7 +48,7 @@ final class OperationInterceptor {
   synchronized void crashAt(long operation, long seed) {
     if (operation <= operations) {
       throw new IllegalArgumentException(
-          "operation=" + operation + " has already started: operations=" + operations);
+          "operation=" + operation + ": a crash can be scheduled only for a future disk operation; the latest operation has number " + operations);
     }
     crashAt = operation;
     tear = new SplittableRandom(seed);

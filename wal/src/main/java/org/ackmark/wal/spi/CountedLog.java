@@ -8,8 +8,7 @@ import org.ackmark.wal.AckListener;
 import org.ackmark.wal.RecordVisitor;
 
 /**
- * Wraps a third-party log that does not implement {@link CountingLog}, to count appends and track
- * the highest appended and acknowledged record tokens. Tokens may have gaps. Thread-safe; uses
+ * Adds counters to a third-party log that does not implement {@link CountingLog}. It counts appends, and tracks the highest record ID (token) appended and the highest acknowledged. Tokens need not be consecutive. Thread-safe; uses
  * striped counters to avoid contention.
  */
 final class CountedLog implements CountingLog {

@@ -2,7 +2,7 @@ package org.ackmark.wal.store;
 
 /**
  * Estimates the age of log records from samples of (time, applied LSN), for time-based log
- * retention. When the fixed-size table is full, every second sample is dropped. Ages then become
+ * retention. When the fixed-size table is full, every other sample is dropped. Ages then become
  * less precise, but are never overstated. Not thread-safe.
  */
 public final class LogAges {

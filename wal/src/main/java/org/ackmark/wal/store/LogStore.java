@@ -100,9 +100,9 @@ public final class LogStore implements KeyValue {
           disk.toString(),
           0,
           log.appendedLsn() + 1,
-          "the log ends here, but the snapshot at lsn="
+          "the log ends before the snapshot at lsn="
               + syncedLsn
-              + " shows that records are missing");
+              + ", so log records are missing");
     }
     List<CorruptSnapshotException> refused = new ArrayList<>();
     StoreState loaded = files.newest(log.firstLsn(), refused);

@@ -21,8 +21,9 @@ import java.nio.ByteBuffer;
  *
  * <p>Each CRC32C covers every byte of the file before it except the earlier CRCs. A damaged,
  * missing or misplaced chunk is therefore detected by the next CRC, and no chunk is used before its
- * CRC has been checked. The earlier CRCs are excluded because the CRC of any data followed by its
- * own CRC is a constant, so later CRCs would not depend on that data. Entries are sorted by key and
+ * CRC has been checked. The earlier CRCs must be excluded, because data followed by its own CRC always has the same CRC. Including them would make each CRC independent of the earlier chunks.
+ *
+ * <p>Entries are sorted by key and
  * never span chunks. The header's {@code count} is the number of entries, including tombstones.
  */
 final class SnapshotFormat {

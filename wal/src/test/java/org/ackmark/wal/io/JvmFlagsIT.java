@@ -52,7 +52,7 @@ class JvmFlagsIT {
     long refusals =
         output
             .lines()
-            .filter(line -> line.contains("depend on org.ackmark:ackmark-wal-mmap"))
+            .filter(line -> line.contains("add a dependency on org.ackmark:ackmark-wal-mmap"))
             .count();
     assertEquals(2, refusals, output);
   }

@@ -14,8 +14,7 @@ import org.ackmark.wal.spi.LogProvider;
 
 /**
  * Provides Chronicle Queue as a log to benchmark, with {@code SyncMode.SYNC} and one {@code sync()}
- * per group commit. These are the means of durability that Chronicle Queue offers on a single
- * machine. Its FAQ ("Does Chronicle Queue support a synchronous mode?") recommends replication
+ * per group commit. This is how Chronicle Queue makes records durable on a single machine. Its FAQ ("Does Chronicle Queue support a synchronous mode?") recommends replication
  * instead.
  *
  * <p>When a sync fails, Chronicle Queue only logs the error ({@code

@@ -6,8 +6,7 @@ import org.ackmark.peers.RecordGroup;
 import org.ackmark.wal.RecordVisitor;
 
 /**
- * Restricts Ackmark's own log to plain write and sync, so that {@link GroupedLog} performs the
- * group commit as it does for third-party logs.
+ * An adapter that exposes only the write and sync operations of Ackmark's own log. {@link GroupedLog} then adds group commit, exactly as it does for third-party logs.
  */
 record StoredGroup(AdaptedGroup log, long records) implements GroupedLog.Store {
   @Override

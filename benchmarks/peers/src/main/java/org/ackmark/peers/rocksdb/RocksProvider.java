@@ -22,7 +22,7 @@ import org.rocksdb.RocksDBException;
  * <p>The memtable is large enough for a whole benchmark run, so no SST files are written during the
  * run. The log file is recycled, so a sync writes no metadata (wiki page "WAL Performance").
  * RocksDB's statistics are disabled because they add 5 to 10 % of overhead (wiki page
- * "Statistics"). Syncs are counted at the device instead.
+ * "Statistics"). The benchmark takes its sync count from the storage device instead.
  */
 public final class RocksProvider implements LogProvider {
   private static final String MEMTABLE = "write_buffer_size for the whole run";
