@@ -13,8 +13,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The CPU time and run-queue time of the JIT compiler threads. An instance is either a counter
- * reading, or a sum or difference of readings.
+ * The time that the JIT compiler threads spent running on a CPU and waiting for a CPU. Instances can be added and subtracted, for example to find the time spent during one measurement.
  *
  * @param runningNs CPU time
  * @param waitingNs time spent runnable but waiting for a CPU

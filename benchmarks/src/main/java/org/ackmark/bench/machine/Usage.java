@@ -4,8 +4,7 @@ import java.util.OptionalLong;
 import org.ackmark.results.Cost;
 
 /**
- * Bytes written to the device and CPU time used: either one {@link UsageCounter} reading or the
- * difference between two readings. When two instances are added or subtracted, a value that is
+ * The number of bytes written to a block device, and the CPU time used. An instance holds either the totals read by {@link UsageCounter} or their increase over an interval. When two instances are added or subtracted, a value that is
  * unknown in either instance is unknown in the result.
  *
  * @param deviceBytes bytes written to the block device

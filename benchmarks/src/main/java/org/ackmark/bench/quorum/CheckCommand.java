@@ -37,9 +37,7 @@ import picocli.CommandLine.Parameters;
     name = "check",
     description = {
       "Test whether replicated registers are linearizable.",
-      "Concurrent clients read and write keys on replicas on this disk. In the recorded history,"
-          + " each key must behave like a single atomic register. A replicated log fails over to a"
-          + " new leader several times during the test."
+      "Concurrent clients read and write keys, whose replicas are stored on this disk. The test records the operations and checks that each key behaves like a single atomic register. For a replicated log, the test also forces several leader failovers."
     },
     exitCodeList = {
       "0:linearizable, or the protocol does not guarantee linearizability",
@@ -73,10 +71,7 @@ final class CheckCommand extends AckmarkCommand {
   @Option(
       names = "--replication",
       description =
-          "Protocol (abd, lww, log, ratis, etcd), N, R, W and acknowledgement level, joined by '-'"
-              + " (default: abd-3-2-2-synced). With --processes, --namespaces or --hosts, the"
-              + " default quorum is a majority of those replicas. With --engine, the default"
-              + " protocol is that engine.")
+          "Replication to test, as PROTOCOL-N-R-W-LEVEL (default: abd-3-2-2-synced). PROTOCOL is abd, lww, log, ratis or etcd, and LEVEL is the acknowledgement level. If this option is omitted, --engine sets the protocol, --processes, --namespaces or --hosts sets N, and R and W are majorities.")
   private String replication;
 
   @Option(
@@ -106,8 +101,7 @@ final class CheckCommand extends AckmarkCommand {
   @Option(
       names = "--leader-changes",
       description =
-          "Number of leader failovers during the test, for a replicated log in this process"
-              + " (default: 10); 0 for none.")
+          "Number of leader failovers during the test (default: 10); 0 for none. Applies only to a replicated log whose replicas all run in this process.")
   private Integer leaderChanges;
 
   @Option(names = "--seed", description = "Seed for the clients' random choices.")
@@ -116,8 +110,7 @@ final class CheckCommand extends AckmarkCommand {
   @Option(
       names = "--out",
       description =
-          "Write the operation history to this file, as JSON that the Porcupine checker can also"
-              + " read.")
+          "Write the operation history to this file, as JSON that the Porcupine checker can also read.")
   private Path out;
 
   @Override
@@ -203,8 +196,7 @@ final class CheckCommand extends AckmarkCommand {
       String why =
           possible
               ? "must be 0 or more"
-              : "leader changes require a replicated log with several replicas in this process,"
-                  + " such as --replication log-3-2-2-synced";
+              : "leader changes require a replicated log with several replicas in this process, such as --replication log-3-2-2-synced";
       throw new UsageException("--leader-changes " + leaderChanges + ": " + why);
     }
     return leaderChanges;
@@ -268,7 +260,7 @@ final class CheckCommand extends AckmarkCommand {
             .orElseThrow(() -> new UsageException("--replication none: there is nothing to check"));
     if (engine.protocol().filter(named -> named != asked.protocol()).isPresent()) {
       throw new UsageException(
-          "--engine and --replication " + asked.label() + " name different protocols: use one");
+          "--engine and --replication " + asked.label() + " name different protocols: omit one of the options");
     }
     return places.placed(asked, "--replication " + label);
   }

@@ -183,7 +183,7 @@ final class RemoteNodes implements Nodes {
       } catch (TimeoutException e) {
         // the loop checks the connection again
       } catch (ExecutionException e) {
-        throw new IllegalStateException("the answer never completes exceptionally", e);
+        throw new IllegalStateException("unexpected error while waiting for a replica's reply", e);
       }
     }
   }

@@ -23,7 +23,7 @@ import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * The replica nodes of a benchmark run on several hosts. Each node reports its Ackmark version, its
+ * Represents the replica nodes of a multi-host benchmark. Each node reports its Ackmark version, its
  * current time and a description of its machine. Not thread-safe.
  *
  * @param list the nodes from the hosts file; null if all replicas run on this machine
@@ -166,8 +166,7 @@ public record ReplicaHosts(
               Severity.WARNING,
               "clock skew between hosts",
               "the clock of " + node.node() + " is " + offset + " the local clock",
-              "synchronise the clocks (chrony or ntpd); with last writer wins, writes from the host"
-                  + " whose clock is behind are lost"));
+              "synchronise the clocks (chrony or ntpd); with last writer wins, writes from the host whose clock is behind are lost"));
     }
   }
 
@@ -177,7 +176,6 @@ public record ReplicaHosts(
         Severity.WARNING,
         "replicas share one disk",
         node.node() + " and " + other + " have their files on the same device of one machine",
-        "give each replica its own disk: a shared disk overstates the cost of replication and is a"
-            + " single point of failure");
+        "give each replica its own disk: a shared disk overstates the cost of replication and is a single point of failure");
   }
 }

@@ -11,9 +11,9 @@ import java.nio.file.Path;
  *   file system → /dev/loopN → image file → /dev/fuse → this process → BlockImage
  * </pre>
  *
- * <p>Open one instance per process. Thread-safe. Only other processes may access files on these
- * devices. If a thread of this JVM took a page fault on such a file, the JVM could deadlock. The
- * faulting thread would wait for the FUSE server threads, which a JVM safepoint may have stopped.
+ * <p>Open one instance per process. Thread-safe. 
+ *
+ * <p>This JVM must not access files on these devices, because it could deadlock. A thread that takes a page fault on such a file waits for the FUSE server threads. Those threads run in the same JVM, and may be stopped at a safepoint until the faulting thread continues. Other processes can access the files safely.
  */
 public final class FuseBlockDevices implements AutoCloseable {
   private final String owner = MountOwner.self().text();

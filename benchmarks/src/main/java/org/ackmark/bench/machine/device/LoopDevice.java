@@ -12,11 +12,9 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.Mount;
 
 /**
- * A loop device (loop(4)) owned by this process. The kernel detaches the device when the process
- * exits, unless the device is still mounted.
+ * A loop device (loop(4)) owned by this process. This process keeps the device open, because the kernel detaches the device once it is neither open nor mounted. An unmounted device is therefore detached when the process exits.
  *
- * <p>The kernel detaches the device as soon as nothing has it open, so this process keeps it open.
- * As a result, the device's page cache persists between mounts. Call {@link #dropCache} after
+ * <p>Because the device stays open, its cached pages survive from one mount to the next. Call {@link #dropCache} after
  * changing the backing file.
  */
 record LoopDevice(Path path, int fd) implements AutoCloseable {
@@ -81,8 +79,7 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
         }
       }
       throw new IOException(
-          "could not attach a loop device because other processes kept claiming the free devices:"
-              + " tries="
+          "could not attach a loop device because other processes kept claiming the free devices: tries="
               + TRIES);
     } finally {
       SystemCalls.close(control);

@@ -12,8 +12,7 @@ import java.util.BitSet;
 /**
  * A RAM-backed block device, used to mount thousands of post-crash disk images quickly.
  *
- * <p>The device does not use FUSE, so it is far faster than a {@link FuseBlockDevices.Device}, and
- * its files may be accessed from this process too. The device neither records nor drops writes. Not
+ * <p>Unlike a {@link FuseBlockDevices.Device}, this device does not use FUSE. It is far faster, and this process can access files on it without the risk of a deadlock. The device neither records nor drops writes. Not
  * thread-safe.
  */
 public final class MemoryDevice implements AutoCloseable {

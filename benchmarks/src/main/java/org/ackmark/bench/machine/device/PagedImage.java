@@ -8,9 +8,9 @@ import java.util.BitSet;
  * A sparse in-memory disk image, stored as an array of pages. Pages that were never written use no
  * memory.
  *
- * <p>Copies are copy-on-write, so each post-crash image uses memory only for the pages that differ.
- * {@link FuseBlockDevices} can expose an image as a device that never loses writes, and {@link
- * MemoryDevice} can load an image as the disk contents after a crash. Thread-safe.
+ * <p>A copy shares its unmodified pages with the original, so a crash test can hold many similar images in little memory.
+ *
+ * <p>An image can back a {@link FuseBlockDevices} device, which then never loses writes. An image of a crashed disk can also be loaded into a {@link MemoryDevice}. Thread-safe.
  */
 public final class PagedImage implements BlockImage {
   /** The kernel's page, and a file system's usual block. */

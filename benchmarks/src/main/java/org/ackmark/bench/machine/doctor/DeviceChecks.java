@@ -62,7 +62,7 @@ final class DeviceChecks {
             "/sys/block/*/stat of "
                 + counting.stream().map(BlockDevice::name).collect(Collectors.joining(", ")))
         : Symptom.warning(
-            "flush counter unavailable: no proof that syncs reach the device",
+            "can't verify that syncs reach the device, because its flush counter is unavailable",
             "no field 16 in /sys/block/*/stat",
             "use Linux 5.5 or later, and avoid containers that hide the device");
   }
@@ -73,8 +73,7 @@ final class DeviceChecks {
       return Symptom.warning(
           WRITE_CACHE + ": unknown",
           "no queue/write_cache",
-          "ask the vendor whether the device has a volatile cache, and whether the cache survives a"
-              + " power loss");
+          "ask the vendor whether the device has a volatile cache, and whether the cache survives a power loss");
     }
     String evidence =
         s.disks().stream()
@@ -93,8 +92,7 @@ final class DeviceChecks {
         : Symptom.warning(
             "the kernel sends no flushes to the device because write_cache is set to write through",
             evidence,
-            "make sure that queue/write_cache was not set by hand, or that the cache survives a"
-                + " power loss");
+            "check whether queue/write_cache was set by hand; if so, make sure that the cache survives a power loss");
   }
 
   private static Symptom scheduler(ExaminedMachine s) {

@@ -90,8 +90,7 @@ final class MachineChecks {
         .map(on ->
             on.equals(true)
                 ? Symptom.note(
-                    "turbo boost is on: the CPU frequency varies with temperature and the load on"
-                        + " other cores",
+                    "turbo boost is on: the CPU frequency varies with temperature and the load on other cores",
                     "intel_pstate/no_turbo or cpufreq/boost",
                     "disable turbo boost to detect differences of a few per cent")
                 : Symptom.fine("turbo boost is off", "intel_pstate/no_turbo or cpufreq/boost"))
@@ -109,7 +108,7 @@ final class MachineChecks {
         : Symptom.warning(
             "the hypervisor gives CPU time to other virtual machines",
             evidence,
-            "use a dedicated machine, or repeat the measurement more often");
+            "use a dedicated machine, or increase the number of repetitions");
   }
 
   private static Symptom stalls(ExaminedMachine s) {
@@ -122,8 +121,7 @@ final class MachineChecks {
         ? Symptom.warning(
             "the machine stalls under load, which can dominate p99 commit latency",
             evidence,
-            "check for a CPU quota on the container or host; syncing less often may avoid"
-                + " throttling")
+            "check for a CPU quota on the container or host; syncing less often may avoid throttling")
         : Symptom.fine("the machine does not stall under load", evidence);
   }
 
@@ -133,7 +131,7 @@ final class MachineChecks {
       case "none" -> Symptom.fine("not a virtual machine", "no hypervisor flag in /proc/cpuinfo");
       case String hypervisor ->
           Symptom.note(
-              "a virtual machine: whether a flush is durable depends on the hypervisor",
+              "this is a virtual machine: whether a flush is durable depends on the hypervisor",
               hypervisor,
               "ask the provider whether flushes reach stable storage");
     };

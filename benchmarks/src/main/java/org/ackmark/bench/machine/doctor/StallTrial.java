@@ -9,9 +9,7 @@ import org.ackmark.bench.machine.limit.MachineWatch;
 import org.ackmark.wal.io.Joining;
 
 /**
- * Tests whether the machine stalls while it uses the CPU and issues syncs as a busy write-ahead log
- * would. The load is necessary because a host that enforces a CPU quota throttles a virtual machine
- * or container only while that guest is busy.
+ * Tests whether the machine stalls under load. The test imitates a busy write-ahead log by using the CPU and issuing syncs. An idle test would miss the stalls caused by a CPU quota, because a virtual machine or container is throttled only while it is busy.
  */
 final class StallTrial {
   /** A large machine may have other work, which the trial must leave room for. */

@@ -6,8 +6,7 @@ import java.util.Map;
 
 /**
  * Detects process pauses by sleeping repeatedly and measuring how late each wake-up is (G. Tene,
- * jHiccup). Garbage collection and scheduler counters identify the cause. A pause may be missed if
- * it affects only a CPU that the measuring thread is not running on. Not thread-safe.
+ * jHiccup). Garbage collection and scheduler counters identify the cause. The meter runs on one CPU at a time, so it may miss a pause that affects only other CPUs. Not thread-safe.
  */
 final class PauseMeter {
   /** Shorter delays are normal scheduling. */

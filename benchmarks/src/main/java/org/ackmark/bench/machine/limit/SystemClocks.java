@@ -11,10 +11,7 @@ import java.util.function.LongSupplier;
 import org.ackmark.bench.machine.LostCpu;
 
 /**
- * Supplies {@link PauseMeter} with the real clock and the garbage collection, run-queue and
- * throttling counters. Only the creating thread may use an instance. The meter takes readings after
- * each of its short sleeps. These readings allocate no memory, so they trigger no garbage
- * collections.
+ * Provides the readings that {@link PauseMeter} needs to detect and explain process pauses. These are the current time and the time lost to garbage collection, waiting for a CPU and CPU throttling. The meter's frequent readings allocate no memory, so they trigger no garbage collections themselves. Only the thread that created an instance may use it.
  */
 final class SystemClocks implements PauseMeter.Clocks, AutoCloseable {
   /** Time on a CPU, time in the run queue, slices: Documentation/scheduler/sched-stats.rst. */

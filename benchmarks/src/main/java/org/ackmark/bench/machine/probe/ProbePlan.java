@@ -5,8 +5,7 @@ import java.util.List;
 import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
 
 /**
- * Specifies which configurations the disk probe measures, and for how long. Each configuration gets
- * one time slice per round. Every second round runs in reverse order, so that a gradual change in
+ * Specifies which configurations the disk probe measures, and for how long. The probe runs in rounds, and each round measures every configuration for a short period (a slice). Every second round runs in reverse order, so that a gradual change in
  * disk speed favours no I/O method.
  *
  * @param fileBytes length of the zero-filled file that is overwritten cyclically
@@ -33,7 +32,7 @@ public record ProbePlan(
     for (Setting setting : settings) {
       if (setting.sizeBytes() > Math.min(fileBytes, sliceBytes)) {
         throw new IllegalArgumentException(
-            "sizeBytes=" + setting.sizeBytes() + " exceeds fileBytes or sliceBytes");
+            "the write size must not exceed fileBytes or sliceBytes: sizeBytes=" + setting.sizeBytes());
       }
     }
   }

@@ -1,7 +1,7 @@
 package org.ackmark.bench.machine.probe;
 
 /**
- * The number of writes completed in one time slice of the disk probe, and the elapsed time. The
+ * The result of one short measurement period of the disk probe: the number of completed writes and the elapsed time. The
  * writes may be sequential or concurrent.
  */
 public record Slice(long operations, long elapsedNs) {

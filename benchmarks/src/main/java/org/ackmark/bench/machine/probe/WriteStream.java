@@ -38,7 +38,7 @@ public record WriteStream(
   public WriteStream {
     if (!(stepsPerSecond > 0) || usualBytes < 0 || fourthBytes < 0 || writes < 1 || threads < 1) {
       throw new IllegalArgumentException(
-          "stepsPerSecond=%s usualBytes=%s fourthBytes=%s writes=%s threads=%s"
+          "a write stream needs a positive rate, non-negative sizes, and at least one write and one thread: stepsPerSecond=%s usualBytes=%s fourthBytes=%s writes=%s threads=%s"
               .formatted(stepsPerSecond, usualBytes, fourthBytes, writes, threads));
     }
   }

@@ -6,7 +6,7 @@
  *   Probe ── ProbePlan ── Setting (ProbeMethod × size × depth)
  *      ├──── PointRun ── WriteLoop ── LogFile (the log's own system calls)
  *      └──── SustainedProbe ── ProbeSeries (repeats the probe for a given time)
- *   Floor     measures one Setting in time slices, which can alternate with a log benchmark
+ *   Floor     measures one Setting in short periods, which can alternate with a log benchmark
  *   MixedProbe ── WriteStream ── StreamWriter (several files at once, paced or at full speed)
  * </pre>
  *

@@ -4,10 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Converts paths to and from their form in kernel trace events. That form has one character per
- * byte, replaces control characters with dots, and ends a truncated path with three dots. The
- * kernel treats the bytes as Latin-1, so it mistakes some bytes of UTF-8 sequences for control
- * characters and replaces them too.
+ * Converts paths to and from their form in kernel trace events. In an event, each byte of a path appears as one Latin-1 character, and a truncated path ends with three dots. The kernel replaces control characters with dots. Some bytes of multi-byte UTF-8 characters are control characters in Latin-1, so they also become dots.
  */
 final class KernelPaths {
   /** The longest path that the kernel copies whole. */

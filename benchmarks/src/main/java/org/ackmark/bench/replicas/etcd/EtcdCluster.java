@@ -89,7 +89,7 @@ public final class EtcdCluster implements AutoCloseable {
       found = member.metrics().leads() ? member : found;
     }
     if (found == null) {
-      throw new IOException("no member is the leader");
+      throw new IOException("the etcd cluster has no leader");
     }
     return found;
   }

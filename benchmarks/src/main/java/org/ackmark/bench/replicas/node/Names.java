@@ -14,7 +14,7 @@ public final class Names {
   public static NodeId node(int number) {
     if (number < 0 || number >= NAMES.size()) {
       throw new IllegalArgumentException(
-          "number=" + number + ", must be from 0 to " + (NAMES.size() - 1));
+          "the replica number must be from 0 to " + (NAMES.size() - 1) + ": number=" + number);
     }
     return new NodeId(number, NAMES.get(number));
   }

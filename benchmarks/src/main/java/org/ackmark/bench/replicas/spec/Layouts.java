@@ -36,7 +36,7 @@ public final class Layouts {
     List<String> possible = zones.emulated() ? zones.names() : zones.names().subList(0, 1);
     if (leader.isPresent() && !possible.contains(leader.get())) {
       throw new IllegalArgumentException(
-          "its leader in the measuring process, in zone '%s'; for a leader in zone '%s', run this command in that zone"
+          "a leader in the wrong zone: the leader always runs on this machine, which is in zone '%s'; run this command on a machine in zone '%s'"
               .formatted(possible.getFirst(), leader.get()));
     }
     this.places = leader.map(List::of).orElse(possible);

@@ -18,7 +18,7 @@ import org.ackmark.wal.Variant;
 
 /**
  * The replication settings of a measured log or store: protocol, quorum, placement, network
- * conditions and injected fault. Results depend on these settings and on the replicas' log variant.
+ * conditions and injected fault. The type of log that each replica uses (the log variant) also affects the results, but is specified separately.
  * Immutable.
  *
  * @param quorum the replica count N, the read quorum R, the write quorum W, and whether a replica
@@ -62,22 +62,22 @@ public record Replication(
     }
     if (link.bandwidthBytesPerSecond() > 0 && placement != Placement.NAMESPACES) {
       throw new IllegalArgumentException(
-          "a bandwidth limit, which requires placement namespaces, not " + placement.label());
+          "a bandwidth limit, which requires placement 'namespaces', not '" + placement.label() + "'");
     }
     boolean own = placement == Placement.PROCESSES || placement == Placement.NAMESPACES;
     if (fault != Fault.NONE && !(own && quorum.n() > 1)) {
       throw new IllegalArgumentException(
-          "fault '%s', which requires several replicas in processes or namespaces"
+          "fault '%s', which requires at least 2 replicas in separate processes or namespaces"
               .formatted(fault.label()));
     }
     if (hedge != null && !canHedge(protocol, quorum)) {
       throw new IllegalArgumentException(
-          "hedging with protocol '%s' r=%s n=%s: hedging requires protocol abd or lww, and R less than N"
+          "protocol '%s' with r=%s n=%s, but hedged reads require protocol abd or lww with r < n"
               .formatted(protocol.label(), quorum.r(), quorum.n()));
     }
     if (link.emulated() && placement == Placement.ONE_PROCESS) {
       throw new IllegalArgumentException(
-          "delay or loss, but replicas in one process have no network links");
+          "network delay or message loss, but replicas in one process have no network links");
     }
     if ((protocol == Protocol.RATIS) != (ratis != null)) {
       throw new IllegalArgumentException("ratis=" + ratis + " with protocol=" + protocol);
@@ -97,7 +97,7 @@ public record Replication(
     Numbers majority = Numbers.majority(quorum.n());
     if (!quorum.equals(majority.at(Level.SYNCED))) {
       throw new IllegalArgumentException(
-          "r=%s w=%s level=%s, but with n=%s protocol 'etcd' always syncs on a majority: %s/%s/%s"
+          "r=%s w=%s level=%s, but etcd always syncs on a majority: for n=%s, use level 'synced' and quorum %s/%s/%s"
               .formatted(
                   quorum.r(),
                   quorum.w(),
@@ -114,7 +114,7 @@ public record Replication(
     }
     if (link.emulated() || fault != Fault.NONE) {
       throw new IllegalArgumentException(
-          "delay, loss or a fault, which protocol 'etcd' does not support");
+          "network delay, message loss or an injected fault, which protocol 'etcd' does not support");
     }
   }
 
@@ -148,7 +148,7 @@ public record Replication(
     }
     if (quorum.level() != sync.level()) {
       throw new IllegalArgumentException(
-          "level '%s', but sync '%s' acknowledges at '%s'"
+          "level '%s', but Ratis sync mode '%s' acknowledges writes at level '%s'"
               .formatted(Label.of(quorum.level()), Label.of(sync), Label.of(sync.level())));
     }
   }
@@ -162,7 +162,7 @@ public record Replication(
     }
     if (link.delayNs() > 0 || link.bandwidthBytesPerSecond() > 0 || fault != Fault.NONE) {
       throw new IllegalArgumentException(
-          "zones, which define their own links and failures: remove delay, bandwidth and fault");
+          "zones together with a delay, bandwidth or fault setting: remove that setting, because zones define their own network links and failures");
     }
     boolean emulated = link.layout().emulated();
     if (placement == Placement.ONE_PROCESS || emulated == (placement == Placement.HOSTS)) {
@@ -260,9 +260,7 @@ public record Replication(
       throw new IllegalArgumentException(
           "is "
               + label
-              + ", must be like log-3-2-2-synced: protocol, N, R, W, level; or, with a placement,"
-              + " log-3-2-2-synced-processes; or, with a Ratis sync mode,"
-              + " ratis-3-2-2-synced-forced");
+              + ", must be like log-3-2-2-synced (PROTOCOL-N-R-W-LEVEL); you can append a placement (log-3-2-2-synced-processes) or a Ratis sync mode (ratis-3-2-2-synced-forced)");
     }
     Protocol protocol = constant(Protocol.values(), matcher.group(1));
     Level level = constant(Level.values(), matcher.group(5));
@@ -292,7 +290,7 @@ public record Replication(
         .findFirst()
         .orElseThrow(() ->
             new IllegalArgumentException(
-                "replication has '%s', must be one of %s"
+                "replication label has the unknown part '%s'; expected one of %s"
                     .formatted(label, List.of(constants).toString().toLowerCase(Locale.ROOT))));
   }
 

@@ -56,7 +56,7 @@ final class ZonesReader {
             || name.codePointCount(0, name.length()) > MAX_NAME_LENGTH
             || name.codePoints().anyMatch(Character::isISOControl)) {
           throw new IllegalArgumentException(
-              "must name a zone in one line of 1 to " + MAX_NAME_LENGTH + " characters");
+              "must be a zone name of 1 to " + MAX_NAME_LENGTH + " characters on a single line");
         }
         return name;
       };
@@ -199,7 +199,7 @@ final class ZonesReader {
     if (route.jitterNs() > route.roundTripNs()) {
       throw new UsageException(
           link.node(JITTER).isPresent() ? link.placeOf(JITTER) : link.place(),
-          "'jitter' is %s, but can be at most the round trip, %s"
+          "'jitter' is %s, but must not exceed the round-trip time of %s"
               .formatted(Quantity.ofNs(route.jitterNs()), Quantity.ofNs(route.roundTripNs())));
     }
     return route;

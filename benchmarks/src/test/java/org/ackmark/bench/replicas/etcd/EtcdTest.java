@@ -53,8 +53,8 @@ class EtcdTest {
 
   @ParameterizedTest
   @CsvSource({
-    "quorum=3/1/3, always syncs on a majority: 3/2/2",
-    "level=written, always syncs on a majority: 3/2/2",
+    "quorum=3/1/3, 'always syncs on a majority: for n=3, use level ''synced'' and quorum 3/2/2'",
+    "level=written, 'always syncs on a majority: for n=3, use level ''synced'' and quorum 3/2/2'",
     "placement=one-process, --processes 3",
     "delay=1ms, which protocol 'etcd' does not support",
     "fault=down, which protocol 'etcd' does not support"
