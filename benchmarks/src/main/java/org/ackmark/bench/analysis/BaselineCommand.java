@@ -54,8 +54,7 @@ final class BaselineCommand extends CommandGroup {
         names = "--name",
         defaultValue = MAIN,
         description =
-            "Name of the baseline, such as a release, if a machine has several (default:"
-                + " ${DEFAULT-VALUE}).")
+            "Name of the baseline, such as a release number; a machine can have several baselines (default: ${DEFAULT-VALUE}).")
     private String name;
 
     @Override

@@ -45,8 +45,7 @@ import picocli.CommandLine.Parameters;
       "            list, so a file without entries is left out, with a message.",
       "  otava     CSV for Apache Otava, a row per run",
       "",
-      "Measurements are left out if they failed, were skipped, were disturbed or fell short of"
-          + " their target rate. Their number is printed on standard error.",
+      "Measurements are left out if they failed, were skipped, suffered outside interference or fell short of their target rate. Their number is printed on standard error.",
       "",
       "Example: ackmark export results/runs/nightly --format benchfmt --out quick.txt",
       "         ackmark export runs/* --format otava --arm base --out history.csv"
@@ -82,8 +81,7 @@ final class ExportCommand extends AckmarkCommand {
   @Option(
       names = "--include-doubtful",
       description =
-          "Also export measurements that were disturbed or fell short of their target rate. The"
-              + " export formats can't flag them as unreliable.")
+          "Also export measurements that suffered outside interference or fell short of their target rate. The export formats can't flag them as unreliable.")
   private boolean includeUnreliable;
 
   @Override
@@ -96,7 +94,7 @@ final class ExportCommand extends AckmarkCommand {
     boolean folder = writesFolder();
     List<ExportedRun> exported = runs.stream().flatMap(run -> read(run).stream()).toList();
     if (exported.isEmpty()) {
-      terminal.error("nothing to export: the runs have no usable observation");
+      terminal.error("nothing to export: the runs have no usable measurement");
       return ExitCode.INCONCLUSIVE;
     }
     if (differ(exported.stream().map(run -> run.run().methodVersion()))) {
@@ -208,7 +206,7 @@ final class ExportCommand extends AckmarkCommand {
         terminal.err().println("Written: " + file);
       } else {
         remove(file);
-        terminal.note("not written: " + file + ", as " + document.lacking() + ".");
+        terminal.note("not written: " + file + ", because " + document.lacking() + ".");
       }
     }
   }

@@ -24,17 +24,15 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "history",
     description = "List the runs in a directory by date, and show where a metric changed.",
-    exitCodeList = {"0:shown, with or without changes", "3:no series has enough runs"},
+    exitCodeList = {"0:shown, with or without changes", "3:too few comparable runs"},
     footer = {
       "",
       "Example: ackmark history",
       "         ackmark history nightly/ --variant group --metric p99Ns --min-change 5",
       "",
-      "Runs of different machines, methods or profiles form separate series. A change is detected"
-          + " only after several more runs; to check a single run, use ackmark compare.",
+      "Runs of different machines, methods or profiles form separate series. A change is detected only after several more runs; to check a single run, use ackmark compare.",
       "",
-      "Annotations are a JSON list: [{\"date\": \"2026-01-31\", \"text\": \"kernel 6.19\"}]. To"
-          + " limit an entry to one log variant, add a \"variant\" field."
+      "Annotations are a JSON list: [{\"date\": \"2026-01-31\", \"text\": \"kernel 6.19\"}]. To limit an entry to one log variant, add a \"variant\" field."
     })
 final class HistoryCommand extends ResultCommand {
 
@@ -50,8 +48,7 @@ final class HistoryCommand extends ResultCommand {
   @Option(
       names = "--metric",
       description =
-          "Show this metric, such as p99Ns (default: the primary metric that the profile declares"
-              + " for the variant).")
+          "Show this metric, such as p99Ns (default: the primary metric that the profile declares for the variant).")
   private Metric metric;
 
   @Option(
@@ -59,15 +56,13 @@ final class HistoryCommand extends ResultCommand {
       paramLabel = "PERCENT",
       defaultValue = "0",
       description =
-          "Ignore changes up to this percentage (default: ${DEFAULT-VALUE}, which shows all"
-              + " changes).")
+          "Ignore changes up to this percentage (default: ${DEFAULT-VALUE}, which shows all changes).")
   private String minChange;
 
   @Option(
       names = "--annotations",
       description =
-          "Show the notes in this file beside the runs (default: annotations.json in DIR, if it"
-              + " exists).")
+          "Show the notes in this file beside the runs (default: annotations.json in DIR, if it exists).")
   private Path annotations;
 
   @Override

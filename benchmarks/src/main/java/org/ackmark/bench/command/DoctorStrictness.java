@@ -14,7 +14,7 @@ public final class DoctorStrictness {
 
   @Option(
       names = "--allow-busy",
-      description = "Measure even if other processes use the disk, with a warning.")
+      description = "If other processes use the disk, print a warning and measure anyway.")
   public boolean allowBusy;
 
   /** Also sets each option that is set in {@code others}. */

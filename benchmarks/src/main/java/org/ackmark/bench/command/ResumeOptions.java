@@ -21,7 +21,7 @@ import picocli.CommandLine.ParseResult;
  * its value.
  *
  * <p>Private details, such as the home directory, are redacted when a run's command line is saved.
- * The values that contained them are therefore taken from the new command line.
+ * A redacted value can't be restored, so the resumed run takes that value from the new command line.
  */
 record ResumeOptions(Run run, Path results, ParseResult stored, List<String> words) {
   /** Options that are checked elsewhere, or below. */
@@ -132,7 +132,7 @@ record ResumeOptions(Run run, Path results, ParseResult stored, List<String> wor
       boolean there = words.stream().anyMatch(w -> w.equals(value) || w.endsWith("=" + value));
       if (there && HIDDEN.matcher(value).find()) {
         throw new UsageException(
-            "run %s was started with %s %s, which is stored partly redacted; specify the option again"
+            "run %s was started with %s %s, but private parts of that value were not saved; specify the option again"
                 .formatted(run.id(), option.longestName(), value));
       }
     }

@@ -27,9 +27,7 @@ public final class ThirdPartyLogOptions {
   @Option(
       names = "--log",
       description =
-          "Also use the third-party log with this LogProvider name: your own, or one from the peers"
-              + " profile; repeatable (default: all logs in --log-path and the plugins"
-              + " directories).")
+          "Also use the third-party log with this LogProvider name. The log can be your own or come from the profile 'peers'; repeatable (default: all logs in --log-path and the plugins directories).")
   private List<String> names = new ArrayList<>();
 
   @Option(

@@ -24,8 +24,7 @@ import org.ackmark.wal.io.FileMethod;
 
 /**
  * Converts the result of a load test at one target rate to an {@link Observation}, the form in
- * which measurements are saved. The observation's field for the number of writers holds the maximum
- * number of records in flight. Immutable.
+ * which measurements are saved. The limit on records in flight is saved as the number of writers. Immutable.
  *
  * @param subject the log under test, with its effective options
  * @param capacityPerSecond the maximum throughput of the log; 0 if it was not measured

@@ -7,9 +7,7 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Observation;
 
 /**
- * Supplies the saved measurements of an interrupted load test, in their original order, so that the
- * resumed test does not have to repeat them. If the resumed test requests a log or rate that does
- * not match the next saved measurement, none of the remaining measurements is reused. Not
+ * Lets a resumed load test reuse the measurements that were saved before it was interrupted. The measurements are returned in their original order. Reuse ends permanently as soon as the next saved measurement does not match the requested log and rate. Not
  * thread-safe.
  */
 final class PastTrials {

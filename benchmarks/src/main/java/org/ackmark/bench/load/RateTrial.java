@@ -10,8 +10,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 
 /**
- * The result of a load test at one target rate. All values are derived from the measurement as it
- * is saved in the result files, so a resumed run sees the same data as the original run. Immutable.
+ * The result of a load test at one target rate. It uses only data that is saved in the result files, so a resumed run can reconstruct the same result. Immutable.
  *
  * @param disturbed whether conditions were unusual during the measurement
  */

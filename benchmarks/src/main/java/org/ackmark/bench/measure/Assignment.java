@@ -14,8 +14,7 @@ import org.ackmark.wal.WalOptions;
  * The parameters that are passed to a benchmark JVM for one measurement: the log, its writers, and
  * the number of bytes after which an iteration ends. Immutable.
  *
- * <p>Earlier releases of Ackmark read this record as JSON when they are compared with this build,
- * and they reject unknown fields. New settings must therefore be added to {@link TrialRules}
+ * <p>When this build is compared with an earlier release of Ackmark, it sends this record to that release as JSON. Earlier releases reject unknown fields. New settings must therefore be added to {@link TrialRules}
  * instead.
  *
  * @param label name of the variant in results

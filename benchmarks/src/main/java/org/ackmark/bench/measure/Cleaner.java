@@ -13,13 +13,11 @@ import org.ackmark.wal.WalOptions;
 
 /**
  * Truncates the start of a log during a benchmark, so that its segment files are recycled. Each
- * truncation costs a sync, so the log is truncated only after every second segment has been filled.
+ * truncation costs a sync, so the log is truncated only once for every two segments written.
  * Thread-safe.
  *
  * <p>If the log variant never syncs by itself, this class syncs it before each truncation, as an
- * application would have to do. The writers of such a log block when all segments are full, just as
- * they would when the page cache is full. The measured throughput is therefore a rate that the
- * device can sustain.
+ * application would have to do. When all segments of such a log are full, its writers wait for that sync, just as they would wait if the page cache were full. The writers can't outrun the device, so the measured throughput is sustainable.
  */
 final class Cleaner implements AutoCloseable {
   private static final long POLL_INTERVAL_NS = 10_000_000;

@@ -5,9 +5,7 @@ import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.machine.UsageCounter;
 
 /**
- * Measures the CPU overhead of a benchmark client. This process is the client, and has started the
- * servers under test. The result is the client's share of the CPU time that the client and the
- * servers use together. Immutable.
+ * Measures the CPU overhead of the client in a client-server benchmark. The client is this process, and the servers are processes that it started. The overhead is the client's CPU time divided by the total CPU time of client and servers. Immutable.
  *
  * @param own the usage counter for this process alone
  * @param all the usage counter for this process and the servers together

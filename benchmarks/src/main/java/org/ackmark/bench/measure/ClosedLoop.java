@@ -14,7 +14,7 @@ public record ClosedLoop(ThreadKind threads, int writers, String work) implement
   public ClosedLoop {
     if (threads != ThreadKind.PLATFORM && threads != ThreadKind.VIRTUAL && !work.equals(COMMIT)) {
       throw new IllegalArgumentException(
-          "work=%s with threadKind=%s, which only commits; use threadKind=virtual"
+          "work=%s, but threadKind=%s supports only commits; use threadKind=virtual"
               .formatted(work, threads.label()));
     }
   }

@@ -5,8 +5,9 @@ import org.ackmark.bench.machine.CompilerTime;
 
 /**
  * Warms up a benchmark by running its workload in short rounds until JIT compilation has finished.
- * The JVM deoptimises compiled code the first time that the writers stop and restart, and using
- * several rounds makes this happen before the measurement. The warm-up waits for an idle compiler
+ * The writer threads stop and restart between rounds. This is deliberate: their first restart makes the JVM discard compiled code, which must not happen during the measurement.
+ *
+ * <p>The warm-up waits for an idle compiler
  * rather than for stable throughput, because disk throughput never stabilises. Not thread-safe.
  */
 final class WarmUpRounds {

@@ -13,10 +13,7 @@ import org.ackmark.bench.subject.Logs;
 /**
  * Opens the log under test and runs it until its code is JIT-compiled. Not thread-safe; single use.
  *
- * <p>The first time that a JVM runs a given kind of workload, the compiler needs many commits. An
- * automatic warm-up makes these commits in small batches and, if possible, on a temporary in-memory
- * log ({@link ScratchLog}). It then runs the real workload on the real log until the compiler is
- * idle.
+ * <p>An automatic warm-up has two phases. The first phase is needed only when a JVM has not yet run this kind of workload. It makes many commits in small batches to trigger compilation, using a temporary in-memory log ({@link ScratchLog}) if possible. The second phase runs the real workload on the log on disk until the compiler is idle.
  *
  * <p>The first phase alternates between the in-memory log and the log on disk. Otherwise the JVM
  * would deoptimise the compiled code the first time that it waits for the disk, and would recompile

@@ -132,7 +132,7 @@ public record Slo(List<Term> terms) {
     Matcher matcher = TERM.matcher(text.replaceAll("\\h", " ").replace("\u2264", "<="));
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
-          "must be bounds such as p99<2ms, separated by commas, not '" + text.strip() + "'");
+          "must be a comma-separated list of limits such as p99<2ms, not '" + text.strip() + "'");
     }
     String name = matcher.group(1);
     Statistic statistic = Statistic.labelled(name).orElseThrow(() -> unknown(name));
@@ -156,10 +156,10 @@ public record Slo(List<Term> terms) {
       }
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "has a bound of " + statistic.label() + " that " + e.getMessage(), e);
+          "has an invalid " + statistic.label() + " limit: the value " + e.getMessage(), e);
     }
     throw new IllegalArgumentException(
-        "has a bound of " + statistic.label() + " that must not be 0");
+        "has an invalid " + statistic.label() + " limit: the value must not be 0");
   }
 
   public Outcome outcome(Latency response) {

@@ -32,8 +32,7 @@ final class Axes {
           place,
           String.format(
               Locale.ROOT,
-              "the profile has %,d parameter combinations, which with blocks=%d give %,d"
-                  + " observations; the maximum is %,d, so shorten a list",
+              "the profile has %,d parameter combinations and blocks=%d, so it needs %,d measurements; the maximum is %,d, so list fewer parameter values",
               points,
               blocks,
               observations,

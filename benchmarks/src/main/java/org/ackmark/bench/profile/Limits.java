@@ -4,10 +4,7 @@ import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.subject.LogSpec;
 
 /**
- * Limits the duration of one measurement and the number of bytes that it writes. The warm-up has
- * separate limits. Each of the two phases ends when its time is up, or when the bytes written by
- * the log or by the device reach the limit. For logs that may write their data twice, the device's
- * limit is multiplied by {@link org.ackmark.bench.subject.LogFiles#deviceFactor}. Immutable.
+ * The time limits and byte limits for one measurement and for its warm-up. Each phase has its own limits, and ends as soon as one is reached. Written bytes are counted both at the log and at the device, and either count can end the phase. Some logs may write their data twice, so their byte limit at the device is multiplied by {@link org.ackmark.bench.subject.LogFiles#deviceFactor}. Immutable.
  *
  * @param bytes the maximum number of bytes that each replica may write during the measurement
  * @param warmUp how long the log runs before it is measured

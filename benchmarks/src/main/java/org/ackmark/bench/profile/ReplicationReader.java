@@ -111,7 +111,7 @@ record ReplicationReader(Fields fields) {
     return text -> {
       if (text.equals(Protocol.RATIS.label()) && !benchmark.protocols().contains(Protocol.RATIS)) {
         throw new IllegalArgumentException(
-            "can't be 'ratis' under benchmark '%s': only Ratis itself appends to its log; use"
+            "can't be 'ratis' for benchmark '%s', because Ratis can be measured only as a key-value store; use"
                     .formatted(benchmark.label())
                 + " store-put, store-get or store-mix");
       }

@@ -22,9 +22,11 @@ import org.ackmark.results.Arm;
 import org.ackmark.results.Run;
 
 /**
- * Manages the worker JVMs of a benchmark run. Each build of Ackmark that the run compares has its
- * own worker, from which JMH forks the JVMs that measure that build. A separate pool holds the JVMs
- * that are reused for several measurements.
+ * Manages the worker JVMs of a benchmark run. A worker is a child process that runs JMH.
+ *
+ * <p>Each Ackmark build under test has its own worker, which forks a new JVM for every measurement.
+ *
+ * <p>Measurements that may reuse a JVM ({@link JvmReuse}) need no fork. They run directly in workers from a separate pool.
  */
 final class ArmHosts implements AutoCloseable {
   private final Map<String, ArmHost> hosts = new HashMap<>(); // by arm; null for the only one

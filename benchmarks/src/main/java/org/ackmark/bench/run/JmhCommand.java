@@ -29,6 +29,6 @@ public final class JmhCommand implements Runnable {
 
   @Override
   public void run() {
-    throw new IllegalStateException("arguments are passed to JMH before they are parsed");
+    throw new IllegalStateException("this method must not be called: the entry point runs ackmark jmh through JmhCommand.pass");
   }
 }

@@ -14,7 +14,7 @@ import org.ackmark.results.answer.Finalists;
  *
  * <p>The measurements of one round must be taken close together, but a run may be resumed hours
  * later. An interrupted round is therefore repeated in full, under a new number. The results from
- * the interrupted round are kept, but are marked as disturbed.
+ * the interrupted round are kept, but are marked as unreliable ("disturbed").
  *
  * @param past the measurements that were taken before the run was resumed
  * @param blocks the measurements still to be taken, grouped by round and in execution order

@@ -78,28 +78,21 @@ public class RunCommand extends RecordingCommand {
       arity = "0..1",
       paramLabel = "PROFILE",
       description =
-          "Profile to run: smoke, quick, gate, peers (third-party logs), quorum, quorum-peers"
-              + " (compared with Apache Ratis and etcd), quorum-ratis, quorum-faults,"
-              + " quorum-hedging, quorum-zones, standard, full, quorum-full, or a YAML file"
-              + " (default: quick; quorum for ackmark quorum run; quorum-ratis with --engine).")
+          "Profile to run: smoke, quick, gate, peers (third-party logs), quorum, quorum-peers (compared with Apache Ratis and etcd), quorum-ratis, quorum-faults, quorum-hedging, quorum-zones, standard, full, quorum-full, or a YAML file (default: quick; quorum for ackmark quorum run; quorum-ratis with --engine).")
   private String profile;
 
   @Option(
       names = "--against",
       paramLabel = "JAR|REF",
       description =
-          "Also measure another build, alternating with this one. Specify an ackmark.jar, or a Git"
-              + " commit, tag or branch. The other build is measured twice, to estimate measurement"
-              + " noise.")
+          "Also measure another build, alternating with this one. Specify an ackmark.jar, or a Git commit, tag or branch. The other build is measured twice, to estimate measurement noise.")
   private String against;
 
   @Option(
       names = "--handicap",
       paramLabel = "NAME:HANDICAP",
       description =
-          "Also measure a deliberately slowed copy of this build, to test whether the comparison"
-              + " detects the slowdown: slow:syncDelay=40us spins after each sync,"
-              + " slow:appendCopy=4KiB copies an extra 4KiB per record; repeatable.")
+          "Also measure a deliberately slowed copy of this build, to test whether the comparison detects the slowdown. For example, slow:syncDelay=40us busy-waits after each sync, and slow:appendCopy=4KiB copies an extra 4KiB per record; repeatable.")
   private List<String> handicaps = new ArrayList<>();
 
   @Option(
@@ -109,7 +102,7 @@ public class RunCommand extends RecordingCommand {
 
   @Option(
       names = "--list",
-      description = "With --dry-run, list every observation, however many there are.")
+      description = "With --dry-run, list all planned measurements, however many there are.")
   private boolean list;
 
   /** How the blocks ended, and the open load that follows them; empty if there is none. */
@@ -201,14 +194,14 @@ public class RunCommand extends RecordingCommand {
       showOtherLogs(plan, rivals);
       print(StoreComparison.of(observations).render(terminal.style()));
       if (race && !verbose) {
-        notes().println("The report and --verbose show every log under every load.");
+        notes().println("For the results of all logs and workloads, see the report or use --verbose.");
       }
       print(answers.render(terminal.style()));
     } else {
       print(WorkingVariants.render(observations, terminal.style()));
     }
     if (Files.isDirectory(results.resolve(PowerCuts.FAILED))) {
-      notes().println("For ackmark crash --replay: " + results.resolve(PowerCuts.FAILED) + "/*");
+      notes().println("Replay the failed crash states with ackmark crash --replay: " + results.resolve(PowerCuts.FAILED) + "/*");
     }
     printWhere(results, status, isFile(profile) ? NAME + " " + profile : NAME);
     if (!observations.isEmpty()) {
@@ -259,8 +252,7 @@ public class RunCommand extends RecordingCommand {
     RunCommand stopped = stopped(RunCommand.class);
     if (LoadPlan.isLoad(resumedRun())) {
       throw new UsageException(
-          "the open-loop phase of a comparison with third-party logs can't be resumed; repeat the"
-              + " whole run");
+          "this run can't be resumed, because it is the load test that follows a comparison with third-party logs; repeat the whole comparison");
     }
     stopped.profile = profile == null ? stopped.profile : profile;
     stopped.doctor.add(doctor);

@@ -87,7 +87,7 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
 
     if (profile.points().isEmpty()) {
       throw new UsageException(
-          "profile '" + profile.name() + "' leaves nothing to run with these variants");
+          "profile '" + profile.name() + "' has no workload for the selected variants");
     }
     profile
         .points()
@@ -137,8 +137,7 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
         .forEach(why -> notes.add("skipped: " + why));
     if (profile.openLoadPercent() > 0 && rivals().isEmpty()) {
       notes.add(
-          "the open-loop test is skipped: its rate is derived from a third-party log, and this run"
-              + " has none");
+          "the open-loop test is skipped: its target rate depends on a third-party log's throughput, and this run measures no third-party log");
     }
     return notes;
   }

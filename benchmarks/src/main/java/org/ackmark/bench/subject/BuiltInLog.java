@@ -31,7 +31,7 @@ record BuiltInLog(String name, WalOptions settings, Optional<Replication> replic
   BuiltInLog {
     if (replication.filter(Replication::onEngine).isPresent()) {
       throw new IllegalArgumentException(
-          "replication=%s, but its engine does not use log=%s"
+          "replication=%s, but Ratis and etcd have their own logs and can't use log=%s"
               .formatted(replication.get().label(), name));
     }
   }

@@ -70,7 +70,7 @@ final class CodeVersion {
       }
     } catch (IOException e) {
       throw new UncheckedIOException(
-          "the class files that accompany " + one.getName() + " can't be read", e);
+          "can't read the class files in the jar or directory that contains " + one.getName(), e);
     } catch (URISyntaxException e) {
       throw new IllegalStateException(one.getName() + " was not loaded from a file", e);
     }

@@ -24,7 +24,7 @@ record EngineLog(Replication group) implements LogSpec {
   EngineLog {
     if (!group.onEngine()) {
       throw new IllegalArgumentException(
-          "replication=" + group.label() + ", must use Ratis or etcd");
+          "replication=" + group.label() + ", but an EngineLog requires replication by Ratis or etcd");
     }
   }
 
@@ -42,7 +42,7 @@ record EngineLog(Replication group) implements LogSpec {
   public LogSpec on(Optional<Replication> replication) {
     return new EngineLog(
         replication.orElseThrow(
-            () -> new IllegalArgumentException("replication=none, must use Ratis or etcd")));
+            () -> new IllegalArgumentException("replication=none, but an EngineLog requires replication by Ratis or etcd")));
   }
 
   @Override

@@ -173,7 +173,7 @@ final class SettingList {
             .orElseThrow(() ->
                 new UsageException(
                     fields.placeOf("set"),
-                    "'ackmark explain %s' has no such setting; specify 'loses' and 'source'"
+                    "'ackmark explain %s' does not list this setting, so its documented data loss is unknown; specify 'loses' and 'source'"
                         .formatted(name)));
     return documented(
         explained.loses().power(),

@@ -46,15 +46,13 @@ import picocli.CommandLine.Model.OptionSpec;
     name = "systems",
  modelTransformer = SystemsCommand.WithoutLogOption.class,
     description = {
-      "Show measured performance and data loss for the durability settings of PostgreSQL, SQLite,"
-          + " Redis and others.",
-      "Data loss is measured in power-loss and disk-fault tests, and shown next to the documented"
-          + " limit."
+      "Show measured performance and data loss for the durability settings of PostgreSQL, SQLite, Redis and others.",
+      "Data loss is measured in power-loss and disk-fault tests, and shown next to the documented limit."
     },
     exitCodeList = {
       "0:success",
       "2:invalid option or file; readable results are still shown",
-      "3:a control test gave an unexpected result; nothing was stored",
+      "3:a self-test of the crash tester failed; nothing was stored",
       "4:with --cost, the environment checks failed (see ackmark doctor)",
       "130:interrupted; completed measurements are saved"
     },
@@ -95,20 +93,19 @@ public final class SystemsCommand extends ResultCommand {
       names = "--measure",
       paramLabel = "TIME",
       description =
-          "Before showing results, spend about this long on crash tests that have not run yet."
-              + " Requires root, and takes a few minutes per setting and file system.")
+          "Before showing results, spend about this long on crash tests that have not run yet. Requires root, and takes a few minutes per setting and file system.")
   @Within(min = "1s", max = "8760h")
   private Long measureNs;
 
   @Option(
       names = "--cost",
       description =
-          "Before showing results, benchmark the unmeasured settings in --dir (3 s each).")
+          "Before showing results, benchmark each setting that has no result yet, on the disk of --dir (3 s each).")
   private boolean cost;
 
   @Option(
       names = "--allow-busy",
-      description = "With --cost, only warn if other processes use the disk.")
+      description = "With --cost, warn but continue if other processes use the disk.")
   private boolean allowBusy;
 
   @Option(
@@ -123,8 +120,7 @@ public final class SystemsCommand extends ResultCommand {
       split = ",",
       paramLabel = "CLASS",
       description =
-          "With --measure, the failures to test: power, or the disk faults full, eio and stall"
-              + " (default: power).")
+          "With --measure, the failures to test: power, or the disk faults full, eio and stall (default: power).")
   private List<CrashClass> classes = new ArrayList<>();
 
   @Option(
@@ -138,8 +134,7 @@ public final class SystemsCommand extends ResultCommand {
       names = "--out",
       paramLabel = "DIR",
       description =
-          "Results directory (default: results/runs/systems in the checkout). Without --out, the"
-              + " results bundled with Ackmark are also shown.")
+          "Results directory (default: results/runs/systems in the checkout). Without --out, the results bundled with Ackmark are also shown.")
   private Path out;
 
   @Override

@@ -23,7 +23,7 @@ final class BottleneckNotes {
     long stalled = all.stream().map(Observation::limit).filter(BottleneckNotes::isStall).count();
     if (stalled > 1 && !isStall(limit.orElse(null))) {
       notes.add(
-          "This machine stalls under load: pauses determined the p99 in %s of %s load tests."
+          "This machine stalls under load: pauses dominated the p99 latency in %s of %s load tests."
               .formatted(stalled, all.size()));
     }
     return notes;

@@ -7,10 +7,12 @@ import org.ackmark.results.Objective.Outcome;
 
 /**
  * Checks one latency limit, such as {@code p99<2ms}, against repeated load tests of a log
- * configuration. The limit is met if two conditions hold. First, the percentile is computed for
- * each test separately, and the median of these values must be below the limit with 95 %
- * confidence, according to a signed-rank test. Second, the percentile computed over the records of
- * all tests together must also be within the limit.
+ * configuration. In this example, the limit is met if both of these conditions hold:
+ *
+ * <ul>
+ *   <li>A typical load test meets the limit. Each load test yields one p99 value, and a signed-rank test must show with 95 % confidence that their median is below 2 ms.
+ *   <li>The p99 of all records, pooled across the load tests, is within the limit.
+ * </ul>
  *
  * @param blocks the load tests that are used for the first condition
  * @param loads the load tests that are used for the second condition; a superset of {@code blocks}

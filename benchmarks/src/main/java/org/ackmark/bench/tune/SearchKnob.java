@@ -8,11 +8,9 @@ import org.ackmark.wal.WalOptions;
 
 /**
  * A log parameter that the tuner varies, such as the group commit delay. {@link SearchSpace} lists
- * the values that each parameter may take, and the search moves through that list in steps. For a
- * duration, moving five steps changes the value by a factor of about 3.
+ * the values that each parameter may take. One search step moves to the adjacent value in that list. Durations are spaced so that five steps change the value by a factor of about 3.
  *
- * <p>The maximum time that a record may remain unsynced ({@code LAG}) is tuned before the sync
- * interval ({@code INTERVAL}), because the interval must not exceed that time.
+ * <p>{@code LAG} is the maximum time that a record may remain unsynced. It is an upper limit for the sync interval ({@code INTERVAL}), so it is tuned first.
  */
 enum SearchKnob {
   DELAY("maxDelay", 5, 1),

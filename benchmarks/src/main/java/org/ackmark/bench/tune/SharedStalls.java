@@ -6,9 +6,7 @@ import org.ackmark.bench.objective.Interference;
 
 /**
  * Prevents the tuner from recommending a log configuration only because it happened to avoid a
- * stall. A stall is a commit that took longer than the user's limit on maximum latency. If a stall
- * in one load test could equally have occurred with another configuration or commit rate, it also
- * counts against that configuration or rate.
+ * stall. A stall is a commit that took longer than the user's limit on maximum latency. Some stalls, such as machine pauses, are unrelated to the configuration and commit rate under test. Such stalls also count against the other configurations and rates.
  */
 final class SharedStalls {
   private SharedStalls() {}

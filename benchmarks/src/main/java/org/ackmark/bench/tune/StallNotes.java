@@ -26,12 +26,12 @@ record StallNotes(VerifiedSetting setting) {
     List<LoadTestResult> leftOut = misses(setting.leftOut());
     if (!leftOut.isEmpty()) {
       notes.add(
-          "The setting missed the objective in %s: %s."
-              .formatted(Quantities.count(leftOut.size(), "disturbed load test"), worst(leftOut)));
+          "The setting missed the objective in %s under unusual disk or CPU conditions: %s."
+              .formatted(Quantities.count(leftOut.size(), "load test"), worst(leftOut)));
     }
     if (!setting.sharedStalls().isEmpty()) {
       notes.add(
-          "A stall during a test of another setting or rate could equally have affected this setting: %s."
+          "A stall occurred while another setting or rate was being tested. It could equally have happened with this setting: %s."
               .formatted(worst(setting.sharedStalls())));
     }
     return notes;
@@ -42,8 +42,7 @@ record StallNotes(VerifiedSetting setting) {
     return interference()
         .or(() ->
             Optional.of(
-                    "A stall has already occurred, so more load tests could not confirm the"
-                        + " objective. Try again when the machine is idle.")
+                    "A stall has already occurred, so more load tests could not confirm the objective. Try again when the machine is idle.")
                 .filter(_ -> setting.isBroken()))
         .map(why -> why + " " + confirmed());
   }

@@ -49,12 +49,11 @@ record TunePlan(
   void requirePossible() {
     if (requirement.slo().isEmpty() && requirement.ratePerSecond().isEmpty()) {
       throw new UsageException(
-          "no objective given; specify a latency limit such as --slo 'p99<2ms', a rate such as"
-              + " --rate 20k/s, or both");
+          "no objective given; specify a latency limit such as --slo 'p99<2ms', a rate such as --rate 20k/s, or both");
     }
     if (!budget().fits()) {
       throw new UsageException(
-          "--time %s is too short: the search and %s verification rounds for the best two settings take about %s here"
+          "--time %s is too short: tuning must search and then retest the two best settings %s times, which takes about %s here"
               .formatted(
                   Quantity.ofNs(budgetNs),
                   TimeBudget.MIN_BLOCKS,

@@ -120,7 +120,7 @@ final class TuneRecords {
         .unverifiedRate()
         .ifPresent(rate ->
             notes.add(
-                "At %s/s the setting could not be confirmed to meet the objective."
+                "At %s/s the load tests could not confirm that the setting meets the objective."
                     .formatted(Quantities.number(rate))));
     tuning
         .recovery()

@@ -17,9 +17,7 @@ import org.ackmark.results.Zoning;
 
 /**
  * Shows how the recommended configuration of a replicated log performs when the leader is in a
- * different availability zone, or when a zone is down. The tuner's search measures only the one
- * scenario in which the objective must be met. This class then runs a single load test for each of
- * the other scenarios. Not thread-safe.
+ * different availability zone, or when a zone is down. While searching, the tuner tests only the leader location and outage, if any, to which the user's objective applies. Afterwards, this class runs one load test for each other leader location or outage. Not thread-safe.
  */
 record ZoneLoads(Requirement requirement, SettingTrials trials) {
 
@@ -36,7 +34,7 @@ record ZoneLoads(Requirement requirement, SettingTrials trials) {
     List<String> notes = new ArrayList<>();
     notes.add(
         home.emulated() && terms.zones().orElseThrow().leader().isEmpty()
-            ? "Place the leader in %s: no other zone is closer to a write quorum."
+            ? "Place the leader in %s: no other zone can reach a write quorum of replicas faster."
                 .formatted(home.places())
             : "The leader ran in %s.%s"
                 .formatted(home.leader(), home.emulated() ? "" : " " + Zoning.ONE_PLACE));

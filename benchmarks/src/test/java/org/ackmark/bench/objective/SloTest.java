@@ -39,17 +39,16 @@ class SloTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "p98<2ms     | has unsupported statistic 'p98'; only p50, p90, p95, p99, p99.9, max are"
-            + " supported",
+        "p98<2ms     | has unsupported statistic 'p98'; only p50, p90, p95, p99, p99.9, max are supported",
         "mxa<2ms     | did you mean 'max'?",
         "mean<2ms    | valid values: p50, p90, p95, p99, p99.9, max",
-        "p99         | must be bounds such as p99<2ms",
-        "p99>2ms     | must be bounds such as p99<2ms",
-        "p99<2       | bound of p99 that needs a unit",
+        "p99         | must be a comma-separated list of limits such as p99<2ms",
+        "p99>2ms     | must be a comma-separated list of limits such as p99<2ms",
+        "p99<2       | invalid p99 limit: the value needs a unit",
         "p99<2mss    | unknown unit 'mss'; did you mean 'ms'?",
         "p99<0ms     | must not be 0",
         "p99<-1ms    | must not be negative",
-        "p99<2ms,    | must be bounds such as",
+        "p99<2ms,    | must be a comma-separated list of limits such as",
         "<2ms        | has unsupported statistic ''",
       })
   void shouldSayWhatIsWrong(String text, String sentence) {

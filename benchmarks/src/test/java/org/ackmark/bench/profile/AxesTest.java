@@ -44,7 +44,7 @@ class AxesTest {
   @Test
   void shouldCountTheBlocks() {
     String message = refusal("blocks=1000", "variants=group", "workloads.writers=" + list(101, ""));
-    assertTrue(message.contains("with blocks=1000 give 101,000 observations"), message);
+    assertTrue(message.contains("and blocks=1000, so it needs 101,000 measurements"), message);
   }
 
   @Test

@@ -55,8 +55,7 @@ class PeersTest {
 
     assertEquals(
         List.of(
-            "the open-loop test is skipped: its rate is derived from a third-party log, and this"
-                + " run has none"),
+            "the open-loop test is skipped: its target rate depends on a third-party log's throughput, and this run measures no third-party log"),
         plan.notes());
   }
 
