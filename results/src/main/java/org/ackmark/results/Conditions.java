@@ -1,8 +1,10 @@
 package org.ackmark.results;
 
 /**
- * The machine conditions that may have affected one benchmark measurement. The record holds the disk latency before and after the measurement, and the CPU time lost to the hypervisor or to throttling. Values that were not
- * measured are absent. For example, disk latency is not measured for a benchmark that never syncs.
+ * The machine conditions that may have affected one benchmark measurement. The record holds the
+ * disk latency before and after the measurement, and the CPU time lost to the hypervisor or to
+ * throttling. Values that were not measured are absent. For example, disk latency is not measured
+ * for a benchmark that never syncs.
  *
  * @param diskBeforeP50Ns median time of one small write and its sync, just before the observation
  * @param diskAfterP50Ns that median just after the observation

@@ -1,7 +1,8 @@
 package org.ackmark.results;
 
 /**
- * The commit throughput and per-commit resource usage of one benchmark measurement. A value that was not measured is null.
+ * The commit throughput and per-commit resource usage of one benchmark measurement. A value that
+ * was not measured is null.
  *
  * @param commits acknowledged commits
  * @param commitsPerSecond acknowledged commits per second of the measured time

@@ -6,7 +6,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The bottleneck of a benchmark measurement, with evidence and advice. It was added in version 1.3 of the result file format.
+ * The bottleneck of a benchmark measurement, with evidence and advice. It was added in version 1.3
+ * of the result file format.
  *
  * @param evidence the measurements that show it, in whole sentences
  * @param advice what to try, in a sentence; absent if there is nothing to try

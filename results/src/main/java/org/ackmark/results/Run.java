@@ -8,7 +8,8 @@ import java.util.List;
  * The configuration and status of a benchmark run, stored in {@code run.json}.
  *
  * <p>The file is first written when the run starts, with the status "interrupted". It is rewritten
- * with the final status when the run ends. If the run is killed, the file is not rewritten, so the status correctly remains "interrupted".
+ * with the final status when the run ends. If the run is killed, the file is not rewritten, so the
+ * status correctly remains "interrupted".
  *
  * @param schemaVersion version of the format of all files of the run
  * @param methodVersion version of the measuring method; runs of different versions are not compared

@@ -3,7 +3,8 @@
  * {@link org.ackmark.results.Run}, {@link org.ackmark.results.Observation} and their parts. {@link
  * org.ackmark.results.Quantities} formats their values for people.
  *
- * <p>The packages of this module form layers. Each package in the following list may depend on this root package and on the packages above it in the list.
+ * <p>The packages of this module form layers. Each package in the following list may depend on this
+ * root package and on the packages above it in the list.
  *
  * <pre>
  * Basics

@@ -26,12 +26,15 @@ class ObservationTest {
   @Test
   void shouldRejectASkippedObservationWithMeasurements() {
     builder.cost(Samples.cost(10, 1));
-    assertRefused("a skipped observation must have no commits or metrics", () -> builder.skipped("no O_DIRECT"));
+    assertRefused(
+        "a skipped observation must have no commits or metrics",
+        () -> builder.skipped("no O_DIRECT"));
   }
 
   @Test
   void shouldRejectAFailureWithoutReason() {
-    assertRefused("reason=null and skipped=null are not valid for status failed", () -> builder.failed(null));
+    assertRefused(
+        "reason=null and skipped=null are not valid for status failed", () -> builder.failed(null));
   }
 
   @Test

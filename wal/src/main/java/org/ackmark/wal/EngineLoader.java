@@ -3,9 +3,9 @@ package org.ackmark.wal;
 import java.util.ServiceLoader;
 
 /**
- * Loads the log implementation ({@link WalEngine}) on first use, with this library's own class loader. The thread's
- * context class loader is not used, because it may not find this library, or may find a different
- * copy of it. Thread-safe.
+ * Loads the log implementation ({@link WalEngine}) on first use, with this library's own class
+ * loader. The thread's context class loader is not used, because it may not find this library, or
+ * may find a different copy of it. Thread-safe.
  */
 final class EngineLoader {
   // Not set by a class initializer: after one error, such as a full stack, no log could be opened.

@@ -15,16 +15,17 @@ import org.ackmark.wal.io.PosixDisk;
  * lost in a crash. An acknowledged record is lost only in a crash that {@link #guarantee} does not
  * cover.
  *
- * <p>Three LSNs, called watermarks, track the log's progress: {@code appendedLsn >= writtenLsn >= durableLsn}. A value of 0 means
- * "no record yet". Records are acknowledged in LSN order. {@link #durableLsn} never exceeds what is
- * on the device, and decreases only through {@link #truncateAfter} and {@link #skipTo}.
+ * <p>Three LSNs, called watermarks, track the log's progress: {@code appendedLsn >= writtenLsn >=
+ * durableLsn}. A value of 0 means "no record yet". Records are acknowledged in LSN order. {@link
+ * #durableLsn} never exceeds what is on the device, and decreases only through {@link
+ * #truncateAfter} and {@link #skipTo}.
  *
- * <p>The first write or sync error puts the log permanently into a failed state. Calls that are waiting for an
- * already durable record still succeed. All other waiting calls, and all later calls to append or
- * await a record, fail with a {@link WalFailedException}. No sync is retried, and nothing more is
- * acknowledged. {@link #replay} and {@link #close} still work. To append again, close the log and
- * open it again; if the disk was full, free space first. Records that were not acknowledged may
- * then be in the log or missing.
+ * <p>The first write or sync error puts the log permanently into a failed state. Calls that are
+ * waiting for an already durable record still succeed. All other waiting calls, and all later calls
+ * to append or await a record, fail with a {@link WalFailedException}. No sync is retried, and
+ * nothing more is acknowledged. {@link #replay} and {@link #close} still work. To append again,
+ * close the log and open it again; if the disk was full, free space first. Records that were not
+ * acknowledged may then be in the log or missing.
  *
  * <p>The log can be called from any kind of thread, including virtual threads, {@code ForkJoinPool}
  * workers and event loops. The log runs no application code except listeners and visitors. A
@@ -32,8 +33,8 @@ import org.ackmark.wal.io.PosixDisk;
  * waiting, the exception may be delayed by up to 50 ms. An interrupt does not affect the log or its
  * files.
  *
- * <p>If a call throws an {@link Error}, for example because the heap or stack is exhausted, the
- * log either keeps working or fails permanently with that error as the cause.
+ * <p>If a call throws an {@link Error}, for example because the heap or stack is exhausted, the log
+ * either keeps working or fails permanently with that error as the cause.
  */
 public interface Wal extends AutoCloseable {
 
@@ -197,7 +198,11 @@ public interface Wal extends AutoCloseable {
   default long follow(long fromLsn, Level level, RecordVisitor visitor)
       throws IOException, InterruptedException {
     if (level == Level.RECEIVED || level() == Level.RECEIVED) {
-      throw new IllegalArgumentException("level=" + level + ": following a log requires level WRITTEN or SYNCED, and a log that supports that level");
+      throw new IllegalArgumentException(
+          "level="
+              + level
+              + ": following a log requires level WRITTEN or SYNCED, and a log that supports that"
+              + " level");
     }
     long lastLsn = fromLsn - 1;
     while (true) {

@@ -294,7 +294,7 @@ class CallbackTest {
   }
 
   @Test
-@Tag("deep")
+  @Tag("deep")
   void shouldCarryAHundredThousandOutstandingListeners() throws Exception {
     Harness.close(wal);
     wal =
@@ -319,7 +319,7 @@ class CallbackTest {
   }
 
   @Test
-@Tag("deep")
+  @Tag("deep")
   void shouldCarryAHundredThousandListenersOfOneRecord() throws Exception {
     Hold hold = holdWrites();
     Harness.append(wal, seed, 1, 100);

@@ -15,13 +15,16 @@ import org.ackmark.wal.spi.ForeignLog;
  * and acknowledges them.
  *
  * <p>A blocking writer that finds the log idle becomes the leader, so a single writer never waits
- * for another thread. With several writers, the log waits for each of them to submit a record, and the last writer to do so becomes the leader. A background committer thread becomes the leader if the writers use callbacks instead
- * of blocking, or if they do not submit their next records in time.
+ * for another thread. With several writers, the log waits for each of them to submit a record, and
+ * the last writer to do so becomes the leader. A background committer thread becomes the leader if
+ * the writers use callbacks instead of blocking, or if they do not submit their next records in
+ * time.
  *
  * <p>The committer uses the same waiting strategy as Ackmark's {@code group} log variant. It spins
  * before it sleeps. After acknowledging a group, it waits for that group's writers to submit their
  * next records, for at most the time that the last write took. Without this wait, the writers would
- * split into two alternating groups. The committer skips these waits if several recent waits brought no new records.
+ * split into two alternating groups. The committer skips these waits if several recent waits
+ * brought no new records.
  */
 public final class GroupedLog implements AckTrackingLog {
   /** The description of this adapter's work, for {@code LogProvider.adapterWork}. */

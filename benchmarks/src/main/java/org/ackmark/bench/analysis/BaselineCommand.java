@@ -54,7 +54,8 @@ final class BaselineCommand extends CommandGroup {
         names = "--name",
         defaultValue = MAIN,
         description =
-            "Name of the baseline, such as a release number; a machine can have several baselines (default: ${DEFAULT-VALUE}).")
+            "Name of the baseline, such as a release number; a machine can have several baselines"
+                + " (default: ${DEFAULT-VALUE}).")
     private String name;
 
     @Override

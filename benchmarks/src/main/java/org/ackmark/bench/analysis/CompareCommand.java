@@ -33,7 +33,9 @@ import picocli.CommandLine.Parameters;
       "         ackmark compare before/ after/",
       "         ackmark compare --across environment nvme/ network-disk/",
       "",
-      "If one run measured both builds (run --against), their results are paired by measurement round. For runs made at different times, a verdict requires several base runs from several days."
+      "If one run measured both builds (run --against), their results are paired by measurement"
+          + " round. For runs made at different times, a verdict requires several base runs from"
+          + " several days."
     })
 final class CompareCommand extends AckmarkCommand {
   @Mixin private ComparisonOptions options;
@@ -42,14 +44,16 @@ final class CompareCommand extends AckmarkCommand {
       arity = "1..2",
       paramLabel = "RUN",
       description =
-          "Specify one run that measured several builds, or two paths: the base, then the candidate. Each of the two is a run or a directory of runs.")
+          "Specify one run that measured several builds, or two paths: the base, then the"
+              + " candidate. Each of the two is a run or a directory of runs.")
   private List<Path> runs = new ArrayList<>();
 
   @Option(
       names = "--across",
       paramLabel = "environment",
       description =
-          "Compare two environments: list their differences and the changes in the results, without a verdict.")
+          "Compare two environments: list their differences and the changes in the results, without"
+              + " a verdict.")
   private String across;
 
   @Override

@@ -25,7 +25,9 @@ public final class ComparisonOptions {
       names = "--margin",
       paramLabel = "PERCENT",
       description =
-          "Largest change to treat as negligible, such as 5%%. That example allows a factor of 1.05 in either direction (default: the value calibrated for this machine, or else 10%%).")
+          "Largest change to treat as negligible, such as 5%%. That example allows a factor of 1.05"
+              + " in either direction (default: the value calibrated for this machine, or else"
+              + " 10%%).")
   private String margin;
 
   @Option(
@@ -41,7 +43,8 @@ public final class ComparisonOptions {
   @Option(
       names = "--out",
       description =
-          "Write the comparison to this file, as JSON (default: compare.json in the run's directory if one run measured both builds; otherwise no file is written).")
+          "Write the comparison to this file, as JSON (default: compare.json in the run's directory"
+              + " if one run measured both builds; otherwise no file is written).")
   private Path out;
 
   @Option(names = "--json", description = "Print JSON on standard output.")

@@ -45,7 +45,8 @@ import picocli.CommandLine.Parameters;
       "            list, so a file without entries is left out, with a message.",
       "  otava     CSV for Apache Otava, a row per run",
       "",
-      "Measurements are left out if they failed, were skipped, suffered outside interference or fell short of their target rate. Their number is printed on standard error.",
+      "Measurements are left out if they failed, were skipped, suffered outside interference or"
+          + " fell short of their target rate. Their number is printed on standard error.",
       "",
       "Example: ackmark export results/runs/nightly --format benchfmt --out quick.txt",
       "         ackmark export runs/* --format otava --arm base --out history.csv"
@@ -81,7 +82,8 @@ final class ExportCommand extends AckmarkCommand {
   @Option(
       names = "--include-doubtful",
       description =
-          "Also export measurements that suffered outside interference or fell short of their target rate. The export formats can't flag them as unreliable.")
+          "Also export measurements that suffered outside interference or fell short of their"
+              + " target rate. The export formats can't flag them as unreliable.")
   private boolean includeUnreliable;
 
   @Override

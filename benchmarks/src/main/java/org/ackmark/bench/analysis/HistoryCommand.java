@@ -30,9 +30,11 @@ import picocli.CommandLine.Parameters;
       "Example: ackmark history",
       "         ackmark history nightly/ --variant group --metric p99Ns --min-change 5",
       "",
-      "Runs of different machines, methods or profiles form separate series. A change is detected only after several more runs; to check a single run, use ackmark compare.",
+      "Runs of different machines, methods or profiles form separate series. A change is detected"
+          + " only after several more runs; to check a single run, use ackmark compare.",
       "",
-      "Annotations are a JSON list: [{\"date\": \"2026-01-31\", \"text\": \"kernel 6.19\"}]. To limit an entry to one log variant, add a \"variant\" field."
+      "Annotations are a JSON list: [{\"date\": \"2026-01-31\", \"text\": \"kernel 6.19\"}]. To"
+          + " limit an entry to one log variant, add a \"variant\" field."
     })
 final class HistoryCommand extends ResultCommand {
 
@@ -48,7 +50,8 @@ final class HistoryCommand extends ResultCommand {
   @Option(
       names = "--metric",
       description =
-          "Show this metric, such as p99Ns (default: the primary metric that the profile declares for the variant).")
+          "Show this metric, such as p99Ns (default: the primary metric that the profile declares"
+              + " for the variant).")
   private Metric metric;
 
   @Option(
@@ -56,13 +59,15 @@ final class HistoryCommand extends ResultCommand {
       paramLabel = "PERCENT",
       defaultValue = "0",
       description =
-          "Ignore changes up to this percentage (default: ${DEFAULT-VALUE}, which shows all changes).")
+          "Ignore changes up to this percentage (default: ${DEFAULT-VALUE}, which shows all"
+              + " changes).")
   private String minChange;
 
   @Option(
       names = "--annotations",
       description =
-          "Show the notes in this file beside the runs (default: annotations.json in DIR, if it exists).")
+          "Show the notes in this file beside the runs (default: annotations.json in DIR, if it"
+              + " exists).")
   private Path annotations;
 
   @Override

@@ -10,10 +10,7 @@ import picocli.CommandLine.Option;
  * instead of Ackmark's own replication.
  */
 public final class EngineOption {
-  @Option(
-      names = "--engine",
-      description =
-          "Replicate with this engine: ratis (Apache Ratis).")
+  @Option(names = "--engine", description = "Replicate with this engine: ratis (Apache Ratis).")
   private String name;
 
   /** Returns the protocol of the engine; empty if none was named. */

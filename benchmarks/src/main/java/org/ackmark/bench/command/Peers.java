@@ -7,8 +7,9 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
 
 /**
- * Locates the optional module that benchmarks third-party logs. The module contains an adapter for each log, and a benchmark profile named {@code peers}. The {@code ackmark} launcher script builds the
- * module when the user runs that profile.
+ * Locates the optional module that benchmarks third-party logs. The module contains an adapter for
+ * each log, and a benchmark profile named {@code peers}. The {@code ackmark} launcher script builds
+ * the module when the user runs that profile.
  *
  * @param profile the path of the profile
  * @param logs the directory of the adapter jars
@@ -38,6 +39,7 @@ record Peers(String profile, Path logs) {
     return built()
         .orElseThrow(() ->
             new UsageException(
-                "the third-party log adapters are not built; run ./ackmark run peers in a source checkout (requires Maven)"));
+                "the third-party log adapters are not built; run ./ackmark run peers in a source"
+                    + " checkout (requires Maven)"));
   }
 }

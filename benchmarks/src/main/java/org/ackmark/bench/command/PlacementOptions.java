@@ -32,20 +32,23 @@ public final class PlacementOptions {
   @Option(
       names = NAMESPACES,
       description =
-          "Run N replicas on this machine, each in its own network namespace. Needs root and iproute2.")
+          "Run N replicas on this machine, each in its own network namespace. Needs root and"
+              + " iproute2.")
   private Integer namespaces;
 
   @Option(
       names = HOSTS,
       description =
-          "Run the replicas on the hosts in this YAML file. Start ackmark quorum node on each of them first.")
+          "Run the replicas on the hosts in this YAML file. Start ackmark quorum node on each of"
+              + " them first.")
   Path hostsFile;
 
   @Option(
       names = "--bandwidth",
       paramLabel = "RATE",
       description =
-          "Limit the links between network namespaces to this rate in each direction, such as 8MiB/s.")
+          "Limit the links between network namespaces to this rate in each direction, such as"
+              + " 8MiB/s.")
   String bandwidth;
 
   @Option(

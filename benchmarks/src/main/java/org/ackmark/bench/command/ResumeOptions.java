@@ -21,7 +21,8 @@ import picocli.CommandLine.ParseResult;
  * its value.
  *
  * <p>Private details, such as the home directory, are redacted when a run's command line is saved.
- * A redacted value can't be restored, so the resumed run takes that value from the new command line.
+ * A redacted value can't be restored, so the resumed run takes that value from the new command
+ * line.
  */
 record ResumeOptions(Run run, Path results, ParseResult stored, List<String> words) {
   /** Options that are checked elsewhere, or below. */

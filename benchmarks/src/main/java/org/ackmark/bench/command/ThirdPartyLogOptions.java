@@ -27,7 +27,9 @@ public final class ThirdPartyLogOptions {
   @Option(
       names = "--log",
       description =
-          "Also use the third-party log with this LogProvider name. The log can be your own or come from the profile 'peers'; repeatable (default: all logs in --log-path and the plugins directories).")
+          "Also use the third-party log with this LogProvider name. The log can be your own or come"
+              + " from the profile 'peers'; repeatable (default: all logs in --log-path and the"
+              + " plugins directories).")
   private List<String> names = new ArrayList<>();
 
   @Option(

@@ -43,7 +43,8 @@ import picocli.CommandLine.Parameters;
     name = CrashCommand.NAME,
     description = {
       "Crash-test logs or programs, and show which acknowledged writes are lost.",
-      "Kills processes and simulates power loss on in-memory disks. If run as root, also simulates power loss on real file systems."
+      "Kills processes and simulates power loss on in-memory disks. If run as root, also simulates"
+          + " power loss on real file systems."
     },
     exitCodeList = {
       "0:every log kept its guarantee",
@@ -74,7 +75,8 @@ public final class CrashCommand extends RecordingCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "EXTENT",
-      description = "Length of the test: quick takes minutes, and night runs overnight (default: quick).")
+      description =
+          "Length of the test: quick takes minutes, and night runs overnight (default: quick).")
   private CrashExtent extent;
 
   @Option(
@@ -89,40 +91,47 @@ public final class CrashCommand extends RecordingCommand {
       split = ",",
       paramLabel = "CLASS",
       description =
-          "Kind of crash: kill (process crash), kernel (kernel crash), power (power loss) or simulated (crash on an in-memory disk). By default, all kinds that this machine supports are tested. To inject a disk fault, use full, eio or stall. Repeatable.")
+          "Kind of crash: kill (process crash), kernel (kernel crash), power (power loss) or"
+              + " simulated (crash on an in-memory disk). By default, all kinds that this machine"
+              + " supports are tested. To inject a disk fault, use full, eio or stall. Repeatable.")
   private List<CrashClass> classes = new ArrayList<>();
 
   @Option(
       names = "--fs",
       split = ",",
       description =
-          "File system for kernel crash, power loss and disk fault tests: ext4, xfs, btrfs; repeatable (default: all available).")
+          "File system for kernel crash, power loss and disk fault tests: ext4, xfs, btrfs;"
+              + " repeatable (default: all available).")
   private List<String> fileSystems = new ArrayList<>();
 
   @Option(
       names = "--like",
       paramLabel = "DIR",
       description =
-          "For kernel crash and power loss tests, format the test disk to match this directory's file system as closely as possible.")
+          "For kernel crash and power loss tests, format the test disk to match this directory's"
+              + " file system as closely as possible.")
   private Path like;
 
   @Option(
       names = "--size",
       description =
-          "Disk size for kernel crash and power loss tests, such as 1GiB (default: the minimum for each file system).")
+          "Disk size for kernel crash and power loss tests, such as 1GiB (default: the minimum for"
+              + " each file system).")
   @Within(min = "64MiB", max = "16GiB")
   private Long size;
 
   @Option(
       names = "--states",
       description =
-          "Number of crashes to test for each log and each kind of crash. The test then has no time limit.")
+          "Number of crashes to test for each log and each kind of crash. The test then has no time"
+              + " limit.")
   private Long states;
 
   @Option(
       names = "--time",
       description =
-          "Approximate test duration, such as 1h, as an alternative to --states. When the time is up, the test stops and saves its results.")
+          "Approximate test duration, such as 1h, as an alternative to --states. When the time is"
+              + " up, the test stops and saves its results.")
   @Within(min = "1ns", max = "8760h")
   private Long time;
 

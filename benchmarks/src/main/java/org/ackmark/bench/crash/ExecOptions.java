@@ -25,41 +25,47 @@ final class ExecOptions {
       names = "--exec",
       paramLabel = "COMMAND",
       description =
-          "Crash-test any program through this driver script. The driver is called with an action (prepare, run or check) and a directory.")
+          "Crash-test any program through this driver script. The driver is called with an action"
+              + " (prepare, run or check) and a directory.")
   private String exec;
 
   @Option(
       names = "--run",
       paramLabel = "COMMAND",
       description =
-          "Crash-test this shell command, without a driver. It runs in the test directory; ACKMARK_CWD holds your working directory.")
+          "Crash-test this shell command, without a driver. It runs in the test directory;"
+              + " ACKMARK_CWD holds your working directory.")
   private String run;
 
   @Option(
       names = "--check",
       paramLabel = "COMMAND",
       description =
-          "With --run, a command that exits with code 0 if the files are valid after a crash. ACKMARK_DONE is 1 if --run succeeded before the crash, otherwise 0.")
+          "With --run, a command that exits with code 0 if the files are valid after a crash."
+              + " ACKMARK_DONE is 1 if --run succeeded before the crash, otherwise 0.")
   private String check;
 
   @Option(
       names = "--prepare",
       paramLabel = "COMMAND",
       description =
-          "With --run, a command that creates the initial files. They are synced before the test starts.")
+          "With --run, a command that creates the initial files. They are synced before the test"
+              + " starts.")
   private String prepare = "";
 
   @Option(
       names = "--cut-after",
       description =
-          "With --run, trigger the crash after this time if the command is still running (default: 5s).")
+          "With --run, trigger the crash after this time if the command is still running (default:"
+              + " 5s).")
   @Within(min = "10ms", max = "10min")
   private Long cutAfterNs = Commands.CUT_AFTER_NS;
 
   @Option(
       names = "--user",
       description =
-          "With --exec or --run, run the program as this user, who is made the owner of the test directory.")
+          "With --exec or --run, run the program as this user, who is made the owner of the test"
+              + " directory.")
   private String user = "";
 
   @Option(
@@ -67,13 +73,17 @@ final class ExecOptions {
       paramLabel = "PROMISE",
       converter = PromiseConverter.class,
       description =
-          "With --exec, the most severe crash that acknowledged writes must survive: power (the default), kernel or process. Use 'nothing' if any crash may lose writes. Append ',1s' to limit the loss in more severe crashes to the last second of writes. Append ',order' if writes must survive in order, without gaps.")
+          "With --exec, the most severe crash that acknowledged writes must survive: power (the"
+              + " default), kernel or process. Use 'nothing' if any crash may lose writes. Append"
+              + " ',1s' to limit the loss in more severe crashes to the last second of writes."
+              + " Append ',order' if writes must survive in order, without gaps.")
   private DriverGuarantee promise = DriverGuarantee.POWER;
 
   @Option(
       names = "--recover-within",
       description =
-          "With --exec or --run, the timeout for recovering and checking the files after a crash (default: 60s).")
+          "With --exec or --run, the timeout for recovering and checking the files after a crash"
+              + " (default: 60s).")
   @Within(min = "1s", max = "1h")
   private Long recoverWithinNs = Driver.RECOVERY_NS;
 
@@ -81,13 +91,15 @@ final class ExecOptions {
       names = "--operations",
       paramLabel = "N",
       description =
-          "With --exec, the number of operations before the simulated power loss (default: 300). Choose enough for the program to reach a checkpoint.")
+          "With --exec, the number of operations before the simulated power loss (default: 300)."
+              + " Choose enough for the program to reach a checkpoint.")
   private int operations = Driver.OPERATIONS;
 
   @Option(
       names = "--cost",
       description =
-          "With --exec, also measure the program's commit throughput and latency. The measurement runs for 10 s in --dir, without a crash.")
+          "With --exec, also measure the program's commit throughput and latency. The measurement"
+              + " runs for 10 s in --dir, without a crash.")
   private boolean cost;
 
   @Mixin private DoctorStrictness doctor;

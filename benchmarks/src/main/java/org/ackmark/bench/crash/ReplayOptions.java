@@ -34,20 +34,23 @@ final class ReplayOptions {
       names = "--replay",
       paramLabel = "STATE",
       description =
-          "Rerun recovery on the disk contents (crash state) that a failed test saved. Give the path of the state, or of a directory that contains exactly one state.")
+          "Rerun recovery on the disk contents (crash state) that a failed test saved. Give the"
+              + " path of the state, or of a directory that contains exactly one state.")
   private Path replay;
 
   @Option(
       names = "--mount",
       description =
-          "With --replay, mount the crash state for inspection instead of recovering it. Press Enter to unmount.")
+          "With --replay, mount the crash state for inspection instead of recovering it. Press"
+              + " Enter to unmount.")
   private boolean mount;
 
   @Option(
       names = "--before",
       paramLabel = "EVENT",
       description =
-          "When replaying the test of a program, cut the power just before the disk write or flush that has this event number. All unflushed writes are lost.")
+          "When replaying the test of a program, cut the power just before the disk write or flush"
+              + " that has this event number. All unflushed writes are lost.")
   private Integer event;
 
   boolean wanted() {

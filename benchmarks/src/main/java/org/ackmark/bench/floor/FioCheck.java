@@ -20,8 +20,9 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * Validates Ackmark's disk probe against fio, if fio is installed. The probe and fio run alternately for short periods, and issue the same writes to the same kind of file. The caller is blocked until the
- * comparison is complete.
+ * Validates Ackmark's disk probe against fio, if fio is installed. The probe and fio run
+ * alternately for short periods, and issue the same writes to the same kind of file. The caller is
+ * blocked until the comparison is complete.
  */
 final class FioCheck {
   private static final String FILE_NAME = "fio-overwritten";
@@ -157,7 +158,8 @@ final class FioCheck {
       throw new FioException(
           switch (e.reason()) {
             case NOT_STARTED ->
-                "fio is not installed (Debian and Ubuntu: apt-get install fio; Fedora: dnf install fio)";
+                "fio is not installed (Debian and Ubuntu: apt-get install fio; Fedora: dnf install"
+                    + " fio)";
             case EXIT_CODE -> "fio failed: " + e.firstLine().orElse("no output");
             case KILLED -> e.getMessage();
           });

@@ -42,7 +42,8 @@ final class PairedOptions {
   @Option(
       names = "--variant",
       description =
-          "Compare this log variant with raw writes and syncs (the floor). The two are measured alternately.")
+          "Compare this log variant with raw writes and syncs (the floor). The two are measured"
+              + " alternately.")
   @Formerly("--against")
   private Variant variant;
 
@@ -57,14 +58,16 @@ final class PairedOptions {
       paramLabel = "KIND",
       defaultValue = "callbacks",
       description =
-          "With --variant: threading model of the writers: platform (OS threads), virtual (virtual threads), callbacks or event-loop (default: ${DEFAULT-VALUE}).")
+          "With --variant: threading model of the writers: platform (OS threads), virtual (virtual"
+              + " threads), callbacks or event-loop (default: ${DEFAULT-VALUE}).")
   private ThreadKind threads;
 
   @Option(
       names = "--pairs",
       defaultValue = "20",
       description =
-          "With --variant: number of times to alternate between the log and raw writes (default: ${DEFAULT-VALUE}).")
+          "With --variant: number of times to alternate between the log and raw writes (default:"
+              + " ${DEFAULT-VALUE}).")
   private int pairs;
 
   @Option(
@@ -78,7 +81,9 @@ final class PairedOptions {
   @Option(
       names = "--replication",
       description =
-          "With --variant: replication setup, such as log-3-2-2-synced-processes. The baseline is then the time for one network round trip in which all replicas sync in parallel. The log's commit latency is split into network, sync and queueing time.")
+          "With --variant: replication setup, such as log-3-2-2-synced-processes. The baseline is"
+              + " then the time for one network round trip in which all replicas sync in parallel."
+              + " The log's commit latency is split into network, sync and queueing time.")
   private String replication;
 
   @Spec(Spec.Target.MIXEE)
@@ -127,7 +132,9 @@ final class PairedOptions {
         .orElseThrow(() ->
             new IllegalArgumentException(
                 label
-                    + ": probe supports only protocol log (Ackmark's own), and needs at least 2 replicas in separate processes or namespaces; for example, use log-3-2-2-synced-processes"));
+                    + ": probe supports only protocol log (Ackmark's own), and needs at least 2"
+                    + " replicas in separate processes or namespaces; for example, use"
+                    + " log-3-2-2-synced-processes"));
   }
 
   ProbeEstimate estimate(PairedLoad load) {
@@ -149,7 +156,12 @@ final class PairedOptions {
     long seconds = estimate.timeNs() / 1_000_000_000 + 1;
     terminal
         .err()
-        .println("warming up, then measuring the log and raw writes in turn (--pairs " + pairs + "): about " + seconds + " s");
+        .println(
+            "warming up, then measuring the log and raw writes in turn (--pairs "
+                + pairs
+                + "): about "
+                + seconds
+                + " s");
     Pairing pairing;
     try (Sides sides = Sides.open(folder, load, WarmUp.AUTO, PosixDisk::new)) {
       pairing =

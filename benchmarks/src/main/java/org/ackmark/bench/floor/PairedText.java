@@ -113,11 +113,14 @@ final class PairedText {
     }
     if (!pairing.parts().isEmpty()) {
       notes.add(
-          "network: median commit latency with one writer and no syncs; includes messaging, thread wake-ups and the writes on a quorum of replicas");
+          "network: median commit latency with one writer and no syncs; includes messaging, thread"
+              + " wake-ups and the writes on a quorum of replicas");
       notes.add(
-          "sync: extra commit latency caused by syncing; queue: extra commit latency caused by concurrent writers");
+          "sync: extra commit latency caused by syncing; queue: extra commit latency caused by"
+              + " concurrent writers");
       notes.add(
-          "the sync and queue times are differences between separate measurements, so noise can make them negative");
+          "the sync and queue times are differences between separate measurements, so noise can"
+              + " make them negative");
     }
     return notes;
   }

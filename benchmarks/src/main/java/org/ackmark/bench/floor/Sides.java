@@ -22,7 +22,9 @@ import org.ackmark.wal.io.Disk;
 
 /**
  * Holds the two sides of a comparison: a warmed-up write-ahead log and its raw I/O baseline (the
- * floor). For a local log, the baseline uses the same disk and system calls as the log. The size of each baseline write is the record size multiplied by the number of writers. For a replicated log, the baseline is one network round trip in which all replicas sync in parallel. Not thread-safe.
+ * floor). For a local log, the baseline uses the same disk and system calls as the log. The size of
+ * each baseline write is the record size multiplied by the number of writers. For a replicated log,
+ * the baseline is one network round trip in which all replicas sync in parallel. Not thread-safe.
  */
 final class Sides implements AutoCloseable {
   private static final long FLOOR_FILE_BYTES = 64L << 20;

@@ -61,7 +61,8 @@ public record YamlReader(String file, String noun) {
       throw new UsageException(
           place(e.getProblemMark()),
           odd
-              ? "this or the previous line contains a no-break space, perhaps copied from a web page; replace it with a normal space"
+              ? "this or the previous line contains a no-break space, perhaps copied from a web"
+                  + " page; replace it with a normal space"
               : "invalid YAML: " + oneLine(context + e.getProblem()));
     } catch (YAMLException e) {
       throw new UsageException(
@@ -85,7 +86,9 @@ public record YamlReader(String file, String noun) {
       case SequenceNode list ->
           new Sequence(place(list), list.getValue().stream().map(this::node).toList());
       case MappingNode mapping -> new Mapping(place(mapping), entries(mapping));
-      default -> throw new UsageException(place(node), "this YAML element is not a value, a list or a mapping");
+      default ->
+          throw new UsageException(
+              place(node), "this YAML element is not a value, a list or a mapping");
     };
   }
 

@@ -23,8 +23,10 @@ import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.runner.IterationType;
 
 /**
- * Base class for the benchmarks' JMH state objects. It starts measuring the log under test when JMH begins an iteration, and stops when the iteration ends. A {@link Trial} takes the measurements. The settings come from the {@link
- * Assignment} that was passed to this JVM, or from JMH parameters if JMH was started by hand.
+ * Base class for the benchmarks' JMH state objects. It starts measuring the log under test when JMH
+ * begins an iteration, and stops when the iteration ends. A {@link Trial} takes the measurements.
+ * The settings come from the {@link Assignment} that was passed to this JVM, or from JMH parameters
+ * if JMH was started by hand.
  *
  * <p>An iteration either runs without interruption, or is divided into time slices so that this JVM
  * can take turns with other benchmark JVMs.

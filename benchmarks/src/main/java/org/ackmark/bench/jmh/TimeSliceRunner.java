@@ -16,7 +16,9 @@ import org.ackmark.wal.io.Joining;
  * Lets a benchmark JVM take turns with other benchmark JVMs. The benchmark runs only during the
  * time slices that the {@link TimeSliceCoordinator} grants to this JVM.
  *
- * <p>Create an instance when the log under test is warmed up and idle. {@link #start} launches a background thread, which runs the benchmark during each time slice until {@link #close} is called.
+ * <p>Create an instance when the log under test is warmed up and idle. {@link #start} launches a
+ * background thread, which runs the benchmark during each time slice until {@link #close} is
+ * called.
  */
 final class TimeSliceRunner implements AutoCloseable {
   static final String READY = "ready";

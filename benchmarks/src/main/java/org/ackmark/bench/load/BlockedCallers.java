@@ -96,7 +96,8 @@ final class BlockedCallers implements InFlight.Callers {
   public void send(long intendedNs, int inFront) throws IOException {
     Caller caller = idle.poll();
     if (caller == null) {
-      throw new IllegalStateException("no writer thread is free to send the next record: callers=" + all.size());
+      throw new IllegalStateException(
+          "no writer thread is free to send the next record: callers=" + all.size());
     }
     caller.give(intendedNs, inFront);
   }

@@ -27,7 +27,8 @@ import picocli.CommandLine.Option;
     description = {
       "Measure response times at fixed rates.",
       "Each write is timed from its scheduled send time, even if it was sent later.",
-      "Tests a range of rates unless --rate is given. With --slo, finds the highest rate that meets a latency objective.",
+      "Tests a range of rates unless --rate is given. With --slo, finds the highest rate that meets"
+          + " a latency objective.",
       "The log runs on this machine. For a replicated log, this machine runs the leader."
     },
     modelTransformer = ReplicationOptions.OnlySteadyLogs.class,
@@ -69,7 +70,8 @@ public final class LoadCommand extends RecordingCommand {
   @Option(
       names = "--rate",
       description =
-          "Measure at this rate, such as 20k/s; repeatable (default: several rates up to maximum throughput).")
+          "Measure at this rate, such as 20k/s; repeatable (default: several rates up to maximum"
+              + " throughput).")
   @Within(min = "1/s", max = "100M/s")
   private List<Long> rates = new ArrayList<>();
 
@@ -77,7 +79,8 @@ public final class LoadCommand extends RecordingCommand {
       names = "--slo",
       paramLabel = "BOUNDS",
       description =
-          "Find the highest rate that meets these latency limits, which can apply to p50, p90, p95, p99, p99.9 or max.")
+          "Find the highest rate that meets these latency limits, which can apply to p50, p90, p95,"
+              + " p99, p99.9 or max.")
   private Slo slo;
 
   @Option(
@@ -85,7 +88,8 @@ public final class LoadCommand extends RecordingCommand {
       paramLabel = "KIND",
       defaultValue = "poisson",
       description =
-          "Distribution of record arrivals: poisson (random) or constant (default: ${DEFAULT-VALUE}).")
+          "Distribution of record arrivals: poisson (random) or constant (default:"
+              + " ${DEFAULT-VALUE}).")
   private Arrival arrival;
 
   @Option(
@@ -115,13 +119,15 @@ public final class LoadCommand extends RecordingCommand {
       paramLabel = "KIND",
       defaultValue = "callbacks",
       description =
-          "How writers wait for acknowledgements: callbacks, or one virtual or platform thread for each record in flight (default: ${DEFAULT-VALUE}).")
+          "How writers wait for acknowledgements: callbacks, or one virtual or platform thread for"
+              + " each record in flight (default: ${DEFAULT-VALUE}).")
   private ThreadKind threads;
 
   @Option(
       names = "--writers",
       description =
-          "Maximum number of records in flight. At this limit the sender blocks, and further records are sent late (default: 4096, or 64 with virtual or platform threads).")
+          "Maximum number of records in flight. At this limit the sender blocks, and further"
+              + " records are sent late (default: 4096, or 64 with virtual or platform threads).")
   @Formerly("--outstanding")
   private Integer writers;
 
@@ -155,7 +161,8 @@ public final class LoadCommand extends RecordingCommand {
   private LoadPlan plan(WorkloadOption.Taken taken) {
     if (replication.hasEngine()) { // no store reports when it acknowledges a record
       throw new UsageException(
-          "--engine applies only to key-value stores, but load measures logs; use ackmark quorum run --engine");
+          "--engine applies only to key-value stores, but load measures logs; use ackmark quorum"
+              + " run --engine");
     }
     List<String> given = tuned.variants(variants, List.of());
     List<String> settings = tuned.overrides(overrides);

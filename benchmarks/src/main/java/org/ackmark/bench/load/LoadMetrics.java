@@ -24,7 +24,8 @@ import org.ackmark.wal.io.FileMethod;
 
 /**
  * Converts the result of a load test at one target rate to an {@link Observation}, the form in
- * which measurements are saved. The limit on records in flight is saved as the number of writers. Immutable.
+ * which measurements are saved. The limit on records in flight is saved as the number of writers.
+ * Immutable.
  *
  * @param subject the log under test, with its effective options
  * @param capacityPerSecond the maximum throughput of the log; 0 if it was not measured

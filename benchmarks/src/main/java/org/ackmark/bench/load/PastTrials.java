@@ -7,8 +7,9 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Observation;
 
 /**
- * Lets a resumed load test reuse the measurements that were saved before it was interrupted. The measurements are returned in their original order. Reuse ends permanently as soon as the next saved measurement does not match the requested log and rate. Not
- * thread-safe.
+ * Lets a resumed load test reuse the measurements that were saved before it was interrupted. The
+ * measurements are returned in their original order. Reuse ends permanently as soon as the next
+ * saved measurement does not match the requested log and rate. Not thread-safe.
  */
 final class PastTrials {
   private final LoadPlan plan;

@@ -10,7 +10,8 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 
 /**
- * The result of a load test at one target rate. It uses only data that is saved in the result files, so a resumed run can reconstruct the same result. Immutable.
+ * The result of a load test at one target rate. It uses only data that is saved in the result
+ * files, so a resumed run can reconstruct the same result. Immutable.
  *
  * @param disturbed whether conditions were unusual during the measurement
  */

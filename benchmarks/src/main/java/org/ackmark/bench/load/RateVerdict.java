@@ -7,9 +7,11 @@ import java.util.Locale;
  * backlog: the records that were scheduled during the measurement window but were not acknowledged
  * by its end. Has no side effects.
  *
- * <p>The window starts with no backlog. The backlog at its end is limited to 1 % of the scheduled records or one second's worth of records, whichever is smaller.
+ * <p>The window starts with no backlog. The backlog at its end is limited to 1 % of the scheduled
+ * records or one second's worth of records, whichever is smaller.
  *
- * <p>Some records are always in flight, so the limit is never set below ten records or below 50 ms' worth of records.
+ * <p>Some records are always in flight, so the limit is never set below ten records or below 50 ms'
+ * worth of records.
  *
  * @param ratePerSecond the target rate
  * @param offered number of records due in the window
@@ -41,7 +43,8 @@ record RateVerdict(long ratePerSecond, long offered, long acknowledged) {
   String reason() {
     return String.format(
         Locale.ROOT,
-        "missed its rate: %.1f %% of the scheduled records were acknowledged in time (%.0f %% required); the final backlog was %,d records, or %.2f s of load",
+        "missed its rate: %.1f %% of the scheduled records were acknowledged in time (%.0f %%"
+            + " required); the final backlog was %,d records, or %.2f s of load",
         100.0 * acknowledged / Math.max(1, offered),
         100.0 * (offered - allowed()) / Math.max(1, offered),
         behind(),

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The time that the JIT compiler threads spent running on a CPU and waiting for a CPU. Instances can be added and subtracted, for example to find the time spent during one measurement.
+ * The time that the JIT compiler threads spent running on a CPU and waiting for a CPU. Instances
+ * can be added and subtracted, for example to find the time spent during one measurement.
  *
  * @param runningNs CPU time
  * @param waitingNs time spent runnable but waiting for a CPU

@@ -4,8 +4,9 @@ import java.util.OptionalLong;
 import org.ackmark.results.Cost;
 
 /**
- * The number of bytes written to a block device, and the CPU time used. An instance holds either the totals read by {@link UsageCounter} or their increase over an interval. When two instances are added or subtracted, a value that is
- * unknown in either instance is unknown in the result.
+ * The number of bytes written to a block device, and the CPU time used. An instance holds either
+ * the totals read by {@link UsageCounter} or their increase over an interval. When two instances
+ * are added or subtracted, a value that is unknown in either instance is unknown in the result.
  *
  * @param deviceBytes bytes written to the block device
  * @param cpuNs CPU time, user and system

@@ -11,9 +11,12 @@ import java.util.stream.Stream;
  * Each reading opens a few small files, so call this class outside timed code. Thread-safe.
  *
  * <p>The byte count comes from the sectors written to the file system's block device. It includes
- * journal writes and writes by other processes, and counts mirrored writes once. 
+ * journal writes and writes by other processes, and counts mirrored writes once.
  *
- * <p>The per-process counter {@code write_bytes} in {@code /proc/self/io} is not used, because it overstates the bytes written. It counts pages when they become dirty, even if they never reach the disk. It also counts a whole folio (a group of pages) when only one disk block of the folio is written.
+ * <p>The per-process counter {@code write_bytes} in {@code /proc/self/io} is not used, because it
+ * overstates the bytes written. It counts pages when they become dirty, even if they never reach
+ * the disk. It also counts a whole folio (a group of pages) when only one disk block of the folio
+ * is written.
  *
  * <p>The CPU time advances in steps of 10 ms. It includes the JVM's JIT compiler and garbage
  * collector, but not the kernel's own threads, such as those for write-back and the journal.

@@ -14,8 +14,9 @@ import org.ackmark.wal.WalOptions;
  * The parameters that are passed to a benchmark JVM for one measurement: the log, its writers, and
  * the number of bytes after which an iteration ends. Immutable.
  *
- * <p>When this build is compared with an earlier release of Ackmark, it sends this record to that release as JSON. Earlier releases reject unknown fields. New settings must therefore be added to {@link TrialRules}
- * instead.
+ * <p>When this build is compared with an earlier release of Ackmark, it sends this record to that
+ * release as JSON. Earlier releases reject unknown fields. New settings must therefore be added to
+ * {@link TrialRules} instead.
  *
  * @param label name of the variant in results
  * @param writers number of operations in flight at the same time

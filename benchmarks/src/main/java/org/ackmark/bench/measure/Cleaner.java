@@ -17,7 +17,9 @@ import org.ackmark.wal.WalOptions;
  * Thread-safe.
  *
  * <p>If the log variant never syncs by itself, this class syncs it before each truncation, as an
- * application would have to do. When all segments of such a log are full, its writers wait for that sync, just as they would wait if the page cache were full. The writers can't outrun the device, so the measured throughput is sustainable.
+ * application would have to do. When all segments of such a log are full, its writers wait for that
+ * sync, just as they would wait if the page cache were full. The writers can't outrun the device,
+ * so the measured throughput is sustainable.
  */
 final class Cleaner implements AutoCloseable {
   private static final long POLL_INTERVAL_NS = 10_000_000;

@@ -5,7 +5,9 @@ import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.machine.UsageCounter;
 
 /**
- * Measures the CPU overhead of the client in a client-server benchmark. The client is this process, and the servers are processes that it started. The overhead is the client's CPU time divided by the total CPU time of client and servers. Immutable.
+ * Measures the CPU overhead of the client in a client-server benchmark. The client is this process,
+ * and the servers are processes that it started. The overhead is the client's CPU time divided by
+ * the total CPU time of client and servers. Immutable.
  *
  * @param own the usage counter for this process alone
  * @param all the usage counter for this process and the servers together

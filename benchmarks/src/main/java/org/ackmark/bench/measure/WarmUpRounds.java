@@ -5,10 +5,11 @@ import org.ackmark.bench.machine.CompilerTime;
 
 /**
  * Warms up a benchmark by running its workload in short rounds until JIT compilation has finished.
- * The writer threads stop and restart between rounds. This is deliberate: their first restart makes the JVM discard compiled code, which must not happen during the measurement.
+ * The writer threads stop and restart between rounds. This is deliberate: their first restart makes
+ * the JVM discard compiled code, which must not happen during the measurement.
  *
- * <p>The warm-up waits for an idle compiler
- * rather than for stable throughput, because disk throughput never stabilises. Not thread-safe.
+ * <p>The warm-up waits for an idle compiler rather than for stable throughput, because disk
+ * throughput never stabilises. Not thread-safe.
  */
 final class WarmUpRounds {
   static final long ROUND_NS = 100_000_000;

@@ -13,7 +13,10 @@ import org.ackmark.bench.subject.Logs;
 /**
  * Opens the log under test and runs it until its code is JIT-compiled. Not thread-safe; single use.
  *
- * <p>An automatic warm-up has two phases. The first phase is needed only when a JVM has not yet run this kind of workload. It makes many commits in small batches to trigger compilation, using a temporary in-memory log ({@link ScratchLog}) if possible. The second phase runs the real workload on the log on disk until the compiler is idle.
+ * <p>An automatic warm-up has two phases. The first phase is needed only when a JVM has not yet run
+ * this kind of workload. It makes many commits in small batches to trigger compilation, using a
+ * temporary in-memory log ({@link ScratchLog}) if possible. The second phase runs the real workload
+ * on the log on disk until the compiler is idle.
  *
  * <p>The first phase alternates between the in-memory log and the log on disk. Otherwise the JVM
  * would deoptimise the compiled code the first time that it waits for the disk, and would recompile

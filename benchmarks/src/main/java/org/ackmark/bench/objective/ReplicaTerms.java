@@ -184,13 +184,18 @@ public record ReplicaTerms(
     boolean synced = replication.quorum().level() == Level.SYNCED;
     if (failures == Failures.ZONE && !synced) {
       notes.add(
-          "The replicas in a failed zone may lose their unsynced records. To avoid data loss, they must catch up before another zone fails.");
+          "The replicas in a failed zone may lose their unsynced records. To avoid data loss, they"
+              + " must catch up before another zone fails.");
     } else if (failures == Failures.ZONE && !leavesACopy()) {
       notes.add(
-          "Replicas must sync before acknowledging. Otherwise a zone could restart without its unsynced records, and the next leader could lose acknowledged records.");
+          "Replicas must sync before acknowledging. Otherwise a zone could restart without its"
+              + " unsynced records, and the next leader could lose acknowledged records.");
     } else if (failures == Failures.ONE && !synced) {
       notes.add(
-          "Acknowledged records can be lost if a machine restarts without its unsynced records. To avoid this loss, the restarted machine must catch up before another machine fails. Until it has caught up, it must not become leader or take part in a leader's recovery. Use --failures all to require synced replicas.");
+          "Acknowledged records can be lost if a machine restarts without its unsynced records. To"
+              + " avoid this loss, the restarted machine must catch up before another machine"
+              + " fails. Until it has caught up, it must not become leader or take part in a"
+              + " leader's recovery. Use --failures all to require synced replicas.");
     }
     return notes;
   }

@@ -21,7 +21,8 @@ import org.ackmark.results.json.Redactor;
 
 /**
  * Locates the source checkout and the Git commit from which Ackmark was built. A packaged
- * distribution reads the commit from its jar manifest. No checkout is reported for a packaged distribution, even if it was unpacked inside a checkout.
+ * distribution reads the commit from its jar manifest. No checkout is reported for a packaged
+ * distribution, even if it was unpacked inside a checkout.
  */
 public final class Checkout {
   private static final String VERSION_FILE =

@@ -19,7 +19,8 @@ import org.ackmark.bench.process.ToolException.Reason;
  * standard input is empty. Not thread-safe.
  *
  * <p>The program and all its descendants are killed if the timeout expires, if the program prints
- * too much output, or if the calling thread is interrupted. A process whose parent has already exited no longer counts as a descendant, so it is neither killed nor waited for.
+ * too much output, or if the calling thread is interrupted. A process whose parent has already
+ * exited no longer counts as a descendant, so it is neither killed nor waited for.
  */
 public final class Tool {
   /** Far more than any tool here prints; bounds the memory that a runaway tool can take. */

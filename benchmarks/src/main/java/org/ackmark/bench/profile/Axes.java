@@ -32,7 +32,8 @@ final class Axes {
           place,
           String.format(
               Locale.ROOT,
-              "the profile has %,d parameter combinations and blocks=%d, so it needs %,d measurements; the maximum is %,d, so list fewer parameter values",
+              "the profile has %,d parameter combinations and blocks=%d, so it needs %,d"
+                  + " measurements; the maximum is %,d, so list fewer parameter values",
               points,
               blocks,
               observations,

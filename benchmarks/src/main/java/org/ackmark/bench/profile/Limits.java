@@ -4,7 +4,11 @@ import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.subject.LogSpec;
 
 /**
- * The time limits and byte limits for one measurement and for its warm-up. Each phase has its own limits, and ends as soon as one is reached. Written bytes are counted both at the log and at the device, and either count can end the phase. Some logs may write their data twice, so their byte limit at the device is multiplied by {@link org.ackmark.bench.subject.LogFiles#deviceFactor}. Immutable.
+ * The time limits and byte limits for one measurement and for its warm-up. Each phase has its own
+ * limits, and ends as soon as one is reached. Written bytes are counted both at the log and at the
+ * device, and either count can end the phase. Some logs may write their data twice, so their byte
+ * limit at the device is multiplied by {@link org.ackmark.bench.subject.LogFiles#deviceFactor}.
+ * Immutable.
  *
  * @param bytes the maximum number of bytes that each replica may write during the measurement
  * @param warmUp how long the log runs before it is measured

@@ -12,7 +12,8 @@ import org.ackmark.wal.WalOptions;
  * A numeric workload parameter, such as the record size. Immutable.
  *
  * <p>To add a parameter, declare it here and use it in the benchmark. The identifier of a result
- * includes every parameter that its benchmark uses. Adding a parameter changes these identifiers, so new results can't be matched with earlier results. The baselines must then be measured again.
+ * includes every parameter that its benchmark uses. Adding a parameter changes these identifiers,
+ * so new results can't be matched with earlier results. The baselines must then be measured again.
  *
  * @param readers tests whether a given benchmark uses this parameter
  * @param defaultValue the value to use if the benchmark profile does not specify one

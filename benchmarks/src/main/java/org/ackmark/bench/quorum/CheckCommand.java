@@ -37,7 +37,9 @@ import picocli.CommandLine.Parameters;
     name = "check",
     description = {
       "Test whether replicated registers are linearizable.",
-      "Concurrent clients read and write keys, whose replicas are stored on this disk. The test records the operations and checks that each key behaves like a single atomic register. For a replicated log, the test also forces several leader failovers."
+      "Concurrent clients read and write keys, whose replicas are stored on this disk. The test"
+          + " records the operations and checks that each key behaves like a single atomic"
+          + " register. For a replicated log, the test also forces several leader failovers."
     },
     exitCodeList = {
       "0:linearizable, or the protocol does not guarantee linearizability",
@@ -71,7 +73,10 @@ final class CheckCommand extends AckmarkCommand {
   @Option(
       names = "--replication",
       description =
-          "Replication to test, as PROTOCOL-N-R-W-LEVEL (default: abd-3-2-2-synced). PROTOCOL is abd, lww, log, ratis or etcd, and LEVEL is the acknowledgement level. If this option is omitted, --engine sets the protocol, --processes, --namespaces or --hosts sets N, and R and W are majorities.")
+          "Replication to test, as PROTOCOL-N-R-W-LEVEL (default: abd-3-2-2-synced). PROTOCOL is"
+              + " abd, lww, log, ratis or etcd, and LEVEL is the acknowledgement level. If this"
+              + " option is omitted, --engine sets the protocol, --processes, --namespaces or"
+              + " --hosts sets N, and R and W are majorities.")
   private String replication;
 
   @Option(
@@ -101,7 +106,8 @@ final class CheckCommand extends AckmarkCommand {
   @Option(
       names = "--leader-changes",
       description =
-          "Number of leader failovers during the test (default: 10); 0 for none. Applies only to a replicated log whose replicas all run in this process.")
+          "Number of leader failovers during the test (default: 10); 0 for none. Applies only to a"
+              + " replicated log whose replicas all run in this process.")
   private Integer leaderChanges;
 
   @Option(names = "--seed", description = "Seed for the clients' random choices.")
@@ -110,7 +116,8 @@ final class CheckCommand extends AckmarkCommand {
   @Option(
       names = "--out",
       description =
-          "Write the operation history to this file, as JSON that the Porcupine checker can also read.")
+          "Write the operation history to this file, as JSON that the Porcupine checker can also"
+              + " read.")
   private Path out;
 
   @Override
@@ -196,7 +203,8 @@ final class CheckCommand extends AckmarkCommand {
       String why =
           possible
               ? "must be 0 or more"
-              : "leader changes require a replicated log with several replicas in this process, such as --replication log-3-2-2-synced";
+              : "leader changes require a replicated log with several replicas in this process,"
+                  + " such as --replication log-3-2-2-synced";
       throw new UsageException("--leader-changes " + leaderChanges + ": " + why);
     }
     return leaderChanges;
@@ -260,7 +268,9 @@ final class CheckCommand extends AckmarkCommand {
             .orElseThrow(() -> new UsageException("--replication none: there is nothing to check"));
     if (engine.protocol().filter(named -> named != asked.protocol()).isPresent()) {
       throw new UsageException(
-          "--engine and --replication " + asked.label() + " name different protocols: omit one of the options");
+          "--engine and --replication "
+              + asked.label()
+              + " name different protocols: omit one of the options");
     }
     return places.placed(asked, "--replication " + label);
   }

@@ -1,7 +1,8 @@
 package org.ackmark.bench.quorum;
 
 /**
- * Estimates the offset between a replica's clock and the local clock. As in NTP, the estimate comes from the timestamps of whichever recent request had the shortest round trip. Not thread-safe.
+ * Estimates the offset between a replica's clock and the local clock. As in NTP, the estimate comes
+ * from the timestamps of whichever recent request had the shortest round trip. Not thread-safe.
  */
 final class ClockOffsetEstimator {
   /** Unsynchronized clocks drift by some tens of microseconds in this time. */

@@ -23,7 +23,9 @@ import picocli.CommandLine.Option;
     name = "node",
     description = {
       "Run a server for one replica until stopped.",
-      "To use ackmark quorum run --hosts FILE, start this server on each host listed in FILE. Listening on a non-loopback address requires the cluster's shared secret, from --secret-file or from the environment variable ACKMARK_SECRET."
+      "To use ackmark quorum run --hosts FILE, start this server on each host listed in FILE."
+          + " Listening on a non-loopback address requires the cluster's shared secret, from"
+          + " --secret-file or from the environment variable ACKMARK_SECRET."
     },
     exitCodeList = {"0:the program that started this node has exited", "130:stopped by Ctrl-C"},
     footer = {
@@ -55,7 +57,8 @@ final class NodeCommand extends AckmarkCommand {
       paramLabel = "DIR",
       defaultValue = "ackmark-node",
       description =
-          "Store the replica's files in this directory, on the disk to measure (default: ${DEFAULT-VALUE}).")
+          "Store the replica's files in this directory, on the disk to measure (default:"
+              + " ${DEFAULT-VALUE}).")
   private Path directory;
 
   @Option(

@@ -32,7 +32,9 @@ import picocli.CommandLine.Option;
     name = "stale",
     description = {
       "Measure how often reads miss an acknowledged write.",
-      "A client writes to a replicated register, waits for a given time after the acknowledgement, and then reads the register. The table shows the predicted and measured share of stale reads. If R + W > N, no read may miss the write."
+      "A client writes to a replicated register, waits for a given time after the acknowledgement,"
+          + " and then reads the register. The table shows the predicted and measured share of"
+          + " stale reads. If R + W > N, no read may miss the write."
     },
     exitCodeList = {
       "0:measured",
@@ -46,7 +48,11 @@ import picocli.CommandLine.Option;
       "         ackmark quorum stale --lag 2ms --json",
       "         ackmark quorum stale --hosts hosts.yaml",
       "",
-      "The client is not a replica. Registers use last writer wins with a single writer, and no read repair. \"Predicted\" is computed from the replica timings measured at the next shorter and longer --after delays. \"Independent\" is the probabilistically bounded staleness (PBS) model, which assumes independent message delays. Both predictions use each replica's own clock to determine when a value became readable."
+      "The client is not a replica. Registers use last writer wins with a single writer, and no"
+          + " read repair. \"Predicted\" is computed from the replica timings measured at the next"
+          + " shorter and longer --after delays. \"Independent\" is the probabilistically bounded"
+          + " staleness (PBS) model, which assumes independent message delays. Both predictions use"
+          + " each replica's own clock to determine when a value became readable."
     })
 final class StaleCommand extends ResultCommand {
   private static final int DEFAULT_REPLICAS = 3;
@@ -60,7 +66,8 @@ final class StaleCommand extends ResultCommand {
       names = "--quorum",
       paramLabel = "N/R/W",
       description =
-          "Number of replicas, read quorum and write quorum (default: N/1/1). By default, N is 3 unless --processes, --namespaces or --hosts sets it.")
+          "Number of replicas, read quorum and write quorum (default: N/1/1). By default, N is 3"
+              + " unless --processes, --namespaces or --hosts sets it.")
   private String quorum;
 
   @Option(
@@ -68,7 +75,8 @@ final class StaleCommand extends ResultCommand {
       paramLabel = "LEVEL",
       defaultValue = "synced",
       description =
-          "Level at which a replica acknowledges a write and makes it visible to reads: received, written or synced (default: ${DEFAULT-VALUE}).")
+          "Level at which a replica acknowledges a write and makes it visible to reads: received,"
+              + " written or synced (default: ${DEFAULT-VALUE}).")
   private Level level;
 
   @Option(
@@ -80,7 +88,8 @@ final class StaleCommand extends ResultCommand {
   @Option(
       names = "--lag",
       defaultValue = "0us",
-      description = "Emulate a lagging replica by delaying its writes by this time. Reads are not delayed.")
+      description =
+          "Emulate a lagging replica by delaying its writes by this time. Reads are not delayed.")
   @Within(min = "0ns", max = "1s")
   private long lag;
 
@@ -89,7 +98,8 @@ final class StaleCommand extends ResultCommand {
       split = ",",
       defaultValue = "0us,100us,300us,1ms,3ms,10ms",
       description =
-          "Begin reads this long after the acknowledgement; repeatable (default: ${DEFAULT-VALUE}).")
+          "Begin reads this long after the acknowledgement; repeatable (default:"
+              + " ${DEFAULT-VALUE}).")
   @Within(min = "0ns", max = "1s")
   private List<Long> afters = new ArrayList<>();
 
@@ -109,7 +119,8 @@ final class StaleCommand extends ResultCommand {
 
   @Option(
       names = "--seed",
-      description = "Random seed for ordering the writes and for predicting the share of stale reads.")
+      description =
+          "Random seed for ordering the writes and for predicting the share of stale reads.")
   private Long seed;
 
   @Override

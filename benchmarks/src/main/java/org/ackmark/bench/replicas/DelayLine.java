@@ -7,9 +7,13 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.machine.TimerSlack;
 
 /**
- * A precise single-threaded scheduler for emulated network delays. Exceptions thrown by tasks go to the thread's uncaught-exception handler. Thread-safe.
+ * A precise single-threaded scheduler for emulated network delays. Exceptions thrown by tasks go to
+ * the thread's uncaught-exception handler. Thread-safe.
  *
- * <p>The thread sleeps instead of spinning, so that it does not take a CPU from the replicas. A sleeping thread wakes late, because the kernel may postpone timers (timer slack) and an idle CPU needs time to resume. To compensate, the thread minimises its timer slack and shortens each sleep by its median wake-up delay.
+ * <p>The thread sleeps instead of spinning, so that it does not take a CPU from the replicas. A
+ * sleeping thread wakes late, because the kernel may postpone timers (timer slack) and an idle CPU
+ * needs time to resume. To compensate, the thread minimises its timer slack and shortens each sleep
+ * by its median wake-up delay.
  */
 final class DelayLine implements ZonedNetwork.Delays, AutoCloseable {
   /** A thread that wakes later than this waits for a processor, and an early alarm is no remedy. */

@@ -18,7 +18,9 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * The round-trip time, jitter and bandwidth measured from this machine to each replica host. These values are measured only if the hosts file assigns the hosts to availability zones. They are saved in the run's {@code routes.json}. Immutable.
+ * The round-trip time, jitter and bandwidth measured from this machine to each replica host. These
+ * values are measured only if the hosts file assigns the hosts to availability zones. They are
+ * saved in the run's {@code routes.json}. Immutable.
  *
  * @param routes one entry for each host, ordered by replica number; empty if the hosts are not
  *     assigned to zones

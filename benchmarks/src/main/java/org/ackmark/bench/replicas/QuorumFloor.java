@@ -11,7 +11,10 @@ import org.ackmark.bench.replicas.node.SyncProbe;
 
 /**
  * Measures a lower bound on the time needed to send a batch of records to all replicas and sync it
- * there. The bound is the disk time plus the network time. The disk time is the mean latency of writing and syncing the batch locally, measured while the other replicas also sync. The network time is the round-trip time to an idle replica, measured with a message as large as the batch. Not thread-safe.
+ * there. The bound is the disk time plus the network time. The disk time is the mean latency of
+ * writing and syncing the batch locally, measured while the other replicas also sync. The network
+ * time is the round-trip time to an idle replica, measured with a message as large as the batch.
+ * Not thread-safe.
  */
 public final class QuorumFloor implements AutoCloseable {
   private static final int SHARES = 4; // of a slice; the last one measures the network

@@ -23,8 +23,8 @@ import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * Represents the replica nodes of a multi-host benchmark. Each node reports its Ackmark version, its
- * current time and a description of its machine. Not thread-safe.
+ * Represents the replica nodes of a multi-host benchmark. Each node reports its Ackmark version,
+ * its current time and a description of its machine. Not thread-safe.
  *
  * @param list the nodes from the hosts file; null if all replicas run on this machine
  * @param findings warnings about the nodes, for example that two nodes share a disk
@@ -166,7 +166,8 @@ public record ReplicaHosts(
               Severity.WARNING,
               "clock skew between hosts",
               "the clock of " + node.node() + " is " + offset + " the local clock",
-              "synchronise the clocks (chrony or ntpd); with last writer wins, writes from the host whose clock is behind are lost"));
+              "synchronise the clocks (chrony or ntpd); with last writer wins, writes from the host"
+                  + " whose clock is behind are lost"));
     }
   }
 
@@ -176,6 +177,7 @@ public record ReplicaHosts(
         Severity.WARNING,
         "replicas share one disk",
         node.node() + " and " + other + " have their files on the same device of one machine",
-        "give each replica its own disk: a shared disk overstates the cost of replication and is a single point of failure");
+        "give each replica its own disk: a shared disk overstates the cost of replication and is a"
+            + " single point of failure");
   }
 }

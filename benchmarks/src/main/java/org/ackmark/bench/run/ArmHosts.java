@@ -26,7 +26,8 @@ import org.ackmark.results.Run;
  *
  * <p>Each Ackmark build under test has its own worker, which forks a new JVM for every measurement.
  *
- * <p>Measurements that may reuse a JVM ({@link JvmReuse}) need no fork. They run directly in workers from a separate pool.
+ * <p>Measurements that may reuse a JVM ({@link JvmReuse}) need no fork. They run directly in
+ * workers from a separate pool.
  */
 final class ArmHosts implements AutoCloseable {
   private final Map<String, ArmHost> hosts = new HashMap<>(); // by arm; null for the only one

@@ -38,7 +38,9 @@ import picocli.CommandLine.Parameters;
     name = "calibrate",
     description = {
       "Measure how noisy this machine is, by comparing this build with itself.",
-      "The result is the tolerance margin and the number of measurement blocks needed for comparisons on this machine. A calibration that could not detect a 20 %% slowdown is not saved."
+      "The result is the tolerance margin and the number of measurement blocks needed for"
+          + " comparisons on this machine. A calibration that could not detect a 20 %% slowdown is"
+          + " not saved."
     },
     exitCodeList = {
       "0:calibrated, or checked",
@@ -77,14 +79,17 @@ public final class CalibrateCommand extends ResultCommand {
       names = "--from",
       paramLabel = "RUN",
       description =
-          "Calibrate from a stored run that measured its base build twice, instead of measuring now.")
+          "Calibrate from a stored run that measured its base build twice, instead of measuring"
+              + " now.")
   private Path from;
 
   @Option(
       names = "--check",
       paramLabel = "RUN",
       description =
-          "Test the saved calibration: apply it to subsets of this run, and count the correct verdicts. The run must be long, must have measured its base build twice, and must include builds slowed by --handicap.")
+          "Test the saved calibration: apply it to subsets of this run, and count the correct"
+              + " verdicts. The run must be long, must have measured its base build twice, and must"
+              + " include builds slowed by --handicap.")
   private Path check;
 
   @Option(
@@ -103,7 +108,8 @@ public final class CalibrateCommand extends ResultCommand {
   @Option(
       names = "--dry-run",
       description =
-          "Only show what would run, how long it takes and how much it writes. With --from, show the calibration, but do not save it.")
+          "Only show what would run, how long it takes and how much it writes. With --from, show"
+              + " the calibration, but do not save it.")
   private boolean dryRun;
 
   @Override
@@ -167,7 +173,8 @@ public final class CalibrateCommand extends ResultCommand {
                         + "; run ackmark calibrate first"));
     if (calibration.run().equals(run.run().id())) {
       throw new UsageException(
-          "the calibration was made from this run, so this run can't validate it; specify another run");
+          "the calibration was made from this run, so this run can't validate it; specify another"
+              + " run");
     }
     List<Checked> checked;
     try {
@@ -202,7 +209,8 @@ public final class CalibrateCommand extends ResultCommand {
     }
     if (!calibration.usable()) {
       terminal.error(
-          "calibration not saved: its tolerance margin is too wide to detect a 20 % slowdown. Stop all other work on this machine, and calibrate again with --blocks 24.");
+          "calibration not saved: its tolerance margin is too wide to detect a 20 % slowdown. Stop"
+              + " all other work on this machine, and calibrate again with --blocks 24.");
       return ExitCode.INCONCLUSIVE;
     }
     if (dryRun) {
@@ -234,7 +242,8 @@ public final class CalibrateCommand extends ResultCommand {
             .formatted(needed, command));
     if (calibration.entries().stream().anyMatch(e -> e.powerOf20Percent() < Calibrator.ENOUGH)) {
       String advice =
-          "stop all other work on this machine (and on its host, if it is virtual), then calibrate again.";
+          "stop all other work on this machine (and on its host, if it is virtual), then calibrate"
+              + " again.";
       terminal
           .out()
           .println("This machine is too noisy to detect a 20 % change reliably: " + advice);

@@ -46,7 +46,10 @@ final class HostMain {
   private static void setProperty(String argument) {
     int equals = argument.indexOf('=');
     if (!argument.startsWith("-D") || equals < 0) {
-      throw new IllegalArgumentException("argument=" + argument + ", but a reused JVM accepts only arguments of the form -Dname=value");
+      throw new IllegalArgumentException(
+          "argument="
+              + argument
+              + ", but a reused JVM accepts only arguments of the form -Dname=value");
     }
     System.setProperty(argument.substring(2, equals), argument.substring(equals + 1));
   }

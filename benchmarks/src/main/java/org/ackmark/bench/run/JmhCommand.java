@@ -29,6 +29,7 @@ public final class JmhCommand implements Runnable {
 
   @Override
   public void run() {
-    throw new IllegalStateException("this method must not be called: the entry point runs ackmark jmh through JmhCommand.pass");
+    throw new IllegalStateException(
+        "this method must not be called: the entry point runs ackmark jmh through JmhCommand.pass");
   }
 }

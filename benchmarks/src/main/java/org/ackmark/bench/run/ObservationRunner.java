@@ -166,8 +166,8 @@ record ObservationRunner(
   }
 
   /**
-   * Runs the JVM of an observation, and blocks until it has ended. Without a time slice coordinator, the arms
-   * take no turns.
+   * Runs the JVM of an observation, and blocks until it has ended. Without a time slice
+   * coordinator, the arms take no turns.
    */
   private ObservationAttempt measure(
       PlannedObservation subject, Preparation files, Path table, long iterationNs, int takers)

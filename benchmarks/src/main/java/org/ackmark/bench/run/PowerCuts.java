@@ -22,7 +22,9 @@ import org.ackmark.results.crash.LogInRun;
  * Simulates power cuts for the log variants of a benchmark run, so that the report can show their
  * data loss as well as their performance. Not thread-safe.
  *
- * <p>A log is skipped if an earlier simulation already gave a conclusive result for it. Reports show only the newest result, so repeating the simulation could hide a more thorough result or a known durability violation.
+ * <p>A log is skipped if an earlier simulation already gave a conclusive result for it. Reports
+ * show only the newest result, so repeating the simulation could hide a more thorough result or a
+ * known durability violation.
  */
 final class PowerCuts {
   /** The directory, in a run, of the states in which a log broke its guarantee. */

@@ -78,21 +78,28 @@ public class RunCommand extends RecordingCommand {
       arity = "0..1",
       paramLabel = "PROFILE",
       description =
-          "Profile to run: smoke, quick, gate, peers (third-party logs), quorum, quorum-peers (compared with Apache Ratis and etcd), quorum-ratis, quorum-faults, quorum-hedging, quorum-zones, standard, full, quorum-full, or a YAML file (default: quick; quorum for ackmark quorum run; quorum-ratis with --engine).")
+          "Profile to run: smoke, quick, gate, peers (third-party logs), quorum, quorum-peers"
+              + " (compared with Apache Ratis and etcd), quorum-ratis, quorum-faults,"
+              + " quorum-hedging, quorum-zones, standard, full, quorum-full, or a YAML file"
+              + " (default: quick; quorum for ackmark quorum run; quorum-ratis with --engine).")
   private String profile;
 
   @Option(
       names = "--against",
       paramLabel = "JAR|REF",
       description =
-          "Also measure another build, alternating with this one. Specify an ackmark.jar, or a Git commit, tag or branch. The other build is measured twice, to estimate measurement noise.")
+          "Also measure another build, alternating with this one. Specify an ackmark.jar, or a Git"
+              + " commit, tag or branch. The other build is measured twice, to estimate measurement"
+              + " noise.")
   private String against;
 
   @Option(
       names = "--handicap",
       paramLabel = "NAME:HANDICAP",
       description =
-          "Also measure a deliberately slowed copy of this build, to test whether the comparison detects the slowdown. For example, slow:syncDelay=40us busy-waits after each sync, and slow:appendCopy=4KiB copies an extra 4KiB per record; repeatable.")
+          "Also measure a deliberately slowed copy of this build, to test whether the comparison"
+              + " detects the slowdown. For example, slow:syncDelay=40us busy-waits after each"
+              + " sync, and slow:appendCopy=4KiB copies an extra 4KiB per record; repeatable.")
   private List<String> handicaps = new ArrayList<>();
 
   @Option(
@@ -194,14 +201,19 @@ public class RunCommand extends RecordingCommand {
       showOtherLogs(plan, rivals);
       print(StoreComparison.of(observations).render(terminal.style()));
       if (race && !verbose) {
-        notes().println("For the results of all logs and workloads, see the report or use --verbose.");
+        notes()
+            .println("For the results of all logs and workloads, see the report or use --verbose.");
       }
       print(answers.render(terminal.style()));
     } else {
       print(WorkingVariants.render(observations, terminal.style()));
     }
     if (Files.isDirectory(results.resolve(PowerCuts.FAILED))) {
-      notes().println("Replay the failed crash states with ackmark crash --replay: " + results.resolve(PowerCuts.FAILED) + "/*");
+      notes()
+          .println(
+              "Replay the failed crash states with ackmark crash --replay: "
+                  + results.resolve(PowerCuts.FAILED)
+                  + "/*");
     }
     printWhere(results, status, isFile(profile) ? NAME + " " + profile : NAME);
     if (!observations.isEmpty()) {
@@ -252,7 +264,8 @@ public class RunCommand extends RecordingCommand {
     RunCommand stopped = stopped(RunCommand.class);
     if (LoadPlan.isLoad(resumedRun())) {
       throw new UsageException(
-          "this run can't be resumed, because it is the load test that follows a comparison with third-party logs; repeat the whole comparison");
+          "this run can't be resumed, because it is the load test that follows a comparison with"
+              + " third-party logs; repeat the whole comparison");
     }
     stopped.profile = profile == null ? stopped.profile : profile;
     stopped.doctor.add(doctor);

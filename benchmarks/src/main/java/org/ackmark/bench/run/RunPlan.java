@@ -137,7 +137,8 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
         .forEach(why -> notes.add("skipped: " + why));
     if (profile.openLoadPercent() > 0 && rivals().isEmpty()) {
       notes.add(
-          "the open-loop test is skipped: its target rate depends on a third-party log's throughput, and this run measures no third-party log");
+          "the open-loop test is skipped: its target rate depends on a third-party log's"
+              + " throughput, and this run measures no third-party log");
     }
     return notes;
   }

@@ -6,7 +6,10 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.files.ObservationLog;
 
 /**
- * Collects and saves the measurements of a benchmark run, which are taken in rounds. It also detects outside interference, by looking for measurements whose disk or CPU conditions were unusual for the run. Each round improves the estimate of the usual conditions, so all measurements are checked again after every round. Not thread-safe.
+ * Collects and saves the measurements of a benchmark run, which are taken in rounds. It also
+ * detects outside interference, by looking for measurements whose disk or CPU conditions were
+ * unusual for the run. Each round improves the estimate of the usual conditions, so all
+ * measurements are checked again after every round. Not thread-safe.
  */
 public final class BlockRecord {
   /** A completed observation. The state of the device after its block may not be known yet. */

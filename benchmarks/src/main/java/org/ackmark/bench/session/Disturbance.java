@@ -5,7 +5,8 @@ import org.ackmark.results.Quantities;
 
 /**
  * The change in the disk's raw latency between the start and the end of one round of measurements.
- * If the change exceeds {@code limitPercent}, the results of that round are kept but are marked as unreliable ("disturbed").
+ * If the change exceeds {@code limitPercent}, the results of that round are kept but are marked as
+ * unreliable ("disturbed").
  *
  * @param percent the change in the median latency of a 4 KiB write and sync; 0 if unknown
  */

@@ -27,9 +27,10 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 
 /**
- * Manages a benchmark run whose results are saved. It locks the work directory, runs the environment checks,
- * creates or reopens the result files, and runs the {@link Experiment}. The result files stay valid
- * if the run is interrupted. Blocks until the run ends. Not thread-safe; single use.
+ * Manages a benchmark run whose results are saved. It locks the work directory, runs the
+ * environment checks, creates or reopens the result files, and runs the {@link Experiment}. The
+ * result files stay valid if the run is interrupted. Blocks until the run ends. Not thread-safe;
+ * single use.
  */
 public final class RecordedSession {
   private final SessionOptions options;

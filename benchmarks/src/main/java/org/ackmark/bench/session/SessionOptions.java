@@ -7,8 +7,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.ackmark.bench.replicas.spec.Hosts;
 
 /**
- * The options common to all benchmark runs that save their results: the work and result directories, and the strictness of
- * the environment checks. Immutable.
+ * The options common to all benchmark runs that save their results: the work and result
+ * directories, and the strictness of the environment checks. Immutable.
  *
  * @param out directory for the results; empty for a new directory in the default place
  * @param resume directory of a stopped run to continue; empty for a new run

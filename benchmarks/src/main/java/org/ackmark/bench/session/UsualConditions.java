@@ -13,8 +13,9 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Quartiles;
 
 /**
- * Detects outside interference in a benchmark run. A measurement is marked as unreliable ("disturbed") if its disk or CPU conditions were outliers within the run. A disk that is busy throughout the run affects all
- * measurements equally, so it causes no measurement to be marked.
+ * Detects outside interference in a benchmark run. A measurement is marked as unreliable
+ * ("disturbed") if its disk or CPU conditions were outliers within the run. A disk that is busy
+ * throughout the run affects all measurements equally, so it causes no measurement to be marked.
  *
  * <p>An outlier lies more than three interquartile ranges outside the quartiles. It must also
  * differ from the run's median by a minimum amount:
@@ -23,7 +24,8 @@ import org.ackmark.results.Quartiles;
  *   <li>30 % for the disk latency just before or after the measurement, which is compared on a
  *       logarithmic scale;
  *   <li>5 percentage points for the share of CPU time that the benchmark lost to other processes;
- *   <li>20 percentage points for syncs by other processes, expressed as a percentage of the log's own syncs.
+ *   <li>20 percentage points for syncs by other processes, expressed as a percentage of the log's
+ *       own syncs.
  * </ul>
  *
  * <p>A quantity is checked only if the run has at least 8 samples of it. Immutable.
@@ -106,7 +108,8 @@ public final class UsualConditions {
     if (!diskNs(conditions).allMatch(ns -> disk.holds(Math.log(ns)))) {
       return String.format(
           Locale.ROOT,
-          "the disk did %,.0f syncs/s before the measurement and %,.0f after; %,.0f to %,.0f is typical in this run",
+          "the disk did %,.0f syncs/s before the measurement and %,.0f after; %,.0f to %,.0f is"
+              + " typical in this run",
           1e9 / conditions.diskBeforeP50Ns(),
           1e9 / conditions.diskAfterP50Ns(),
           1e9 / Math.exp(disk.max),
@@ -116,7 +119,8 @@ public final class UsualConditions {
     if (lost != null && !lostCpu.holds(lost)) {
       return String.format(
           Locale.ROOT,
-          "%.0f %% of the requested CPU time went to other processes; up to %.0f %% is typical in this run",
+          "%.0f %% of the requested CPU time went to other processes; up to %.0f %% is typical in"
+              + " this run",
           lost,
           lostCpu.max);
     }
@@ -124,7 +128,8 @@ public final class UsualConditions {
     if (others.isPresent() && others.getAsDouble() > foreign.max) {
       return String.format(
           Locale.ROOT,
-          "other processes used the disk: %,.0f syncs per 100 log syncs; up to %,.0f is typical in this run",
+          "other processes used the disk: %,.0f syncs per 100 log syncs; up to %,.0f is typical in"
+              + " this run",
           others.getAsDouble(),
           foreign.max);
     }

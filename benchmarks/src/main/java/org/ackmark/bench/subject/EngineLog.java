@@ -24,7 +24,9 @@ record EngineLog(Replication group) implements LogSpec {
   EngineLog {
     if (!group.onEngine()) {
       throw new IllegalArgumentException(
-          "replication=" + group.label() + ", but an EngineLog requires replication by Ratis or etcd");
+          "replication="
+              + group.label()
+              + ", but an EngineLog requires replication by Ratis or etcd");
     }
   }
 
@@ -41,8 +43,9 @@ record EngineLog(Replication group) implements LogSpec {
   @Override
   public LogSpec on(Optional<Replication> replication) {
     return new EngineLog(
-        replication.orElseThrow(
-            () -> new IllegalArgumentException("replication=none, but an EngineLog requires replication by Ratis or etcd")));
+        replication.orElseThrow(() ->
+            new IllegalArgumentException(
+                "replication=none, but an EngineLog requires replication by Ratis or etcd")));
   }
 
   @Override

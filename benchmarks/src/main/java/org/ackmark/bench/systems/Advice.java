@@ -12,7 +12,9 @@ import org.ackmark.bench.systems.MeasuredVariant.Load;
 import org.ackmark.results.Objective.Outcome;
 
 /**
- * Determines which durability settings of a storage system meet the user's requirement. The performance of each setting is an estimate. The setting is matched to an Ackmark log variant that syncs in the same way, and that variant's benchmark results on this machine are used. Immutable.
+ * Determines which durability settings of a storage system meet the user's requirement. The
+ * performance of each setting is an estimate. The setting is matched to an Ackmark log variant that
+ * syncs in the same way, and that variant's benchmark results on this machine are used. Immutable.
  *
  * @param bounds the required latency limits; absent if there are none
  * @param judged the settings whose possible data loss is acceptable, best first

@@ -16,7 +16,8 @@ import org.ackmark.results.ProbePoint;
 /**
  * Finds out what limits commit throughput, by writing one commit at a time while monitoring the
  * machine. This short test runs after the main measurement of {@code ackmark check}, so that
- * monitoring cannot slow that measurement. If the disk slowed down during the measurement, this test examines the disk after that slowdown. Not thread-safe; single use.
+ * monitoring cannot slow that measurement. If the disk slowed down during the measurement, this
+ * test examines the disk after that slowdown. Not thread-safe; single use.
  */
 final class BottleneckTrial implements Probe.Progress {
   private static final long MAX_NS = 3_000_000_000L;

@@ -76,7 +76,8 @@ record CostRuns(WorkDirectory work, Path folder, String fileSystem, long timeNs)
             .findFirst()
             .orElseThrow(() ->
                 new UsageException(
-                    "this Ackmark version has not yet measured the log with one writer and 1 KiB records; run "
+                    "this Ackmark version has not yet measured the log with one writer and 1 KiB"
+                        + " records; run "
                         + command));
     String workload = "a record of 1 KiB, " + caller(one.summary().point().threadKind());
     return cost(setting, version, command, 1, one.perSecond(), one.summary().latency(), workload);

@@ -26,7 +26,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "check",
     description = {
-      "Check whether this disk is fast enough for a system, such as PostgreSQL, at a given setting.",
+      "Check whether this disk is fast enough for a system, such as PostgreSQL, at a given"
+          + " setting.",
       "If the disk is too slow, suggests other settings. Takes 30 s.",
       "With --workload, checks a workload recorded by ackmark watch instead."
     },
@@ -43,7 +44,8 @@ import picocli.CommandLine.Option;
       "         ackmark check redis appendfsync=always --quiet",
       "         ackmark check etcd --time 1h",
       "",
-      "Without SETTING, the system's default is checked. Without --slo, the disk must also meet the vendor's published requirements."
+      "Without SETTING, the system's default is checked. Without --slo, the disk must also meet the"
+          + " vendor's published requirements."
     })
 final class DiskCheckCommand extends ResultCommand {
   @Mixin private SystemOptions asked;
@@ -52,7 +54,8 @@ final class DiskCheckCommand extends ResultCommand {
   @Option(
       names = "--workload",
       description =
-          "Imitate the I/O in this workload.yaml from ackmark watch. Reports the disk's maximum throughput as a multiple of the recorded rate. Replaces SYSTEM and --rate.")
+          "Imitate the I/O in this workload.yaml from ackmark watch. Reports the disk's maximum"
+              + " throughput as a multiple of the recorded rate. Replaces SYSTEM and --rate.")
   private Path workload;
 
   @Option(
@@ -71,11 +74,15 @@ final class DiskCheckCommand extends ResultCommand {
       names = "--time",
       defaultValue = "25s",
       description =
-          "How long to write (default: ${DEFAULT-VALUE}). A check of up to 30s ends early on a fast disk. A longer check writes continuously with no byte limit. If throughput drops, the check reports when, and bases its verdict on the throughput after the drop.")
+          "How long to write (default: ${DEFAULT-VALUE}). A check of up to 30s ends early on a fast"
+              + " disk. A longer check writes continuously with no byte limit. If throughput drops,"
+              + " the check reports when, and bases its verdict on the throughput after the drop.")
   @Within(min = "1s", max = "24h")
   private long time;
 
-  @Option(names = "--allow-busy", description = "If other processes use the disk, print a warning and measure anyway.")
+  @Option(
+      names = "--allow-busy",
+      description = "If other processes use the disk, print a warning and measure anyway.")
   private boolean allowBusy;
 
   @Option(names = "--quiet", description = "Print only the answer, in one line.")

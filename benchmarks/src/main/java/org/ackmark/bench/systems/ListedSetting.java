@@ -24,7 +24,9 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * One entry in {@code settings.yaml}. It names a storage system and one of its durability settings. It also specifies how crash tests run the system: through a driver script, or as a Java log library. Immutable.
+ * One entry in {@code settings.yaml}. It names a storage system and one of its durability settings.
+ * It also specifies how crash tests run the system: through a driver script, or as a Java log
+ * library. Immutable.
  *
  * @param setting such as {@code journal_mode = WAL, synchronous = FULL}
  * @param kind how to interpret {@code command}

@@ -26,7 +26,8 @@ import org.ackmark.results.files.StoredRun;
 
 /**
  * Looks up the saved performance and data loss results of Ackmark's log variants on this machine.
- * For each variant, it uses the latest run without outside interference. A run counts only if its CPU, file system and disks match this machine.
+ * For each variant, it uses the latest run without outside interference. A run counts only if its
+ * CPU, file system and disks match this machine.
  */
 record LocalCosts(Path runs, Environment here) {
   /** Facts that may change by an update without affecting the disk. */

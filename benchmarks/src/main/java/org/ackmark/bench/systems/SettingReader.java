@@ -22,7 +22,8 @@ final class SettingReader {
 
   static final List<String> KEYS =
       List.of(
-          ("set also default policy sync syncs timer loses damages copies variant nearest note source evidence lines")
+          ("set also default policy sync syncs timer loses damages copies variant nearest note"
+                  + " source evidence lines")
               .split(" "));
 
   private static final int MAX_SYNCS = 100;
@@ -49,7 +50,8 @@ final class SettingReader {
     if (equal == fields.node("nearest").isPresent()) {
       throw new UsageException(
           fields.place(),
-          "a setting needs either 'variant' (the equivalent Ackmark log variant) or 'nearest' (the most similar variant)");
+          "a setting needs either 'variant' (the equivalent Ackmark log variant) or 'nearest' (the"
+              + " most similar variant)");
     }
     DurabilitySetting setting = setting(fields, set, equal, line);
     if (setting.policy() == Variant.Policy.NEVER
@@ -57,7 +59,8 @@ final class SettingReader {
         && setting.loses().power().equals(LossByCrash.NONE)) {
       throw new UsageException(
           fields.placeOf("loses"),
-          "a setting that never syncs can't have 'power: none'; specify the possible data loss, such as 'writeback'");
+          "a setting that never syncs can't have 'power: none'; specify the possible data loss,"
+              + " such as 'writeback'");
     }
     if (equal && !isEqual(setting, Variant.labelled(setting.variant()).orElseThrow())) {
       throw new UsageException(

@@ -31,12 +31,12 @@ import org.ackmark.results.systems.MeasuredSetting;
 import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.SystemsTable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
  * The {@code ackmark systems} command, which measures and shows the performance and crash data loss
@@ -44,10 +44,12 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 @Command(
     name = "systems",
- modelTransformer = SystemsCommand.WithoutLogOption.class,
+    modelTransformer = SystemsCommand.WithoutLogOption.class,
     description = {
-      "Show measured performance and data loss for the durability settings of PostgreSQL, SQLite, Redis and others.",
-      "Data loss is measured in power-loss and disk-fault tests, and shown next to the documented limit."
+      "Show measured performance and data loss for the durability settings of PostgreSQL, SQLite,"
+          + " Redis and others.",
+      "Data loss is measured in power-loss and disk-fault tests, and shown next to the documented"
+          + " limit."
     },
     exitCodeList = {
       "0:success",
@@ -71,7 +73,9 @@ public final class SystemsCommand extends ResultCommand {
   private static final String PAGE = "systems.md";
   private static final long COST_NS = 3_000_000_000L;
 
-  /** Hides {@code --log}: the settings name the logs here, but released scripts may still pass it. */
+  /**
+   * Hides {@code --log}: the settings name the logs here, but released scripts may still pass it.
+   */
   static final class WithoutLogOption implements IModelTransformer {
     @Override
     public CommandSpec transform(CommandSpec command) {
@@ -93,14 +97,16 @@ public final class SystemsCommand extends ResultCommand {
       names = "--measure",
       paramLabel = "TIME",
       description =
-          "Before showing results, spend about this long on crash tests that have not run yet. Requires root, and takes a few minutes per setting and file system.")
+          "Before showing results, spend about this long on crash tests that have not run yet."
+              + " Requires root, and takes a few minutes per setting and file system.")
   @Within(min = "1s", max = "8760h")
   private Long measureNs;
 
   @Option(
       names = "--cost",
       description =
-          "Before showing results, benchmark each setting that has no result yet, on the disk of --dir (3 s each).")
+          "Before showing results, benchmark each setting that has no result yet, on the disk of"
+              + " --dir (3 s each).")
   private boolean cost;
 
   @Option(
@@ -120,7 +126,8 @@ public final class SystemsCommand extends ResultCommand {
       split = ",",
       paramLabel = "CLASS",
       description =
-          "With --measure, the failures to test: power, or the disk faults full, eio and stall (default: power).")
+          "With --measure, the failures to test: power, or the disk faults full, eio and stall"
+              + " (default: power).")
   private List<CrashClass> classes = new ArrayList<>();
 
   @Option(
@@ -134,7 +141,8 @@ public final class SystemsCommand extends ResultCommand {
       names = "--out",
       paramLabel = "DIR",
       description =
-          "Results directory (default: results/runs/systems in the checkout). Without --out, the results bundled with Ackmark are also shown.")
+          "Results directory (default: results/runs/systems in the checkout). Without --out, the"
+              + " results bundled with Ackmark are also shown.")
   private Path out;
 
   @Override

@@ -219,7 +219,8 @@ final class WorkloadCheck {
     return workload.unseen().isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "the trace missed some of the program's I/O (to check the rest, delete 'unseen' in the workload file)");
+            "the trace missed some of the program's I/O (to check the rest, delete 'unseen' in the"
+                + " workload file)");
   }
 
   /** Returns null if the headroom says all. */
@@ -232,7 +233,8 @@ final class WorkloadCheck {
     }
     if (often == Outcome.INCONCLUSIVE) {
       return headroom.fastest() < 1 || headroom.median() < 1 + TOLERANCE
-          ? "the disk has almost no headroom, which is acceptable only if the program was traced at full load"
+          ? "the disk has almost no headroom, which is acceptable only if the program was traced at"
+              + " full load"
           : "some measurement rounds were too slow";
     }
     return slo.orElseThrow().statistics().stream().anyMatch(each -> each.of(commits) == null)

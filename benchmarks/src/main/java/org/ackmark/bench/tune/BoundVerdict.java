@@ -10,7 +10,8 @@ import org.ackmark.results.Objective.Outcome;
  * configuration. In this example, the limit is met if both of these conditions hold:
  *
  * <ul>
- *   <li>A typical load test meets the limit. Each load test yields one p99 value, and a signed-rank test must show with 95 % confidence that their median is below 2 ms.
+ *   <li>A typical load test meets the limit. Each load test yields one p99 value, and a signed-rank
+ *       test must show with 95 % confidence that their median is below 2 ms.
  *   <li>The p99 of all records, pooled across the load tests, is within the limit.
  * </ul>
  *

@@ -11,7 +11,8 @@ import org.ackmark.results.Objective.Outcome;
 
 /**
  * Suggests less strict latency objectives when the tuner could not confirm the objective that the
- * user requested. A suggestion has either higher limits or lower percentiles. Each suggestion must be confirmed by the existing load test results, under the same rules as the requested objective.
+ * user requested. A suggestion has either higher limits or lower percentiles. Each suggestion must
+ * be confirmed by the existing load test results, under the same rules as the requested objective.
  */
 final class ConfirmedBounds {
   private static final MathContext TWO_DIGITS_UP = new MathContext(2, RoundingMode.UP);

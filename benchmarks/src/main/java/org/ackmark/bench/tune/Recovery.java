@@ -49,7 +49,11 @@ record Recovery(long withinNs, double bytesPerSecond, int recordBytes, boolean c
     try (Wal wal = Wal.open(folder, options)) {
       long last = wal.replay(wal.firstLsn(), (_, _) -> {});
       if (last != records) {
-        throw new IOException("replay of the test log ended at lsn=" + last + ", but should have ended at " + records);
+        throw new IOException(
+            "replay of the test log ended at lsn="
+                + last
+                + ", but should have ended at "
+                + records);
       }
     }
     double seconds = (System.nanoTime() - startNs) / 1e9;
@@ -72,7 +76,8 @@ record Recovery(long withinNs, double bytesPerSecond, int recordBytes, boolean c
             .formatted(Quantities.size((long) bytes), Quantities.exactTime(withinNs))
         + (cold
             ? " (measured with a cold page cache)"
-            : ", if the disk is as fast as cached reads (the log could not be evicted from the page cache)")
+            : ", if the disk is as fast as cached reads (the log could not be evicted from the page"
+                + " cache)")
         + ". At %s/s the log grows by that amount in %s, so take a snapshot at least that often."
             .formatted(Quantities.number(ratePerSecond), Quantities.time(seconds * 1e9));
   }

@@ -8,9 +8,11 @@ import org.ackmark.wal.WalOptions;
 
 /**
  * A log parameter that the tuner varies, such as the group commit delay. {@link SearchSpace} lists
- * the values that each parameter may take. One search step moves to the adjacent value in that list. Durations are spaced so that five steps change the value by a factor of about 3.
+ * the values that each parameter may take. One search step moves to the adjacent value in that
+ * list. Durations are spaced so that five steps change the value by a factor of about 3.
  *
- * <p>{@code LAG} is the maximum time that a record may remain unsynced. It is an upper limit for the sync interval ({@code INTERVAL}), so it is tuned first.
+ * <p>{@code LAG} is the maximum time that a record may remain unsynced. It is an upper limit for
+ * the sync interval ({@code INTERVAL}), so it is tuned first.
  */
 enum SearchKnob {
   DELAY("maxDelay", 5, 1),

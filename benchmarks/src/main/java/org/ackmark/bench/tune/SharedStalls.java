@@ -6,7 +6,9 @@ import org.ackmark.bench.objective.Interference;
 
 /**
  * Prevents the tuner from recommending a log configuration only because it happened to avoid a
- * stall. A stall is a commit that took longer than the user's limit on maximum latency. Some stalls, such as machine pauses, are unrelated to the configuration and commit rate under test. Such stalls also count against the other configurations and rates.
+ * stall. A stall is a commit that took longer than the user's limit on maximum latency. Some
+ * stalls, such as machine pauses, are unrelated to the configuration and commit rate under test.
+ * Such stalls also count against the other configurations and rates.
  */
 final class SharedStalls {
   private SharedStalls() {}

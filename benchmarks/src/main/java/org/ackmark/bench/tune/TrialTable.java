@@ -16,7 +16,9 @@ import org.ackmark.results.Quartiles;
  * each log configuration. A lower score is better. Not thread-safe.
  *
  * <p>The score is based on the natural logarithm of the p99 latency, so a difference of 0.1
- * corresponds to about 10 % in latency. A configuration is penalised for missing the target rate, or for exceeding a latency limit other than p99. It is also penalised if it uses non-default settings or has been tested only a few times.
+ * corresponds to about 10 % in latency. A configuration is penalised for missing the target rate,
+ * or for exceeding a latency limit other than p99. It is also penalised if it uses non-default
+ * settings or has been tested only a few times.
  */
 final class TrialTable {
   /** Puts a setting that misses its rate, or a bound other than p99, behind those that don't. */

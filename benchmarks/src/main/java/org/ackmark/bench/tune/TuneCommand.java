@@ -100,7 +100,8 @@ public final class TuneCommand extends RecordingCommand {
       paramLabel = "AMOUNT",
       defaultValue = "nothing",
       description =
-          "Maximum loss of acknowledged writes in a crash: nothing, a time such as 10ms, or a size such as 1MiB (default: ${DEFAULT-VALUE}).")
+          "Maximum loss of acknowledged writes in a crash: nothing, a time such as 10ms, or a size"
+              + " such as 1MiB (default: ${DEFAULT-VALUE}).")
   private LossBound lose;
 
   @Option(
@@ -108,14 +109,16 @@ public final class TuneCommand extends RecordingCommand {
       paramLabel = "CRASH",
       defaultValue = "power",
       description =
-          "The worst crash to protect against: process, kernel or power (default: ${DEFAULT-VALUE}).")
+          "The worst crash to protect against: process, kernel or power (default:"
+              + " ${DEFAULT-VALUE}).")
   private CrashKind survive;
 
   @Option(
       names = "--time",
       defaultValue = "5m",
       description =
-          "Time limit for the whole command, which ends early if the result is clear (default: ${DEFAULT-VALUE}).")
+          "Time limit for the whole command, which ends early if the result is clear (default:"
+              + " ${DEFAULT-VALUE}).")
   @Within(min = "1s", max = "24h")
   @Formerly("--budget")
   private long budget;
@@ -130,7 +133,8 @@ public final class TuneCommand extends RecordingCommand {
   @Option(
       names = "--writers",
       description =
-          "Maximum records in flight; further records are delayed (default: 4096 with callbacks, 64 with threads).")
+          "Maximum records in flight; further records are delayed (default: 4096 with callbacks, 64"
+              + " with threads).")
   private Integer writers;
 
   @Option(
@@ -138,20 +142,23 @@ public final class TuneCommand extends RecordingCommand {
       paramLabel = "KIND",
       defaultValue = "callbacks",
       description =
-          "How writers wait for acknowledgements: callbacks, or one virtual or platform thread for each writer (default: ${DEFAULT-VALUE}).")
+          "How writers wait for acknowledgements: callbacks, or one virtual or platform thread for"
+              + " each writer (default: ${DEFAULT-VALUE}).")
   private ThreadKind threads;
 
   @Option(
       names = "--current",
       paramLabel = "SETTING",
       description =
-          "Also try your current setting, such as 'variant=async lagNs=50000000', with the names used in tuned.yaml.")
+          "Also try your current setting, such as 'variant=async lagNs=50000000', with the names"
+              + " used in tuned.yaml.")
   private String current;
 
   @Option(
       names = "--recover-within",
       description =
-          "Maximum crash recovery time, such as 30s. Excludes settings that take longer to recover, and reports how often to take a snapshot.")
+          "Maximum crash recovery time, such as 30s. Excludes settings that take longer to recover,"
+              + " and reports how often to take a snapshot.")
   @Within(min = "1ms", max = "24h")
   private Long recoverWithin;
 
@@ -159,7 +166,9 @@ public final class TuneCommand extends RecordingCommand {
       names = QUORUM,
       paramLabel = "N|N/R/W",
       description =
-          "Replica count N, or N/R/W with read and write quorums, such as 3/2/2 (default: W is a majority). The tuner then chooses whether replicas must receive, write or sync a record before acknowledging it.")
+          "Replica count N, or N/R/W with read and write quorums, such as 3/2/2 (default: W is a"
+              + " majority). The tuner then chooses whether replicas must receive, write or sync a"
+              + " record before acknowledging it.")
   @Formerly("--replicas")
   private String replicas;
 
@@ -167,13 +176,17 @@ public final class TuneCommand extends RecordingCommand {
       names = "--failures",
       paramLabel = "WHICH",
       description =
-          "Replicas that fail at the same time: one, zone or all (default: all). With 'one', replicas may not need to sync. With 'zone', the objective must be met during the worst single-zone outage, and the failed zone may lose its unsynced records.")
+          "Replicas that fail at the same time: one, zone or all (default: all). With 'one',"
+              + " replicas may not need to sync. With 'zone', the objective must be met during the"
+              + " worst single-zone outage, and the failed zone may lose its unsynced records.")
   private Failures failures;
 
   @Option(
       names = "--hosts",
       description =
-          "Measure with replicas on the hosts in this YAML file, each running ackmark quorum node (default: all replicas share this disk, so the results rank the settings but do not predict performance).")
+          "Measure with replicas on the hosts in this YAML file, each running ackmark quorum node"
+              + " (default: all replicas share this disk, so the results rank the settings but do"
+              + " not predict performance).")
   private Path hostsFile;
 
   @Mixin private ZoneOptions zones = new ZoneOptions();

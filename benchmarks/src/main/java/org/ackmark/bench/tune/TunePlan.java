@@ -49,7 +49,8 @@ record TunePlan(
   void requirePossible() {
     if (requirement.slo().isEmpty() && requirement.ratePerSecond().isEmpty()) {
       throw new UsageException(
-          "no objective given; specify a latency limit such as --slo 'p99<2ms', a rate such as --rate 20k/s, or both");
+          "no objective given; specify a latency limit such as --slo 'p99<2ms', a rate such as"
+              + " --rate 20k/s, or both");
     }
     if (!budget().fits()) {
       throw new UsageException(

@@ -17,7 +17,9 @@ import org.ackmark.results.Zoning;
 
 /**
  * Shows how the recommended configuration of a replicated log performs when the leader is in a
- * different availability zone, or when a zone is down. While searching, the tuner tests only the leader location and outage, if any, to which the user's objective applies. Afterwards, this class runs one load test for each other leader location or outage. Not thread-safe.
+ * different availability zone, or when a zone is down. While searching, the tuner tests only the
+ * leader location and outage, if any, to which the user's objective applies. Afterwards, this class
+ * runs one load test for each other leader location or outage. Not thread-safe.
  */
 record ZoneLoads(Requirement requirement, SettingTrials trials) {
 

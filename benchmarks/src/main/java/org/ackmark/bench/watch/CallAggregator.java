@@ -107,8 +107,7 @@ final class CallAggregator implements ProgramListener {
       case "msync" -> SyncMethod.MSYNC;
       case "syncfs" -> SyncMethod.SYNCFS;
       case "sync" -> SyncMethod.SYNC;
-      default ->
-          throw new IllegalArgumentException("call=" + call.name() + " is not a sync call");
+      default -> throw new IllegalArgumentException("call=" + call.name() + " is not a sync call");
     };
   }
 

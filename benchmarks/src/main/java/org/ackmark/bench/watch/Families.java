@@ -10,8 +10,9 @@ import org.ackmark.results.json.Redactor;
 import org.ackmark.results.watch.FileFamily.Kind;
 
 /**
- * Groups traced files into families. A family is a set of files whose paths are identical apart from numbers, such as the segments of a log. Once a directory or the whole trace has too many families, further
- * files are grouped more coarsely, for example by file extension.
+ * Groups traced files into families. A family is a set of files whose paths are identical apart
+ * from numbers, such as the segments of a log. Once a directory or the whole trace has too many
+ * families, further files are grouped more coarsely, for example by file extension.
  */
 final class Families {
   static final int MAX_FAMILIES = 64;

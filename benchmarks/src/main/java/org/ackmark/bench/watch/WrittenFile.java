@@ -4,7 +4,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Tracks the unsynced writes to one traced file. When a sync returns, it has made durable only the writes that completed before it started. To match writes with their sync, this class collects writes in batches, and begins a new batch whenever a sync starts.
+ * Tracks the unsynced writes to one traced file. When a sync returns, it has made durable only the
+ * writes that completed before it started. To match writes with their sync, this class collects
+ * writes in batches, and begins a new batch whenever a sync starts.
  */
 final class WrittenFile {
   /** More wait only if syncs fail or their events are lost. */

@@ -60,14 +60,17 @@ class BadInputIT {
         "load --slo p999<2ms              | did you mean 'p99.9'?",
         "load --rate 0/s                  | --rate must be from 1/s to 100M/s",
         "load --rate many                 | --rate must be a rate such as 20k/s",
-        "load --slo p98<2ms               | --slo can't bound 'p98'; only p50, p90, p95, p99, p99.9, max are judged",
-        "load --slo p99                   | --slo must be a comma-separated list of limits such as p99<2ms",
+        "load --slo p98<2ms               | --slo has unsupported statistic 'p98'; only p50, p90,"
+            + " p95, p99, p99.9, max are supported",
+        "load --slo p99                   | --slo must be a comma-separated list of limits such as"
+            + " p99<2ms",
         "load --slo p99<2                 | --slo has an invalid p99 limit: the value needs a unit",
         "load --arrival poison            | did you mean 'poisson'?",
         "load --arrival Poison            | --arrival can't be 'Poison'; did you mean 'poisson'?",
         "history --metric p50             | --metric can't be 'p50'; did you mean 'p50Ns'?",
         "crash nigt                       | the extent can't be 'nigt'; did you mean 'night'?",
-        "quorum amnesia --level safe      | --level can't be 'safe'; valid values: received, written",
+        "quorum amnesia --level safe      | --level can't be 'safe'; valid values: received,"
+            + " written",
         "load --variant grup              | did you mean 'group'?",
         "load --time 5                | --time needs a unit",
         "load --time 1ms              | --time must be from 100ms",
@@ -79,7 +82,8 @@ class BadInputIT {
         "load -p async.interval=1ms       | has no effect on the variants of this" + " profile",
         "load --rat 5/s                   | did you mean '--rate'?",
         "load --fault slow --processes 3  | --fault can't be combined with load",
-        "load --engine ratis              | --engine applies only to key-value stores, but load measures logs",
+        "load --engine ratis              | --engine applies only to key-value stores, but load"
+            + " measures logs",
         "load --protocol abd --quorum 3/2/2 | can't be 'abd'",
         "load --level synced              | has no effect without a 'quorum'",
         "load --quorum 3/1/2              | has r=1",
@@ -98,10 +102,13 @@ class BadInputIT {
         "dump none-at-all                 | none-at-all: no such file",
         "run @file                        | @file",
         "explain postgress                | unknown system 'postgress'; did you mean 'postgres'?",
-        "explain redis appendfsinc        | Redis has no setting 'appendfsinc'; did you mean 'appendfsync'?",
-        "explain postgres --for p98<2ms   | --for can't bound 'p98'; only p50, p90, p95, p99, p99.9, max are judged",
+        "explain redis appendfsinc        | Redis has no setting 'appendfsinc'; did you mean"
+            + " 'appendfsync'?",
+        "explain postgres --for p98<2ms   | --for has unsupported statistic 'p98'; only p50, p90,"
+            + " p95, p99, p99.9, max are supported",
         "check postgres synchronous_commit | add a value: synchronous_commit=on",
-        "check etcd --slo fast            | --slo must be a comma-separated list of limits such as p99<2ms",
+        "check etcd --slo fast            | --slo must be a comma-separated list of limits such as"
+            + " p99<2ms",
         "check etcd --time 5              | --time needs a unit",
         "explain --file none.yaml         | none.yaml: there is no such systems file",
       })

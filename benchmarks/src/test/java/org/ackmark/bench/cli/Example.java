@@ -21,7 +21,10 @@ record Example(String line, boolean asRoot) {
           "(?m)^(?:Example:)? *(?:\\$ )?(sudo )?(?:\\./)?(ackmark (?:.*\\\\\n)*.*)"
               + "|`(sudo )?\\./(ackmark [^`…]*)`");
 
-  private static final Pattern OTHER_PROGRAM = Pattern.compile(" (&&|\\|) (?!ackmark ).*");
+  /** An operator that is followed by an odd number of quotes is within a quoted argument. */
+  private static final Pattern OTHER_PROGRAM =
+      Pattern.compile(" (&&|\\|) (?!ackmark )(?=[^']*('[^']*'[^']*)*$).*");
+
   private static final Pattern GAP_OF_A_DIAGRAM = Pattern.compile("ackmark  .*");
 
   /** Prints each word with a zero after it, and a line end after each call. */

@@ -54,7 +54,8 @@ class ResumeOptionsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "load --rate 20k/s         | --rate 30k/s    | with --rate 20k/s, not with 30k/s; omit that argument to resume",
+        "load --rate 20k/s         | --rate 30k/s    | with --rate 20k/s, not with 30k/s; omit that"
+            + " argument to resume",
         "load --rate 20k/s         | --slo p99<2ms   | without --slo, not with p99<2ms",
         "load --rate 1/s --rate 2/s| --rate 1/s      | with --rate 1/s, 2/s, not with 1/s",
         "load --rate 20k/s         | --time 9s       | with --time 5s, not with 9s",
@@ -66,7 +67,8 @@ class ResumeOptionsTest {
         "tune --rate 1/s --budget 4m | --time 9m     | with --time 4m, not with 9m",
         "tune --rate 1k/s          | --seed 8        | with --seed 7, not with 8",
         "tune --rate 1k/s          | --out elsewhere | not in elsewhere; omit --out",
-        "load --tuned <home>/t.yaml| --json          | with --tuned <home>/t.yaml, but private parts of that value were not saved; specify the option again",
+        "load --tuned <home>/t.yaml| --json          | with --tuned <home>/t.yaml, but private"
+            + " parts of that value were not saved; specify the option again",
         "load --tuned <home>/t.yaml| --tuned /a/b.yaml | with --tuned <home>/t.yaml, not with",
       })
   void shouldNotIgnoreWhatDiffersFromTheStoppedRun(String command, String more, String sentence) {

@@ -93,9 +93,7 @@ class PairedTextTest {
               queue             500 µs  500 µs to 500 µs      more when all are in flight
             """),
         text);
-    assertTrue(
-        text.contains("network: median commit latency with one writer and no syncs"),
-        text);
+    assertTrue(text.contains("network: median commit latency with one writer and no syncs"), text);
     assertTrue(text.lines().skip(7).allMatch(line -> line.length() <= 100), text);
     JsonNode tree = new JsonMapper().readTree(PairedJson.render(load, hasParts));
     assertEquals(250_000, tree.at("/syncNs/median").doubleValue(), 1e-9);

@@ -132,7 +132,8 @@ class LoadSessionIT {
       assertTrue(table.contains("WRITTEN") && table.contains("SYNCED"), table);
       String text = LoadText.render(outcome, TableStyle.plain().ascii());
       assertTrue(text.contains("group log-3-2-2-synced survives power loss"), text);
-      assertTrue(text.contains("group log-3-2-2-written meets max<1h"), text);
+      assertTrue(
+          text.contains("group log-3-2-2-written meets the response time objective max<1h"), text);
     }
   }
 

@@ -39,7 +39,8 @@ class SloTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "p98<2ms     | has unsupported statistic 'p98'; only p50, p90, p95, p99, p99.9, max are supported",
+        "p98<2ms     | has unsupported statistic 'p98'; only p50, p90, p95, p99, p99.9, max are"
+            + " supported",
         "mxa<2ms     | did you mean 'max'?",
         "mean<2ms    | valid values: p50, p90, p95, p99, p99.9, max",
         "p99         | must be a comma-separated list of limits such as p99<2ms",

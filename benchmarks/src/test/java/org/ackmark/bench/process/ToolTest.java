@@ -1,7 +1,5 @@
 package org.ackmark.bench.process;
 
-import org.junit.jupiter.api.Tag;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.ToolException.Reason;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,10 +84,10 @@ class ToolTest {
   }
 
   @Test
-@Tag("deep")
+  @Tag("deep")
   void shouldKillAllDescendantsAtTheTimeLimit() throws Exception {
     // The limit leaves a busy machine time to start the whole tree.
-assertFails(Reason.KILLED, shell(TREE, Duration.ofSeconds(5)));
+    assertFails(Reason.KILLED, shell(TREE, Duration.ofSeconds(5)));
     awaitEndOfTree();
   }
 

@@ -1,7 +1,5 @@
 package org.ackmark.bench.profile;
 
-import org.junit.jupiter.api.Tag;
-
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.ackmark.bench.input.UsageException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,7 +47,7 @@ class AxesTest {
   }
 
   @Test
-@Tag("deep")
+  @Tag("deep")
   void shouldRefuseMoreReplicationsThanAMachineCanHold(@TempDir Path folder) throws IOException {
     String file = folder.resolve("hedged.yaml").toString();
     String workload =

@@ -29,7 +29,8 @@ class BadReplicationTest {
         Refusals.of(
             "a log that is read from too few",
             "variants: [sync]\nworkloads: [{benchmark: commit, quorum: 3/1/2}]\n",
-            "2:33: 'quorum' has r=1, but a replicated log with n=3 w=2 requires r=2, the number of replicas that a new leader reads"),
+            "2:33: 'quorum' has r=1, but a replicated log with n=3 w=2 requires r=2, the number of"
+                + " replicas that a new leader reads"),
         Refusals.of(
             "registers under a benchmark of logs",
             "extends: quick\nworkloads:\n  - {benchmark: commit, quorum: 3/2/2, protocol: abd}\n",
@@ -37,26 +38,39 @@ class BadReplicationTest {
         Refusals.of(
             "a log of Ratis' under a benchmark of logs",
             "extends: quick\nworkloads:\n  - {benchmark: commit, quorum: 3/2/2, protocol: ratis}\n",
-            "3:50: 'protocol' can't be 'ratis' for benchmark 'commit', because Ratis can be measured only as a key-value store; use store-put, store-get or store-mix"),
+            "3:50: 'protocol' can't be 'ratis' for benchmark 'commit', because Ratis can be"
+                + " measured only as a key-value store; use store-put, store-get or store-mix"),
         Refusals.of(
             "Ratis without a majority",
             "extends: quick\nworkloads: [{benchmark: store-put, quorum: 3/1/3, protocol: ratis}]\n",
-            "2:36: 'quorum' has r=1 w=3, but with n=3 protocol 'ratis' always uses a majority: 3/2/2"),
+            "2:36: 'quorum' has r=1 w=3, but with n=3 protocol 'ratis' always uses a majority:"
+                + " 3/2/2"),
         Refusals.of(
             "Ratis on hosts",
-            "variants: [sync]\nworkloads: [{benchmark: store-put, quorum: 3/2/2, protocol: ratis, placement: hosts}]\n",
-            "2:36: 'quorum' has placement 'hosts', but replicas of protocol 'ratis' do not authenticate each other, so they must run on one machine: use one-process or processes"),
+            "variants: [sync]\n"
+                + "workloads: [{benchmark: store-put, quorum: 3/2/2, protocol: ratis, placement:"
+                + " hosts}]\n",
+            "2:36: 'quorum' has placement 'hosts', but replicas of protocol 'ratis' do not"
+                + " authenticate each other, so they must run on one machine: use one-process or"
+                + " processes"),
         Refusals.of(
             "a disk of Ratis' that is slowed",
-            "variants: [sync]\nworkloads: [{benchmark: store-put, quorum: 3/2/2, protocol: ratis, placement: processes, fault: slow}]\n",
-            "2:36: 'quorum' has fault 'slow', which protocol 'ratis' does not support: use fault 'down' or 'back'"),
+            "variants: [sync]\n"
+                + "workloads: [{benchmark: store-put, quorum: 3/2/2, protocol: ratis, placement:"
+                + " processes, fault: slow}]\n",
+            "2:36: 'quorum' has fault 'slow', which protocol 'ratis' does not support: use fault"
+                + " 'down' or 'back'"),
         Refusals.of(
             "links of Ratis' that are held up",
-            "variants: [sync]\nworkloads: [{benchmark: store-put, quorum: 3/2/2, protocol: ratis, placement: processes, delay: 1ms}]\n",
+            "variants: [sync]\n"
+                + "workloads: [{benchmark: store-put, quorum: 3/2/2, protocol: ratis, placement:"
+                + " processes, delay: 1ms}]\n",
             "2:36: 'quorum' has delay or loss, which protocol 'ratis' does not support"),
         Refusals.of(
             "reads of Ratis' where nothing is read",
-            "variants: [sync]\nworkloads: [{benchmark: store-put, quorum: 3/2/2, protocol: ratis, reads: default}]\n",
+            "variants: [sync]\n"
+                + "workloads: [{benchmark: store-put, quorum: 3/2/2, protocol: ratis, reads:"
+                + " default}]\n",
             "2:68: 'reads' has no effect on benchmark 'store-put'"),
         Refusals.of(
             "reads of Ratis' under another protocol",
@@ -71,24 +85,36 @@ class BadReplicationTest {
             "2:51: 'hedging' has no effect unless the protocol is 'abd' or 'lww' and R < N"),
         Refusals.of(
             "hedged reads of Ratis'",
-            "variants: [sync]\nworkloads: [{benchmark: store-get, quorum: 3/2/2, hedging: p95, protocol: ratis}]\n",
+            "variants: [sync]\n"
+                + "workloads: [{benchmark: store-get, quorum: 3/2/2, hedging: p95, protocol:"
+                + " ratis}]\n",
             "2:51: 'hedging' has no effect unless the protocol is 'abd' or 'lww' and R < N"),
         Refusals.of(
             "hedged reads that all must answer",
-            "variants: [sync]\nworkloads: [{benchmark: store-get, quorum: 3/3/1, hedging: p95, protocol: lww}]\n",
+            "variants: [sync]\n"
+                + "workloads: [{benchmark: store-get, quorum: 3/3/1, hedging: p95, protocol:"
+                + " lww}]\n",
             "2:51: 'hedging' has no effect unless the protocol is 'abd' or 'lww' and R < N"),
         Refusals.of(
             "hedging where nothing is read",
-            "variants: [sync]\nworkloads: [{benchmark: store-put, quorum: 3/2/2, hedging: p95, protocol: lww}]\n",
+            "variants: [sync]\n"
+                + "workloads: [{benchmark: store-put, quorum: 3/2/2, hedging: p95, protocol:"
+                + " lww}]\n",
             "2:51: 'hedging' has no effect on benchmark 'store-put'"),
         Refusals.of(
             "hedging after nothing",
-            "variants: [sync]\nworkloads: [{benchmark: store-get, quorum: 3/2/2, hedging: on, protocol: lww}]\n",
-            "2:60: 'hedging' must be off, a delay such as 2ms, or a percentile such as p95, not 'on'"),
+            "variants: [sync]\n"
+                + "workloads: [{benchmark: store-get, quorum: 3/2/2, hedging: on, protocol:"
+                + " lww}]\n",
+            "2:60: 'hedging' must be off, a delay such as 2ms, or a percentile such as p95, not"
+                + " 'on'"),
         Refusals.of(
             "Ratis alone in memory",
-            "variants: [sync]\nworkloads: [{benchmark: store-put, quorum: 1/1/1, protocol: ratis, sync: in-memory}]\n",
-            "2:36: 'quorum' has sync 'in-memory' with n=1: a single in-memory Ratis replica never acknowledges a write"),
+            "variants: [sync]\n"
+                + "workloads: [{benchmark: store-put, quorum: 1/1/1, protocol: ratis, sync:"
+                + " in-memory}]\n",
+            "2:36: 'quorum' has sync 'in-memory' with n=1: a single in-memory Ratis replica never"
+                + " acknowledges a write"),
         Refusals.of(
             "a sync of Ratis' under another protocol",
             "variants: [sync]\nworkloads: [{benchmark: store-put, quorum: 3/2/2, sync: forced}]\n",
@@ -100,7 +126,8 @@ class BadReplicationTest {
         Refusals.of(
             "a level that memory never gets to",
             "variants: [memory]\nworkloads: [{benchmark: commit, quorum: 3/2/2}]\n",
-            "2:33: variant 'memory' has no files, so it can't acknowledge at level 'synced'; choose another variant or level"),
+            "2:33: variant 'memory' has no files, so it can't acknowledge at level 'synced'; choose"
+                + " another variant or level"),
         Refusals.of(
             "a quorum under a benchmark that reads none",
             "variants: [sync]\nworkloads: [{benchmark: recovery, quorum: 3/2/2}]\n",

@@ -30,7 +30,7 @@ class BadNodeIT {
       value = {
         "--id 0                                 | --id is 0, must be from 1 to 6",
         "--id 9                                 | --id is 9, must be from 1 to 6",
-        "--id 1 --listen 0.0.0.0:0              | other machines, which requires a secret",
+        "--id 1 --listen 0.0.0.0:0              | so listening on it requires a secret",
         "--id 1 --listen 7400                   | must be HOST:PORT",
         "--id 1 --listen 127.0.0.1:70000        | must be HOST:PORT",
         "--id 1 --secret-file none-at-all       | --secret-file: none-at-all: no such file",

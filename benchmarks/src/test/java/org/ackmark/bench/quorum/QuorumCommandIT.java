@@ -181,11 +181,12 @@ class QuorumCommandIT {
     "stale --quorum 3/4/1, must have N from 1 to 7",
     "stale --quorum 7/1/1, '--quorum 7/1/1: N is 7, must be from 1 to 6'",
     "stale --processes 9, '--processes is 9, must be from 1 to 6'",
-    "stale --quorum 5/1/1 --processes 3, '5 replicas, but --processes is 3: must be the same'",
+    "stale --quorum 5/1/1 --processes 3, '5 replicas, but --processes is 3; the two numbers must be"
+        + " equal'",
     "stale --delay 20s --processes 3, '--delay is 20s, must be from 0ns to 10s'",
     "run --namespaces 8, '--namespaces is 8, must be from 1 to 7'",
-    "'run --quorum 1/1/1,5/3/3 --processes 3', '5 replicas, but --processes is 3: must be the"
-        + " same'",
+    "'run --quorum 1/1/1,5/3/3 --processes 3', '5 replicas, but --processes is 3; the two numbers"
+        + " must be equal'",
     "check --processes 8, '--processes is 8, must be from 1 to 7'",
     "check --replication abd-5-3-3-synced --processes 3, '5 replicas, but --processes is 3'",
     "check --replication abd-3-2-2-synced-hosts, requires a hosts file: specify --hosts FILE",
@@ -199,7 +200,7 @@ class QuorumCommandIT {
     "run --level synced --protocol paxos, can't be 'paxos'",
     "run --engine raft, --engine is 'raft'",
     "run --engine ratis --protocol abd, use one",
-    "run quorum --engine ratis, only Ratis itself appends to its log",
+    "run quorum --engine ratis, Ratis can be measured only as a key-value store",
     "run --engine ratis --quorum 3/1/3, always uses a majority",
     "run --engine ratis --namespaces 3, do not authenticate each other",
     "run --engine ratis --handicap slow:syncDelay=1ms, slows only the syncs of Ackmark's own logs",

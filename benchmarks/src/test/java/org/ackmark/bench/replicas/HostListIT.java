@@ -103,7 +103,7 @@ class HostListIT {
     Files.writeString(folder.resolve("log"), "where its folder would be");
     NodeException failed = assertThrows(NodeException.class, () -> open(folder));
     assertTrue(failed.getMessage().contains("node byzantium at 127.0.0.1:"), failed.toString());
-    assertTrue(failed.getMessage().contains("can't: log: "), failed.toString());
+    assertTrue(failed.getMessage().contains("reported an error: log: "), failed.toString());
   }
 
   @Test

@@ -55,7 +55,8 @@ class PeersTest {
 
     assertEquals(
         List.of(
-            "the open-loop test is skipped: its target rate depends on a third-party log's throughput, and this run measures no third-party log"),
+            "the open-loop test is skipped: its target rate depends on a third-party log's"
+                + " throughput, and this run measures no third-party log"),
         plan.notes());
   }
 

@@ -60,7 +60,8 @@ class SettingListTest {
       delimiter = '|',
       quoteCharacter = '"',
       value = {
-        "system: Redis  | system: Radis | 2:3: unknown system 'Radis'; did you mean 'Redis', or specify 'loses' and 'source'",
+        "system: Redis  | system: Radis | 2:3: unknown system 'Radis'; did you mean 'Redis', or"
+            + " specify 'loses' and 'source'",
         "appendfsync: e | fsync: e      | 3:3: 'ackmark explain Redis' does not list this setting",
         "exec:          | variant:      | 'variant' can't be",
         "exec:          | user:         | 2:3: a setting needs exactly one of 'exec'",

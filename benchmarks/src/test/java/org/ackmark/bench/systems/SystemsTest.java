@@ -175,15 +175,18 @@ class SystemsTest {
       delimiter = '|',
       quoteCharacter = '"',
       value = {
-        "variant: group | variant: grup      | 15:14: 'variant' can't be 'grup'; did you mean 'group'?",
-        "variant: group | variant: async     | 15:5: log variant 'async' is not equivalent to this setting, because its sync policy or guarantee differs",
+        "variant: group | variant: grup      | 15:14: 'variant' can't be 'grup'; did you mean"
+            + " 'group'?",
+        "variant: group | variant: async     | 15:5: log variant 'async' is not equivalent to this"
+            + " setting, because its sync policy or guarantee differs",
         "variant: group | kind: group        | 15:5: unknown key 'kind'",
         "variant: group | note: fast         | 10:5: a setting needs either 'variant'",
         "default: true  | default: false     | 9:3: no setting is the default; add 'default: true'",
         "policy: interval | default: true    | 17:5: key 'policy' is missing",
         "os: 1s,        | os: ,              | 'os' has no value",
         "size: 4KiB     | size: 4            | 7:18: 'size' needs a unit",
-        "slo: p99<5ms   | slo: p98<5ms       | 8:19: 'slo' has unsupported statistic 'p98'; only p50, p90, p95, p99, p99.9, max are supported",
+        "slo: p99<5ms   | slo: p98<5ms       | 8:19: 'slo' has unsupported statistic 'p98'; only"
+            + " p50, p90, p95, p99, p99.9, max are supported",
         "systems:       | system:            | 1:1: unknown key 'system'; did you mean 'systems'?",
       })
   void shouldSayWhatIsWrongAndWhere(String right, String wrong, String sentence)

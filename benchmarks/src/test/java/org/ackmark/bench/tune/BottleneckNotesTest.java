@@ -45,7 +45,9 @@ class BottleneckNotesTest {
   @Test
   void shouldSayThatTheMachineStallsAlthoughTheBestSettingAvoidsIt() {
     assertEquals(
-        List.of("This machine stalls under load: pauses dominated the p99 latency in 2 of 3 load tests."),
+        List.of(
+            "This machine stalls under load: pauses dominated the p99 latency in 2 of 3 load"
+                + " tests."),
         notes(Cause.NONE, Cause.PAUSED_MACHINE, Cause.CPU_QUOTA));
   }
 }

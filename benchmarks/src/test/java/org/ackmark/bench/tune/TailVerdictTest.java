@@ -103,7 +103,8 @@ class TailVerdictTest {
 
   @Test
   void shouldNotLetAStallExcuseItselfAsADisturbance() {
-    String named = "1 load test under unusual disk or CPU conditions: the slowest commit took 900 ms";
+    String named =
+        "1 load test under unusual disk or CPU conditions: the slowest commit took 900 ms";
     assertAnswer(Outcome.INCONCLUSIVE, named, tune(MAX, inFirstBlock(STALLED.disturbed(true))));
     assertAnswer(Outcome.INCONCLUSIVE, named, tune(P99, inFirstBlock(PAUSED.disturbed(true))));
     assertAnswer(Outcome.MET, named, tune(P99, inFirstBlock(STALLED.disturbed(true))));

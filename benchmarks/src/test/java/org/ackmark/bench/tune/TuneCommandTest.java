@@ -29,15 +29,22 @@ class TuneCommandTest {
       delimiter = '|',
       value = {
         "--slo p99<2                   | did you mean 'p99<2ms'?",
-        "--slo p97<2ms                 | --slo has unsupported statistic 'p97'; only p50, p90, p95, p99, p99.9, max are supported",
-        "--rate -5k/s                  | --rate must not be negative, but is -5k/s; did you mean '5k/s'?",
-        "--lose nothing                | no objective given; specify a latency limit such as --slo 'p99<2ms'",
+        "--slo p97<2ms                 | --slo has unsupported statistic 'p97'; only p50, p90, p95,"
+            + " p99, p99.9, max are supported",
+        "--rate -5k/s                  | --rate must not be negative, but is -5k/s; did you mean"
+            + " '5k/s'?",
+        "--lose nothing                | no objective given; specify a latency limit such as --slo"
+            + " 'p99<2ms'",
         "--rate 1k/s --lose 5          | --lose must be 'nothing', a time such as 10ms or a size",
-        "--rate 1k/s --survive flood   | --survive can't be 'flood'; valid values: process, kernel, power",
-        "--rate 1k/s --time 5s       | --time 5s is too short: tuning must search and then retest the two best settings 5 times",
-        "--rate 1k/s --threads many    | --threads can't be 'many'; valid values: platform, virtual",
+        "--rate 1k/s --survive flood   | --survive can't be 'flood'; valid values: process, kernel,"
+            + " power",
+        "--rate 1k/s --time 5s       | --time 5s is too short: tuning must search and then retest"
+            + " the two best settings 5 times",
+        "--rate 1k/s --threads many    | --threads can't be 'many'; valid values: platform,"
+            + " virtual",
         "--rate 1k/s --writers 0       | --writers must be from 1 to 1048576, but is 0",
-        "--rate 1k/s --current group   | --current has 'group', which is not a name=value pair such as variant=async",
+        "--rate 1k/s --current group   | --current has 'group', which is not a name=value pair such"
+            + " as variant=async",
         "--rate 1k/s --current lagNs=1 | --current is invalid: variant is missing",
         "--rate 1k/s --failures one    | --failures requires a replicated log; add --quorum 3",
         "--rate 1k/s --quorum 3/2/4  | did you mean 3/1/3?",

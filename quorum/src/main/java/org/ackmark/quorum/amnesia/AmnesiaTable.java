@@ -12,7 +12,8 @@ import org.ackmark.wal.Level;
  * Tests whether a read still returns an acknowledged write after k replicas crash simultaneously
  * and lose their unsynced data. It covers every replica count N up to a limit, every read quorum R,
  * every write quorum W and every k. It tries all subsets of replicas, because random sampling would
- * miss most losses. Only the W replicas that acknowledged the write have a copy to lose, so crashing more than W replicas gives the same result as crashing those W.
+ * miss most losses. Only the W replicas that acknowledged the write have a copy to lose, so
+ * crashing more than W replicas gives the same result as crashing those W.
  */
 public final class AmnesiaTable {
   private AmnesiaTable() {}

@@ -6,7 +6,8 @@ import java.util.OptionalInt;
 import java.util.function.IntFunction;
 
 /**
- * Formats the results of simulated replica crashes as tables. Each cell shows the smallest read quorum R with which no read misses an acknowledged write.
+ * Formats the results of simulated replica crashes as tables. Each cell shows the smallest read
+ * quorum R with which no read misses an acknowledged write.
  */
 final class MinReads {
   private MinReads() {}

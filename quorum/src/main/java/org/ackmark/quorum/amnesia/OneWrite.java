@@ -26,7 +26,9 @@ import org.ackmark.wal.store.StoreOptions;
  * A simulated cluster in which exactly the first W of N replicas acknowledged one write; the other
  * replicas never received it. Sets of replicas are represented as bit masks.
  *
- * <p>Replicas that must sync before they acknowledge ({@link Level#SYNCED}) use the {@code sync} log variant. The other replicas use the {@code buffered} variant, which never syncs and is therefore the worst case for data loss. Not thread-safe.
+ * <p>Replicas that must sync before they acknowledge ({@link Level#SYNCED}) use the {@code sync}
+ * log variant. The other replicas use the {@code buffered} variant, which never syncs and is
+ * therefore the worst case for data loss. Not thread-safe.
  */
 final class OneWrite implements AutoCloseable {
   private static final Bytes KEY = Bytes.utf8("key");

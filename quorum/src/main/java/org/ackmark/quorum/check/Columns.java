@@ -3,9 +3,10 @@ package org.ackmark.quorum.check;
 import java.util.Arrays;
 
 /**
- * Stores a history of client reads and writes in primitive arrays, one array per column. Each operation is a row of 34 bytes. Not
- * thread-safe. {@link HistoryRecorder} makes a row visible to other threads by writing its {@code
- * state} column last. {@link History} never changes the columns.
+ * Stores a history of client reads and writes in primitive arrays, one array per column. Each
+ * operation is a row of 34 bytes. Not thread-safe. {@link HistoryRecorder} makes a row visible to
+ * other threads by writing its {@code state} column last. {@link History} never changes the
+ * columns.
  */
 final class Columns {
   /** The states of a row. 0, the value in a new array, is a row that is not filled yet. */

@@ -28,8 +28,11 @@ import java.util.stream.Stream;
  *   <li>A process has at most one open operation, and starts no further operation after an
  *       indeterminate result ({@code :info}). A client that continues after a timeout, or has
  *       several open operations, appears as several processes.
- *   <li>If one operation starts at exactly the time at which another ends, the two must count as concurrent. The start event is therefore written before the end event.
- *   <li>Knossos accepts a read of {@code nil} whatever the register holds, so {@code nil} can't represent a missing value. The output uses 0 instead, and begins with a write of 0 by process 0.
+ *   <li>If one operation starts at exactly the time at which another ends, the two must count as
+ *       concurrent. The start event is therefore written before the end event.
+ *   <li>Knossos accepts a read of {@code nil} whatever the register holds, so {@code nil} can't
+ *       represent a missing value. The output uses 0 instead, and begins with a write of 0 by
+ *       process 0.
  * </ul>
  */
 public final class HistoryEdn {

@@ -35,9 +35,9 @@ import java.util.Locale;
  * write that did not fail sets the state. A read with the outcome ok must return the state. All
  * other operations are legal and change nothing.
  *
- * <p>An operation with an unknown outcome is given a
- * return time later than all other operations. Porcupine can then place it at any point after its
- * call, including the very end, where no read observes it.
+ * <p>An operation with an unknown outcome is given a return time later than all other operations.
+ * Porcupine can then place it at any point after its call, including the very end, where no read
+ * observes it.
  */
 public final class HistoryJson {
   private static final ObjectMapper MAPPER = new ObjectMapper();

@@ -16,9 +16,9 @@ import java.util.function.LongUnaryOperator;
  * costs two clock readings and one atomic increment, without locks or allocation. Thread-safe; one
  * thread may invoke an operation and another complete it.
  *
- * <p>Memory is allocated in chunks, each twice
- * as large as the previous chunk. A short history therefore needs little memory, and a long history
- * leaves at most half of its memory unused. A history can hold at most 2^30 operations.
+ * <p>Memory is allocated in chunks, each twice as large as the previous chunk. A short history
+ * therefore needs little memory, and a long history leaves at most half of its memory unused. A
+ * history can hold at most 2^30 operations.
  *
  * <pre>
  *   long id = recorder.invoke(alice, "x", Kind.WRITE, 17); // record the start of the operation

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * The acknowledged writes that are missing after a crash. A write counts as lost only if, after the crash, its key has a value that was already stored before the write began. An absent key counts as such an older value. For example, if a key's only write was acknowledged, the key must still have that value. Immutable.
+ * The acknowledged writes that are missing after a crash. A write counts as lost only if, after the
+ * crash, its key has a value that was already stored before the write began. An absent key counts
+ * as such an older value. For example, if a key's only write was acknowledged, the key must still
+ * have that value. Immutable.
  *
  * @param acknowledged number of writes that had been acknowledged
  * @param lost the acknowledged writes that are missing, in the order of their completion

@@ -9,11 +9,12 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
- * Searches by brute force for a sequential order of a history's reads and writes in which every read returns the latest value written to its key. This is the search
- * of Wing and Gong ("Testing and verifying concurrent objects", 1993), extended with a cache so
- * that no state is visited twice (Lowe, "Testing for linearizability", 2017). Its time is
- * exponential in the number of operations that may be concurrent. It is independent of the
- * algorithm in {@link RegisterChecker}, so it can verify that checker.
+ * Searches by brute force for a sequential order of a history's reads and writes in which every
+ * read returns the latest value written to its key. This is the search of Wing and Gong ("Testing
+ * and verifying concurrent objects", 1993), extended with a cache so that no state is visited twice
+ * (Lowe, "Testing for linearizability", 2017). Its time is exponential in the number of operations
+ * that may be concurrent. It is independent of the algorithm in {@link RegisterChecker}, so it can
+ * verify that checker.
  *
  * <p>A successful operation must appear in the order. A write with an unknown outcome may appear or
  * be omitted. All other operations are ignored.

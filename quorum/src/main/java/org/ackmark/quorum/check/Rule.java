@@ -1,7 +1,8 @@
 package org.ackmark.quorum.check;
 
 /**
- * The linearizability rules for the reads and writes of one key (a register). A history of these operations is linearizable if and only if it satisfies every rule.
+ * The linearizability rules for the reads and writes of one key (a register). A history of these
+ * operations is linearizable if and only if it satisfies every rule.
  */
 public enum Rule {
   /** A read returned a value that was never written, or whose write certainly did not happen. */

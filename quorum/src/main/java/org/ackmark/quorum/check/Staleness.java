@@ -19,7 +19,8 @@ import java.util.stream.LongStream;
  *       write is visible after that time.
  * </ul>
  *
- * <p>A write is provably newer than a value v if some read or write of v had already completed when that write began. Concurrent writes therefore never make a read stale. A stale read always
+ * <p>A write is provably newer than a value v if some read or write of v had already completed when
+ * that write began. Concurrent writes therefore never make a read stale. A stale read always
  * violates linearizability, but a history without stale reads may violate it too. Immutable and
  * thread-safe.
  */

@@ -156,7 +156,11 @@ final class Acknowledgements {
   /** Returns false after the timeout, when the log has ended, and when the record was truncated. */
   boolean await(long lsn, Epoch since, Level level) throws InterruptedException {
     if (!workers.mayBlock()) {
-      throw new IllegalStateException("lsn=" + lsn + ": a blocking wait is not allowed in an acknowledgement listener or in a simulation");
+      throw new IllegalStateException(
+          "lsn="
+              + lsn
+              + ": a blocking wait is not allowed in an acknowledgement listener or in a"
+              + " simulation");
     }
     waiters.get(level).await(lsn, since, settled.get(level), System.nanoTime() + timeoutNs);
     return lsn <= source.lsnAt(level) && !since.hasLost(lsn); // in this order: LSNs are reused

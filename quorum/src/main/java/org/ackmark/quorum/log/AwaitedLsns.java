@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.wal.Level;
 
 /**
- * Tracks the highest LSN for which a caller of the replicated log has requested an acknowledgement. There is one such LSN for each durability level (received, written, synced).
- * Thread-safe.
+ * Tracks the highest LSN for which a caller of the replicated log has requested an acknowledgement.
+ * There is one such LSN for each durability level (received, written, synced). Thread-safe.
  */
 final class AwaitedLsns {
   private static final List<Level> HIGHEST_FIRST = List.of(Level.values()).reversed();

@@ -13,10 +13,12 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.Level;
 
 /**
- * Replicates the leader's log to one follower. Once the follower has joined the leader's term, the leader sends records without waiting for each reply, up to a limit on the bytes in flight. Records for an up-to-date
- * follower come from an in-memory cache, and records for a lagging follower are read from the
- * leader's log. If that log no longer has the required records, a snapshot is sent. An unresponsive
- * follower is polled periodically, and replication resumes from the position that it reports.
+ * Replicates the leader's log to one follower. Once the follower has joined the leader's term, the
+ * leader sends records without waiting for each reply, up to a limit on the bytes in flight.
+ * Records for an up-to-date follower come from an in-memory cache, and records for a lagging
+ * follower are read from the leader's log. If that log no longer has the required records, a
+ * snapshot is sent. An unresponsive follower is polled periodically, and replication resumes from
+ * the position that it reports.
  *
  * <p>Thread-safe; never blocks on disk I/O.
  */

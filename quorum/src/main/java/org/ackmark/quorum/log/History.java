@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Describes a replica's log by its last LSN and by the leader term in which each range of LSNs was written. If two logs have the same term at some LSN, they hold identical records up to that LSN. So two logs agree up to the highest
- * LSN at which both have the same term (the log matching property of Ongaro and Ousterhout). The
- * terms of records that were discarded from the start of the log may be unknown. Immutable.
+ * Describes a replica's log by its last LSN and by the leader term in which each range of LSNs was
+ * written. If two logs have the same term at some LSN, they hold identical records up to that LSN.
+ * So two logs agree up to the highest LSN at which both have the same term (the log matching
+ * property of Ongaro and Ousterhout). The terms of records that were discarded from the start of
+ * the log may be unknown. Immutable.
  *
  * @param runs the LSN range of each term, in ascending order; ranges that would begin after the end
  *     of the log are removed

@@ -9,10 +9,11 @@ import java.util.Iterator;
  * decides when another request may be sent.
  *
  * <p>While only a few requests are in flight, a new request is sent immediately. Further requests
- * are sent at intervals. Each interval is a small fraction of the oldest unanswered request's age. A record therefore waits for only a small fraction of a round trip. A
- * fixed limit on requests would instead delay records by up to a whole round trip on a high-latency
- * link. If the follower stops answering, the intervals lengthen, so the number of requests in
- * flight grows only logarithmically with time.
+ * are sent at intervals. Each interval is a small fraction of the oldest unanswered request's age.
+ * A record therefore waits for only a small fraction of a round trip. A fixed limit on requests
+ * would instead delay records by up to a whole round trip on a high-latency link. If the follower
+ * stops answering, the intervals lengthen, so the number of requests in flight grows only
+ * logarithmically with time.
  *
  * <p>Not thread-safe.
  */

@@ -11,9 +11,10 @@ import org.ackmark.wal.store.CorruptSnapshotException;
 import org.ackmark.wal.store.SnapshotCopies;
 
 /**
- * Reads and installs snapshots for a lagging replica. A replica needs a snapshot when the log records that it lacks have already been deleted. Snapshots exist only if the log backs a key-value store. For any other log,
- * the replica simply skips the deleted records. Used by one thread at a time, except for {@link
- * #snapshotLsn}.
+ * Reads and installs snapshots for a lagging replica. A replica needs a snapshot when the log
+ * records that it lacks have already been deleted. Snapshots exist only if the log backs a
+ * key-value store. For any other log, the replica simply skips the deleted records. Used by one
+ * thread at a time, except for {@link #snapshotLsn}.
  */
 final class Installer {
   /** The result of {@link #replacedLsn} without a store: every record may be deleted. */

@@ -14,7 +14,11 @@ import org.ackmark.quorum.net.Timer.Pending;
 import org.ackmark.wal.Level;
 
 /**
- * Runs the start-up protocol of a new leader. As in Paxos, the leader chooses a new term and asks the replicas to promise to reject lower terms. It selects the most up-to-date log among the replies, and updates its own log to match. It then waits until the logs of a write quorum of replicas match its own log. If a replica already has a higher term, the leader retries with a still higher term. Single use. Thread-safe; runs on the threads that deliver the replies.
+ * Runs the start-up protocol of a new leader. As in Paxos, the leader chooses a new term and asks
+ * the replicas to promise to reject lower terms. It selects the most up-to-date log among the
+ * replies, and updates its own log to match. It then waits until the logs of a write quorum of
+ * replicas match its own log. If a replica already has a higher term, the leader retries with a
+ * still higher term. Single use. Thread-safe; runs on the threads that deliver the replies.
  */
 final class LeaderStart {
   /** The number of requests without a reply after which another replica's history is chosen. */

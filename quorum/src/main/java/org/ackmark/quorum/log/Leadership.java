@@ -14,9 +14,10 @@ import org.ackmark.wal.WalFailedException;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * The state of a replicated log's leader during one term. This object is created once the leader's own replica is up to date and has durably recorded (adopted) the new term. The object passes records to the local log and to the
- * followers in parallel, and tracks each replica's progress. Thread-safe. Only {@link #append} can
- * block, and it does so only if the local log blocks.
+ * The state of a replicated log's leader during one term. This object is created once the leader's
+ * own replica is up to date and has durably recorded (adopted) the new term. The object passes
+ * records to the local log and to the followers in parallel, and tracks each replica's progress.
+ * Thread-safe. Only {@link #append} can block, and it does so only if the local log blocks.
  */
 final class Leadership {
   /**
@@ -121,7 +122,8 @@ final class Leadership {
     synchronized (appending) {
       long lsn = own.append(term, record);
       if (lsn != tail.lastLsn() + 1) { // followers would get this record under another LSN
-        throw new WalFailedException("lsn=" + lsn + " can't be replicated because an earlier append did not complete", null);
+        throw new WalFailedException(
+            "lsn=" + lsn + " can't be replicated because an earlier append did not complete", null);
       }
       tail.add(record, writtenByOwn(), marks.copiedLsn());
       return lsn;

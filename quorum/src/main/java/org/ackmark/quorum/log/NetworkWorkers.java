@@ -67,7 +67,8 @@ final class NetworkWorkers implements Workers {
     try {
       Futures.join(CompletableFuture.runAsync(() -> {}, network));
     } catch (RejectedExecutionException e) {
-      throw new IllegalStateException("the network is already closed; close the replicated log before its network", e);
+      throw new IllegalStateException(
+          "the network is already closed; close the replicated log before its network", e);
     }
   }
 }

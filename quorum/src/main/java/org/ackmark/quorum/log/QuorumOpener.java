@@ -40,7 +40,9 @@ record QuorumOpener(
             disk.toString(),
             0,
             log.appendedLsn() + 1,
-            "records are missing from the end of the log: lsn=" + knownDurableLsn + " is known to have been durable");
+            "records are missing from the end of the log: lsn="
+                + knownDurableLsn
+                + " is known to have been durable");
       }
     }
   }

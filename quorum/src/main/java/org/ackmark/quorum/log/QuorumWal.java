@@ -23,9 +23,11 @@ import org.ackmark.wal.store.LogOpener;
 
 /**
  * A replicated write-ahead log with N replicas and write quorum W. The node that opens this object
- * is the log's leader. LSNs and record contents match the leader's local log. The log's written LSN is the highest LSN that at least W replicas have written, and its durable LSN is the highest LSN that at least W replicas have synced. The leader counts as a replica.
- * So a record is acknowledged when the fastest W replicas have it, and a slow or failed replica
- * adds no latency while W replicas answer.
+ * is the log's leader. LSNs and record contents match the leader's local log. The log's written LSN
+ * is the highest LSN that at least W replicas have written, and its durable LSN is the highest LSN
+ * that at least W replicas have synced. The leader counts as a replica. So a record is acknowledged
+ * when the fastest W replicas have it, and a slow or failed replica adds no latency while W
+ * replicas answer.
  *
  * <p><b>Durability.</b> {@link #guarantee} describes what survives a fault that hits all replicas
  * at once. If records are acknowledged at {@link Level#SYNCED}, replication adds three guarantees.
@@ -256,7 +258,8 @@ public final class QuorumWal implements Wal {
   public long follow(long fromLsn, Level level, RecordVisitor visitor)
       throws IOException, InterruptedException {
     if (level == Level.RECEIVED) {
-      throw new IllegalArgumentException("level=" + level + ": the log can be followed only at level WRITTEN or SYNCED");
+      throw new IllegalArgumentException(
+          "level=" + level + ": the log can be followed only at level WRITTEN or SYNCED");
     }
     requireReachable(level);
     requireOpen();

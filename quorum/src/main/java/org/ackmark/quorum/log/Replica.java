@@ -24,8 +24,8 @@ import org.ackmark.wal.store.LogOpener;
 
 /**
  * One replica of a replicated log, consisting of a local write-ahead log and a persistent record of
- * leader terms. The local log can be of any variant. The replica accepts requests only from the leader with
- * the highest known term. The leader's local copy is also a replica.
+ * leader terms. The local log can be of any variant. The replica accepts requests only from the
+ * leader with the highest known term. The leader's local copy is also a replica.
  *
  * <p>Thread-safe; requests are handled one after another. Term changes and truncations block on
  * disk I/O. Appends do not block; the replica replies when the records reach the requested

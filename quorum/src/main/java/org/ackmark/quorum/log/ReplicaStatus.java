@@ -4,7 +4,8 @@ import org.ackmark.wal.Level;
 
 /**
  * The terms and log positions that a replica reports to the leader. Reports may arrive out of
- * order. If two reports have the same restart count ({@code opening}) and the same {@code adopted} term, the report with the higher LSNs is newer.
+ * order. If two reports have the same restart count ({@code opening}) and the same {@code adopted}
+ * term, the report with the higher LSNs is newer.
  *
  * @param promised the highest term that the replica has accepted; it refuses requests with lower
  *     terms

@@ -6,8 +6,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Serialises the steps of an asynchronous operation that produces one result. Steps run one at a
- * time on the calling threads, and are ignored once the result is set. The lock is released before the result is delivered. Otherwise a callback that waits for another thread's step would deadlock.
- * Thread-safe.
+ * time on the calling threads, and are ignored once the result is set. The lock is released before
+ * the result is delivered. Otherwise a callback that waits for another thread's step would
+ * deadlock. Thread-safe.
  */
 final class Steps<T> {
   private final CompletableFuture<T> outcome = new CompletableFuture<>();

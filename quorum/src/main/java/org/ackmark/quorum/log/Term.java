@@ -4,7 +4,9 @@ import org.ackmark.quorum.net.NodeId;
 
 /**
  * A leader term, which identifies one start of a replicated log's leader. Terms increase
- * monotonically. Two leaders never have the same term. A leader persists each term before using it, so it never reuses a term after a restart. Terms are distinct from the epoch numbers in a replica's local log files.
+ * monotonically. Two leaders never have the same term. A leader persists each term before using it,
+ * so it never reuses a term after a restart. Terms are distinct from the epoch numbers in a
+ * replica's local log files.
  *
  * @param count the number of leader starts known to this leader, including its own start
  * @param leader the number of the leader's node

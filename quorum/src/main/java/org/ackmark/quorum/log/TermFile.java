@@ -17,8 +17,9 @@ import org.ackmark.wal.io.WholeFile;
 
 /**
  * Persists a replica's {@link TermState} in its log directory. The file is always synced,
- * regardless of the log variant. Otherwise a crash could erase the replica's highest term, and the replica could accept an older leader again. Each change replaces the file atomically, using {@link
- * WholeFile}. Not thread-safe; the caller holds the log's lock.
+ * regardless of the log variant. Otherwise a crash could erase the replica's highest term, and the
+ * replica could accept an older leader again. Each change replaces the file atomically, using
+ * {@link WholeFile}. Not thread-safe; the caller holds the log's lock.
  *
  * <pre>
  *   0        8         12      16             28            40

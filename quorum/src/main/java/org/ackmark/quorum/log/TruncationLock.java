@@ -4,9 +4,13 @@ import java.io.IOException;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * A shared/exclusive lock for the replicated log. Replaying the log and removing its oldest records take the lock in shared mode. Removing the newest records (tail truncation) takes it in exclusive mode.
+ * A shared/exclusive lock for the replicated log. Replaying the log and removing its oldest records
+ * take the lock in shared mode. Removing the newest records (tail truncation) takes it in exclusive
+ * mode.
  *
- * <p>A tail truncation restarts the leader in a new term, and a running replay could delay that restart beyond its timeout. The lock makes the truncation wait for all replays before the restart begins. Thread-safe.
+ * <p>A tail truncation restarts the leader in a new term, and a running replay could delay that
+ * restart beyond its timeout. The lock makes the truncation wait for all replays before the restart
+ * begins. Thread-safe.
  */
 final class TruncationLock {
   /** A thread that has run out of stack can't notify, so those that wait also poll. */
@@ -35,14 +39,18 @@ final class TruncationLock {
       throw new IllegalStateException(
           "call="
               + call
-              + " is not allowed in a RecordVisitor, because it would deadlock waiting for the visitor's own replay to finish");
+              + " is not allowed in a RecordVisitor, because it would deadlock waiting for the"
+              + " visitor's own replay to finish");
     }
   }
 
   private void requireMayBlock(String call) {
     if (!workers.mayBlock()) {
       throw new IllegalStateException(
-          "call=" + call + " would deadlock, because it waits for network replies that the calling thread itself must process");
+          "call="
+              + call
+              + " would deadlock, because it waits for network replies that the calling thread"
+              + " itself must process");
     }
   }
 

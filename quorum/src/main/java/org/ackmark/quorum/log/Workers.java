@@ -4,7 +4,8 @@ import java.util.concurrent.Executor;
 import org.ackmark.quorum.net.Timer;
 
 /**
- * Provides the executors for a replicated log's listeners and background tasks, so that these do not delay network or disk I/O. The protocol itself starts no thread, so it can run either on real
+ * Provides the executors for a replicated log's listeners and background tasks, so that these do
+ * not delay network or disk I/O. The protocol itself starts no thread, so it can run either on real
  * threads or on the single thread of a simulation.
  */
 public interface Workers extends AutoCloseable {

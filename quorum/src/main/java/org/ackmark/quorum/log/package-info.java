@@ -30,7 +30,9 @@
  *       the same term. It waits for N − W + 1 promises or W promises, whichever number is larger,
  *       counting its own. Among these replicas, it chooses the history with the highest adopted
  *       term, and breaks ties by the highest last LSN. Safety needs only N − W + 1 promises.
- *       However, the leader needs W replicas to serve writes anyway. Waiting for W promises reveals, before a history is chosen, whether any of these replicas has promised a higher term.
+ *       However, the leader needs W replicas to serve writes anyway. Waiting for W promises
+ *       reveals, before a history is chosen, whether any of these replicas has promised a higher
+ *       term.
  *   <li>The leader makes its own log match the chosen history: it truncates divergent records,
  *       fetches missing records, syncs everything and adopts the term.
  *   <li>Every follower updates its log and adopts the term in the same way. The leader begins to
@@ -113,12 +115,15 @@
  *       installation before it answers any request. Each of these steps can be repeated.
  *   <li><b>Truncation by the caller</b> ({@code truncateAfter}). The leader starts again on the
  *       same node, and H is its own log up to the truncation. The truncation is permanent once W
- *       replicas have adopted the new term. If a crash occurs before then, the next leader finds the log either whole or truncated. That leader starts a new term, so no LSN is used twice within one term.
+ *       replicas have adopted the new term. If a crash occurs before then, the next leader finds
+ *       the log either whole or truncated. That leader starts a new term, so no LSN is used twice
+ *       within one term.
  * </ul>
  *
- * <p>{@code LogScheduleIT} crashes replicas at random moments. When {@code LogMutant} deliberately breaks a rule, that test detects the violation. {@code ReplicaCrashTest} crashes one replica before every operation on its
- * disk. {@code TermFileTest}, {@code PromiseTest}, {@code RestartTest}, {@code CatchUpTest} and
- * {@code IncompleteWriteTest} test single steps.
+ * <p>{@code LogScheduleIT} crashes replicas at random moments. When {@code LogMutant} deliberately
+ * breaks a rule, that test detects the violation. {@code ReplicaCrashTest} crashes one replica
+ * before every operation on its disk. {@code TermFileTest}, {@code PromiseTest}, {@code
+ * RestartTest}, {@code CatchUpTest} and {@code IncompleteWriteTest} test single steps.
  *
  * <h2>Why simpler rules would be unsafe</h2>
  *

@@ -8,9 +8,10 @@ import java.util.stream.IntStream;
  * smallest of n independent draws, one from each node's measured latencies. The result is exact for
  * the given samples.
  *
- * <p>By a time t, each node has answered with a known probability. The number of answers is therefore a sum of independent Bernoulli variables (Wang, "On the number of successes in independent trials", Statistica Sinica 3,
- * 1993). The probability that this sum is at least k is computed from the per-node probabilities by
- * dynamic programming. Immutable.
+ * <p>By a time t, each node has answered with a known probability. The number of answers is
+ * therefore a sum of independent Bernoulli variables (Wang, "On the number of successes in
+ * independent trials", Statistica Sinica 3, 1993). The probability that this sum is at least k is
+ * computed from the per-node probabilities by dynamic programming. Immutable.
  */
 public final class OrderStatistic {
   /** A sum of fractions that should be 1 may be lower by this much. */

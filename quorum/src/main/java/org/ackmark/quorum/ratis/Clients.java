@@ -89,7 +89,10 @@ final class Clients implements Route {
     try {
       if (!inFlight.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
         return CompletableFuture.failedFuture(
-            new IOException("timed out waiting to send the request: more than " + (Settings.MAX_IN_FLIGHT - 1) + " requests are in flight"));
+            new IOException(
+                "timed out waiting to send the request: more than "
+                    + (Settings.MAX_IN_FLIGHT - 1)
+                    + " requests are in flight"));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -98,7 +98,9 @@ public final class RatisReplica implements AutoCloseable {
       throw new IllegalArgumentException(
           "addresses="
               + group.addresses()
-              + ": Ratis connections have no authentication and no encryption; call RatisOptions.onTrustedNetwork() if the network is trusted, or use loopback addresses");
+              + ": Ratis connections have no authentication and no encryption; call"
+              + " RatisOptions.onTrustedNetwork() if the network is trusted, or use loopback"
+              + " addresses");
     }
   }
 
@@ -116,7 +118,11 @@ public final class RatisReplica implements AutoCloseable {
     String own = group.id().getUuid().toString();
     if (!others.isEmpty() && !others.equals(List.of(own))) {
       throw new IOException(
-          directory + " holds a replica of a Ratis group other than " + group.name() + "; the group IDs found are " + others);
+          directory
+              + " holds a replica of a Ratis group other than "
+              + group.name()
+              + "; the group IDs found are "
+              + others);
     }
   }
 

@@ -4,8 +4,10 @@ import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
 
 /**
- * The sync modes of the Apache Ratis log, and their durability guarantees. The mode determines how durable a write is on a majority of the replicas when the write is acknowledged. The mode names come from Ratis and do not reliably indicate this durability level. The levels
- * were determined by experiments that counted and delayed the sync calls.
+ * The sync modes of the Apache Ratis log, and their durability guarantees. The mode determines how
+ * durable a write is on a majority of the replicas when the write is acknowledged. The mode names
+ * come from Ratis and do not reliably indicate this durability level. The levels were determined by
+ * experiments that counted and delayed the sync calls.
  *
  * <ul>
  *   <li>{@code FORCED} acknowledges a write after syncing it (level {@code SYNCED}). The write
@@ -21,7 +23,8 @@ import org.ackmark.wal.Level;
  *       Any crash loses all writes since the replica started.
  * </ul>
  *
- * <p>These losses apply to a single replica. The whole group loses a write only if a replica without the write is elected leader, which requires enough replicas to have lost the write.
+ * <p>These losses apply to a single replica. The whole group loses a write only if a replica
+ * without the write is elected leader, which requires enough replicas to have lost the write.
  */
 public enum RatisSync {
   /**

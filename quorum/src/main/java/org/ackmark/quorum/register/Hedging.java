@@ -3,8 +3,11 @@ package org.ackmark.quorum.register;
 import java.time.Duration;
 
 /**
- * The policy for hedging requests to the replicas of a register. A hedged request goes first to just a quorum of replicas, and to the remaining replicas only if that quorum is slow. Hedging applies to queries and to the write-backs of read repair. A client's writes are never hedged and always go to all replicas. See Dean and Barroso, The Tail at Scale, CACM
- * 56(2), 2013. Cassandra's corresponding setting is {@code speculative_retry}.
+ * The policy for hedging requests to the replicas of a register. A hedged request goes first to
+ * just a quorum of replicas, and to the remaining replicas only if that quorum is slow. Hedging
+ * applies to queries and to the write-backs of read repair. A client's writes are never hedged and
+ * always go to all replicas. See Dean and Barroso, The Tail at Scale, CACM 56(2), 2013. Cassandra's
+ * corresponding setting is {@code speculative_retry}.
  */
 public sealed interface Hedging {
 

@@ -6,7 +6,9 @@ import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * The coordinator's side of hinted handoff. If a replica does not acknowledge a write in time, this class sends the write to a fallback node for later delivery. It does so even if the client's write has already completed.
+ * The coordinator's side of hinted handoff. If a replica does not acknowledge a write in time, this
+ * class sends the write to a fallback node for later delivery. It does so even if the client's
+ * write has already completed.
  */
 record Hinting(CoordinatorContext means) {
   private static final RegisterMessage.Stored AS_GOOD_AS_STORED = new RegisterMessage.Stored();

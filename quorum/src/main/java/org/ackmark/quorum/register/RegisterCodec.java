@@ -124,7 +124,8 @@ public final class RegisterCodec implements Codec {
       case 0 -> Optional.empty();
       case 1 -> Optional.of(bytes(in));
       default ->
-          throw new BadMessageException("the message is invalid: the presence flag of a value must be 0 or 1");
+          throw new BadMessageException(
+              "the message is invalid: the presence flag of a value must be 0 or 1");
     };
   }
 

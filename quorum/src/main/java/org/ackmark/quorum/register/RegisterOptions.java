@@ -7,7 +7,9 @@ import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * The settings of a coordinator that reads and writes replicated registers. All coordinators that access the same key must use the same protocol and the same replicas, and compatible quorums. Immutable.
+ * The settings of a coordinator that reads and writes replicated registers. All coordinators that
+ * access the same key must use the same protocol and the same replicas, and compatible quorums.
+ * Immutable.
  *
  * @param replicas the N nodes that hold every key, in order of preference
  * @param quorum how many replicas must answer
@@ -50,7 +52,8 @@ public record RegisterOptions(
             || handoff.fallbacks().stream().noneMatch(replicas::contains),
         "fallbacks="
             + handoff.fallbacks()
-            + ": a sloppy quorum's fallback must not be a replica, because its hint would not be an extra copy");
+            + ": a sloppy quorum's fallback must not be a replica, because its hint would not be an"
+            + " extra copy");
   }
 
   private static void require(boolean valid, String message) {

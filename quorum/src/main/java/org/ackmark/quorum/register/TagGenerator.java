@@ -1,7 +1,9 @@
 package org.ackmark.quorum.register;
 
 /**
- * Generates the version tags that order one coordinator's writes. Each tag is higher than all tags generated since the coordinator started, for any key. Two concurrent writes therefore get different tags, even if both read the same current tag from the replicas. Thread-safe.
+ * Generates the version tags that order one coordinator's writes. Each tag is higher than all tags
+ * generated since the coordinator started, for any key. Two concurrent writes therefore get
+ * different tags, even if both read the same current tag from the replicas. Thread-safe.
  */
 final class TagGenerator {
   private final int writer;

@@ -4,7 +4,8 @@ import java.time.Duration;
 import org.ackmark.wal.Level;
 
 /**
- * The write and sync latency of a simulated node's disk. A log's syncs may overlap, but they complete in the order in which they were requested.
+ * The write and sync latency of a simulated node's disk. A log's syncs may overlap, but they
+ * complete in the order in which they were requested.
  *
  * @param writeNs the time that a record takes to reach {@link Level#WRITTEN}; reaching {@link
  *     Level#RECEIVED} takes no time

@@ -10,8 +10,9 @@ import org.ackmark.wal.sim.CrashClass;
 
 /**
  * Injects and clears random faults in a simulated cluster, deterministically for a given seed.
- * Faults can overlap. Clearing one network fault (a partition, a one-way link failure or a slow link) clears all network faults. Crashed nodes start again, so any loss of quorum is
- * temporary. All nodes may be down at once.
+ * Faults can overlap. Clearing one network fault (a partition, a one-way link failure or a slow
+ * link) clears all network faults. Crashed nodes start again, so any loss of quorum is temporary.
+ * All nodes may be down at once.
  */
 public final class FaultPlan {
   private static final int BAD_PERCENT = 15;

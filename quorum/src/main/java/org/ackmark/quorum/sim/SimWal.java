@@ -55,7 +55,8 @@ final class SimWal implements Wal {
       throw new IllegalArgumentException("lsn=" + lsn + " appendedLsn=" + log.appendedLsn());
     }
     if (log.level() == Level.RECEIVED && level != Level.RECEIVED) {
-      throw new IllegalArgumentException("level=" + level + ": this log supports only durability level RECEIVED");
+      throw new IllegalArgumentException(
+          "level=" + level + ": this log supports only durability level RECEIVED");
     }
   }
 

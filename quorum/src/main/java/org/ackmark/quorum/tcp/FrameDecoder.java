@@ -9,8 +9,9 @@ import java.util.Locale;
 import org.ackmark.quorum.net.BadMessageException;
 
 /**
- * Splits a TCP byte stream into protocol frames and validates them. A frame with an invalid header or an excessive length is rejected before memory is allocated for it. During the handshake only short frames are
- * allowed.
+ * Splits a TCP byte stream into protocol frames and validates them. A frame with an invalid header
+ * or an excessive length is rejected before memory is allocated for it. During the handshake only
+ * short frames are allowed.
  */
 final class FrameDecoder extends ByteToMessageDecoder {
   /** Longer than any message of the handshake. */

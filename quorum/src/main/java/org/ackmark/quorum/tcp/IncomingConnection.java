@@ -35,7 +35,8 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ReceivedFrame
       throws BadMessageException {
     Frame frame = received.borrowed();
     if (frame.kind() != FrameKind.REQUEST) {
-      throw new BadMessageException("expected a request frame, but received a frame of kind=" + frame.kind());
+      throw new BadMessageException(
+          "expected a request frame, but received a frame of kind=" + frame.kind());
     }
     Channel channel = context.channel();
     boolean borrows = service.borrows(codecs.codecOf(frame));

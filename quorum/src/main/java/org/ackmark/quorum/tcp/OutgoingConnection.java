@@ -64,7 +64,8 @@ final class OutgoingConnection extends SimpleChannelInboundHandler<ReceivedFrame
       throws BadMessageException {
     Frame frame = received.owned();
     if (frame.kind() != FrameKind.REPLY) {
-      throw new BadMessageException("expected a reply frame, but received a frame of kind=" + frame.kind());
+      throw new BadMessageException(
+          "expected a reply frame, but received a frame of kind=" + frame.kind());
     }
     Message reply = codecs.decode(frame);
     Waiting one = waiting.remove(frame.id());

@@ -24,7 +24,10 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
-/** Reads keys and certificates from PEM files, and extracts the names that a certificate was issued for. Stateless. */
+/**
+ * Reads keys and certificates from PEM files, and extracts the names that a certificate was issued
+ * for. Stateless.
+ */
 final class Pem {
   private static final long MAX_BYTES = 1 << 20;
   private static final int DNS_NAME = 2; // RFC 5280 §4.2.1.6, as X509Certificate numbers it
@@ -44,7 +47,8 @@ final class Pem {
       }
       throw new IllegalArgumentException("file=" + file + " contains no certificate in PEM format");
     } catch (CertificateException e) {
-      throw new IllegalArgumentException("file=" + file + " contains no certificate in PEM format", e);
+      throw new IllegalArgumentException(
+          "file=" + file + " contains no certificate in PEM format", e);
     }
   }
 
@@ -55,7 +59,8 @@ final class Pem {
       throw new IllegalArgumentException(
           "file="
               + file
-              + " contains no unencrypted PKCS#8 private key in PEM format; 'openssl pkcs8 -topk8 -nocrypt' converts other keys");
+              + " contains no unencrypted PKCS#8 private key in PEM format; 'openssl pkcs8 -topk8"
+              + " -nocrypt' converts other keys");
     }
     try {
       byte[] encoded = Base64.getMimeDecoder().decode(pem.group(1));
@@ -65,10 +70,12 @@ final class Pem {
       if (belong(key, publicKey)) {
         return key;
       }
-      throw new IllegalArgumentException("file=" + file + " has no private key that matches the certificate");
+      throw new IllegalArgumentException(
+          "file=" + file + " has no private key that matches the certificate");
     } catch (GeneralSecurityException e) {
       throw new IllegalArgumentException(
-          "file=" + file + " has no private key that matches the certificate: " + e.getMessage(), e);
+          "file=" + file + " has no private key that matches the certificate: " + e.getMessage(),
+          e);
     }
   }
 

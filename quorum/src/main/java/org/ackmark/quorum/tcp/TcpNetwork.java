@@ -113,7 +113,9 @@ public final class TcpNetwork implements Network, AutoCloseable {
     }
     if (!address.getAddress().isLoopbackAddress() && options.trust().secret().isEmpty()) {
       throw new IllegalArgumentException(
-          "address=" + address + " can be reached from other machines, so listening on it requires a secret");
+          "address="
+              + address
+              + " can be reached from other machines, so listening on it requires a secret");
     }
     options.trust().tls().ifPresent(Tls::requireForServers);
     serve(newAdmission);
@@ -228,7 +230,8 @@ public final class TcpNetwork implements Network, AutoCloseable {
   @Override
   public void send(NodeId from, NodeId to, Message request, ReplyListener listener) {
     if (!from.equals(self)) {
-      throw new IllegalArgumentException("from=" + from + ": the sender must be the local node, " + self);
+      throw new IllegalArgumentException(
+          "from=" + from + ": the sender must be the local node, " + self);
     }
     codecs.requireWithin(mostPayloadBytes(), request); // also for requests to this node itself
     if (to.equals(self)) {

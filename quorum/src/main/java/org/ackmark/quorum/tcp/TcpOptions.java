@@ -66,7 +66,8 @@ public record TcpOptions(String cluster, String session, Trust trust, Bounds bou
     /** Validates the heartbeat timeout, {@code silence}. */
     public Times {
       if (silence.toMillis() < 1) {
-        throw new IllegalArgumentException("silence=" + silence + ": the heartbeat timeout must be at least 1 ms");
+        throw new IllegalArgumentException(
+            "silence=" + silence + ": the heartbeat timeout must be at least 1 ms");
       }
     }
 

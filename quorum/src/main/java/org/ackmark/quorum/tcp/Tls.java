@@ -29,14 +29,13 @@ import org.ackmark.quorum.net.NodeId;
  * A node's mutual TLS configuration, for encrypting and authenticating its connections. The
  * protocol is TLS 1.3 from the JDK.
  *
- * <p>Both sides of a connection are verified. Each certificate chain must end at
- * the cluster's certificate authority (CA), and the certificate must contain the node's name as its
- * common name or one of its DNS names. One certificate may serve several nodes. Host names are not
- * checked, because a node keeps its name on whatever host it runs. Nodes also authenticate each
- * other with the cluster's shared secret, inside the encrypted connection.
+ * <p>Both sides of a connection are verified. Each certificate chain must end at the cluster's
+ * certificate authority (CA), and the certificate must contain the node's name as its common name
+ * or one of its DNS names. One certificate may serve several nodes. Host names are not checked,
+ * because a node keeps its name on whatever host it runs. Nodes also authenticate each other with
+ * the cluster's shared secret, inside the encrypted connection.
  *
- * <p>Immutable; later changes
- * to the key and certificate files have no effect.
+ * <p>Immutable; later changes to the key and certificate files have no effect.
  */
 public final class Tls {
   private static final String PROTOCOL = "TLSv1.3";
@@ -158,7 +157,8 @@ public final class Tls {
       List<String> names = Pem.names((X509Certificate) session.getPeerCertificates()[0]);
       if (!names.contains(other.name())) {
         throw new BadMessageException(
-            "the certificate of %s lacks that node's name; it was issued for %s".formatted(other, names));
+            "the certificate of %s lacks that node's name; it was issued for %s"
+                .formatted(other, names));
       }
     } catch (SSLPeerUnverifiedException e) {
       throw new BadMessageException(e.getMessage());

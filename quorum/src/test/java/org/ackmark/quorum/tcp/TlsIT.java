@@ -153,7 +153,8 @@ class TlsIT {
     TcpNetwork delphi = network(new NodeId(3, "delphi"), IN_CLEAR.withTls(ours.of("coordinator")));
     delphi.reach(ATHENS, address);
     String refusal =
-        "the certificate of delphi lacks that node's name; it was issued for [coordinator, byzantium, cyrene]";
+        "the certificate of delphi lacks that node's name; it was issued for [coordinator,"
+            + " byzantium, cyrene]";
     while (!incidents.contains(refusal)) {
       Thread.sleep(1);
     }
@@ -165,7 +166,9 @@ class TlsIT {
     InetSocketAddress address = athens(IN_CLEAR.withTls(ours.of("coordinator")));
     TcpNetwork client = network(BYZANTIUM, IN_CLEAR.withTls(ours.of("coordinator")));
     assertRefused(
-        client, address, "the certificate of athens lacks that node's name; it was issued for [coordinator,");
+        client,
+        address,
+        "the certificate of athens lacks that node's name; it was issued for [coordinator,");
   }
 
   @Test
@@ -199,7 +202,8 @@ class TlsIT {
     "absent.pem,    athens.key,    authority.pem, is missing",
     "athens.key,    athens.key,    authority.pem, contains no certificate in PEM format",
     "athens.pem,    athens.pem,    authority.pem, contains no unencrypted PKCS#8 private key",
-    "athens.pem,    coordinator.key, authority.pem, has no private key that matches the certificate",
+    "athens.pem,    coordinator.key, authority.pem, has no private key that matches the"
+        + " certificate",
     "athens.pem,    athens.key,    keys.p12,      contains no certificate in PEM format",
     "athens.pem,    athens.key,    ../theirs/authority.pem, are not valid now",
     "expired.pem,   expired.key,   authority.pem, are not valid now",

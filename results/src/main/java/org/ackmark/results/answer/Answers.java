@@ -16,7 +16,10 @@ import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 
 /**
- * The recommendations derived from a benchmark run. For each durability guarantee, one log is recommended for the highest tested concurrency and one for the lowest. Each is the fastest at its concurrency. If the run measured only a replicated log, a quorum setting is recommended instead. Immutable.
+ * The recommendations derived from a benchmark run. For each durability guarantee, one log is
+ * recommended for the highest tested concurrency and one for the lowest. Each is the fastest at its
+ * concurrency. If the run measured only a replicated log, a quorum setting is recommended instead.
+ * Immutable.
  *
  * <p>Unreliable measurements are normally ignored. However, if JIT compilation slowed every
  * measurement of a log, that log is still considered and a warning is added.

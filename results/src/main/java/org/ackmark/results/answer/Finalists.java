@@ -14,8 +14,9 @@ import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Throughput;
 
 /**
- * Decides which third-party logs are fast enough to be measured again in the later rounds of a benchmark run. Under each load, logs are ranked
- * by their best valid measurement, so one slow measurement does not eliminate a log. Immutable.
+ * Decides which third-party logs are fast enough to be measured again in the later rounds of a
+ * benchmark run. Under each load, logs are ranked by their best valid measurement, so one slow
+ * measurement does not eliminate a log. Immutable.
  *
  * @param count the number of logs to select under each load; 0 selects all logs
  * @param foreign the labels of the third-party logs

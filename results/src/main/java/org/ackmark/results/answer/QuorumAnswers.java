@@ -15,7 +15,8 @@ import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Phrases;
 
 /**
- * Builds the text that recommends a quorum setting for the replicated log. The text also explains the trade-offs of choosing a faster or a safer setting. Immutable.
+ * Builds the text that recommends a quorum setting for the replicated log. The text also explains
+ * the trade-offs of choosing a faster or a safer setting. Immutable.
  *
  * @param settings the quorum settings to compare, safest first; not empty
  */
@@ -140,11 +141,15 @@ record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses) {
   private List<String> notes() {
     List<String> notes = new ArrayList<>();
     named(this::broken)
-        .ifPresent(
-            names -> notes.add("Settings excluded because they lost more data than their guarantee allows: " + names));
+        .ifPresent(names ->
+            notes.add(
+                "Settings excluded because they lost more data than their guarantee allows: "
+                    + names));
     named(it -> !it.measured().valid())
         .ifPresent(names ->
-            notes.add("Settings excluded because their measurements failed or were unreliable: " + names));
+            notes.add(
+                "Settings excluded because their measurements failed or were unreliable: "
+                    + names));
     int blocks = settings.stream().mapToInt(it -> it.measured().all().size()).max().orElseThrow();
     if (blocks < QuorumSetting.MIN_BLOCKS) {
       notes.add(

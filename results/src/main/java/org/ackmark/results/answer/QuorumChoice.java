@@ -8,7 +8,9 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 
 /**
- * Selects the quorum setting to recommend for the replicated log. A safer setting is preferred unless a less safe setting is at least twice as fast. A smaller advantage could be noise, because throughput varies by tens of percent between runs.
+ * Selects the quorum setting to recommend for the replicated log. A safer setting is preferred
+ * unless a less safe setting is at least twice as fast. A smaller advantage could be noise, because
+ * throughput varies by tens of percent between runs.
  */
 public final class QuorumChoice {
   /** A setting that survives less must be this many times as fast to be taken. */

@@ -16,7 +16,9 @@ import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
 
 /**
- * Compares the write throughput of three replicated stores: Ackmark's own, Apache Ratis and etcd. All use the same load and quorum. The output also describes the work that Ratis and etcd do but Ackmark's store omits. Immutable.
+ * Compares the write throughput of three replicated stores: Ackmark's own, Apache Ratis and etcd.
+ * All use the same load and quorum. The output also describes the work that Ratis and etcd do but
+ * Ackmark's store omits. Immutable.
  */
 public final class StoreComparison {
   /** The name of the metric for the share of the CPU time that a separate client took. */
@@ -109,18 +111,23 @@ public final class StoreComparison {
   public List<String> differences() {
     List<String> said = new ArrayList<>();
     said.add(
-        "CPU time and syncs are totals over all processes, which share this machine. Ackmark does less: it elects no leader, its replicas are fixed, and only its leader applies the puts.");
+        "CPU time and syncs are totals over all processes, which share this machine. Ackmark does"
+            + " less: it elects no leader, its replicas are fixed, and only its leader applies the"
+            + " puts.");
     row(RATIS)
         .ifPresent(_ ->
             said.add(
-                "Ratis elects a leader, adds and removes replicas, and applies each put on every replica. Its writers run in the leader's process."));
+                "Ratis elects a leader, adds and removes replicas, and applies each put on every"
+                    + " replica. Its writers run in the leader's process."));
     row(ETCD).map(StoreComparison::ofEtcd).ifPresent(said::add);
     return said;
   }
 
   private static String ofEtcd(CandidateLog etcd) {
     Double share = etcd.summary().metrics().get(CLIENT_CPU_PERCENT);
-    return "etcd elects a leader, adds and removes members, keeps every revision in a second synced store on each member, and serves watches and leases. Only etcd's writers send each put across a socket, so the comparison is unequal"
+    return "etcd elects a leader, adds and removes members, keeps every revision in a second synced"
+        + " store on each member, and serves watches and leases. Only etcd's writers send"
+        + " each put across a socket, so the comparison is unequal"
         + (share == null
             ? "."
             : ": the client used " + Math.round(share) + " % of etcd's CPU/put.");

@@ -23,7 +23,8 @@ import org.ackmark.results.text.TableStyle;
 
 /**
  * Compares the throughput of Ackmark's log variants with that of the fastest third-party log under
- * each load. A variant takes part only if its durability guarantee is at least as strong as the third-party log's. Immutable.
+ * each load. A variant takes part only if its durability guarantee is at least as strong as the
+ * third-party log's. Immutable.
  *
  * <p>An Ackmark variant is excluded if it violated its guarantee or its measurements are
  * unreliable. Third-party logs are never excluded for these reasons, because excluding them would
@@ -152,7 +153,8 @@ public final class ThirdPartyComparison {
     return pairs.stream().anyMatch(pair -> pair.times().startsWith(UNCLEAR))
         ? Optional.of(
             UNCLEAR
-                + " Inconclusive: the results differ by less than 5 %, their ranges overlap, or there are too few undisturbed measurements.")
+                + " Inconclusive: the results differ by less than 5 %, their ranges overlap, or"
+                + " there are too few undisturbed measurements.")
         : Optional.empty();
   }
 

@@ -24,7 +24,8 @@ import org.apache.commons.statistics.distribution.TDistribution;
  * and t₂ are the quantiles of Student's t for the confidence level and for the statistical power.
  * If the user's minimum margin is larger, that minimum is used.
  *
- * <p>More rounds allow a smaller margin. The calibrator starts with 12 rounds and adds rounds until a 20 % change would be detected in 95 % of comparisons. It never chooses more than 24.
+ * <p>More rounds allow a smaller margin. The calibrator starts with 12 rounds and adds rounds until
+ * a 20 % change would be detected in 95 % of comparisons. It never chooses more than 24.
  */
 public final class Calibrator {
   /** The confidence of the upper bound on the deviation, which a few values tend to understate. */
@@ -61,14 +62,19 @@ public final class Calibrator {
   public Calibration calibrate(StoredRun stored) {
     List<Arm> controls = stored.run().arms(Arm.Role.CONTROL);
     if (controls.isEmpty()) {
-      throw new IllegalArgumentException("run=" + stored.run().id() + ", calibration needs a run that measured two copies of the base build");
+      throw new IllegalArgumentException(
+          "run="
+              + stored.run().id()
+              + ", calibration needs a run that measured two copies of the base build");
     }
     Comparison comparison =
         PairedComparison.of(stored, controls.getFirst(), Margins.all(Margin.DEFAULT));
     List<Effect> effects = comparison.judged().stream().filter(e -> e.samples() > 1).toList();
     if (effects.isEmpty()) {
       throw new IllegalArgumentException(
-          "run=" + stored.run().id() + ", calibration needs a run with at least two valid measurement blocks");
+          "run="
+              + stored.run().id()
+              + ", calibration needs a run with at least two valid measurement blocks");
     }
     int blocks = effects.stream().mapToInt(e -> blocksFor(bound(e))).max().orElseThrow();
     return new Calibration(

@@ -100,7 +100,10 @@ public final class InstrumentCheck {
             .findFirst()
             .orElseThrow(() ->
                 new IllegalArgumentException(
-                    "arm=" + arm.name() + ", no measurement block has valid results for both this build and the base build"));
+                    "arm="
+                        + arm.name()
+                        + ", no measurement block has valid results for both this build and the"
+                        + " base build"));
     return new Checked(
         arm.name(),
         arm.role(),

@@ -15,7 +15,9 @@ import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.compare.Verdict;
 
 /**
- * The measured change in one benchmark's primary metric, and the outcome to report to CI. To detect noise, a run can measure two identical copies of the base build. If even these copies perform differently, a regression in the candidate build is reported as inconclusive.
+ * The measured change in one benchmark's primary metric, and the outcome to report to CI. To detect
+ * noise, a run can measure two identical copies of the base build. If even these copies perform
+ * differently, a regression in the candidate build is reported as inconclusive.
  */
 record EvaluatedEffect(Comparison comparison, Effect effect) {
   private static final Comparator<EvaluatedEffect> WORST_FIRST =

@@ -1,7 +1,8 @@
 package org.ackmark.results.compare;
 
 /**
- * The experimental design of a performance comparison. For example, the base and candidate builds may be measured alternately in one run, or in separate runs. Only some designs allow a verdict.
+ * The experimental design of a performance comparison. For example, the base and candidate builds
+ * may be measured alternately in one run, or in separate runs. Only some designs allow a verdict.
  */
 public enum Design {
   /** Interleaved arms of one run, paired by block. */

@@ -1,7 +1,8 @@
 package org.ackmark.results.compare;
 
 /**
- * A measurement round that is excluded from a comparison because interference on the machine or its disk made the results unreliable. The round is excluded for all compared builds.
+ * A measurement round that is excluded from a comparison because interference on the machine or its
+ * disk made the results unreliable. The round is excluded for all compared builds.
  *
  * @param block the number of the round, counted from 0
  */

@@ -14,7 +14,9 @@ import org.ackmark.results.environment.Environment;
 import org.ackmark.results.environment.Fingerprint;
 
 /**
- * A hardware or software difference that may explain why two benchmark runs gave different results. If a stable property such as the CPU model differs, the runs also have different machine fingerprints (hashes that identify the machine). Other properties do not affect the fingerprint.
+ * A hardware or software difference that may explain why two benchmark runs gave different results.
+ * If a stable property such as the CPU model differs, the runs also have different machine
+ * fingerprints (hashes that identify the machine). Other properties do not affect the fingerprint.
  *
  * <p>For names, paths and serial numbers, the output states that they differ but does not show the
  * values. The redacted parts of a value are assumed to be the same in both runs. Immutable.

@@ -9,7 +9,9 @@ import org.ackmark.results.stats.Power;
 import org.ackmark.results.stats.SignFlip;
 
 /**
- * Assigns a verdict, such as "regressed", to the primary metric of each benchmark in a comparison of two builds. Because many metrics are tested at once, their p values are first corrected by Holm's method. Pure.
+ * Assigns a verdict, such as "regressed", to the primary metric of each benchmark in a comparison
+ * of two builds. Because many metrics are tested at once, their p values are first corrected by
+ * Holm's method. Pure.
  */
 final class Family {
   private static final int MAX_SAMPLES = 400;

@@ -5,7 +5,9 @@ import org.ackmark.results.Point;
 import org.ackmark.results.stats.Interval;
 
 /**
- * The change in a metric between two builds, expressed as ln(candidate ÷ base). This intermediate result has no verdict yet, and its p value is not yet corrected for multiple testing by Holm's method.
+ * The change in a metric between two builds, expressed as ln(candidate ÷ base). This intermediate
+ * result has no verdict yet, and its p value is not yet corrected for multiple testing by Holm's
+ * method.
  *
  * @param base median of the base; null if there is none
  * @param candidate median of the candidate; null if there is none

@@ -7,9 +7,9 @@ import org.ackmark.results.RunStatus;
  * The overall verdict of a performance comparison, which is the worst of the verdicts on the
  * individual benchmarks.
  *
- * <p>As a control, a run can measure a second copy of the base build. If these identical copies perform differently, a
- * change in the candidate build is reported as unconfirmed. The comparison cannot pass if the
- * control measurements failed or the run was interrupted.
+ * <p>As a control, a run can measure a second copy of the base build. If these identical copies
+ * perform differently, a change in the candidate build is reported as unconfirmed. The comparison
+ * cannot pass if the control measurements failed or the run was interrupted.
  *
  * @param advice why the overall verdict is less certain than the individual verdicts; null if it is
  *     not

@@ -21,7 +21,10 @@ import org.ackmark.results.stats.SignFlip;
 import org.ackmark.results.stats.SignedRank;
 
 /**
- * Compares two builds that were measured alternately in one benchmark run. Each measurement round (block) gives one log ratio, ln(candidate ÷ base), per metric. The reported change is the Hodges–Lehmann estimate of the typical log ratio. The confidence interval is computed by the Wilcoxon signed-rank method, and the p value by the sign-flip permutation test. Pure.
+ * Compares two builds that were measured alternately in one benchmark run. Each measurement round
+ * (block) gives one log ratio, ln(candidate ÷ base), per metric. The reported change is the
+ * Hodges–Lehmann estimate of the typical log ratio. The confidence interval is computed by the
+ * Wilcoxon signed-rank method, and the p value by the sign-flip permutation test. Pure.
  *
  * <p>With n rounds, the p value cannot be below 2/2ⁿ. If even that value would not be significant
  * after Holm's correction, the run is too short and gets no verdict.
@@ -56,12 +59,14 @@ public final class PairedComparison {
   public static List<Comparison> of(StoredRun stored, List<Arm> candidates, Margins margins) {
     for (Arm candidate : candidates) {
       if (stored.run().arms() == null || !stored.run().arms().contains(candidate)) {
-        throw new IllegalArgumentException("candidate=" + candidate + ", the run did not measure this build");
+        throw new IllegalArgumentException(
+            "candidate=" + candidate + ", the run did not measure this build");
       }
     }
     List<Arm> bases = stored.run().arms(Arm.Role.BASE);
     if (bases.isEmpty()) {
-      throw new IllegalArgumentException("arms=" + stored.run().arms() + ", the run has no base build to compare with");
+      throw new IllegalArgumentException(
+          "arms=" + stored.run().arms() + ", the run has no base build to compare with");
     }
     return new PairedComparison(stored, margins).compared(bases.getFirst(), candidates);
   }
@@ -193,7 +198,8 @@ public final class PairedComparison {
     if (size > 0 && Holm.largestFamily(smallest, Rules.STANDARD.alpha()) < size) {
       return String.format(
           Locale.ROOT,
-          "too few blocks (%s): the smallest possible p value is %.2g, but %s primary metrics require p below %.2g; at least %s blocks are needed",
+          "too few blocks (%s): the smallest possible p value is %.2g, but %s primary metrics"
+              + " require p below %.2g; at least %s blocks are needed",
           blocks.count(),
           smallest,
           size,
@@ -212,7 +218,8 @@ public final class PairedComparison {
       case COMPLETE -> {}
       case INTERRUPTED ->
           notes.add(
-              "the run was interrupted, so the comparison uses partial results; continue with ackmark run --resume");
+              "the run was interrupted, so the comparison uses partial results; continue with"
+                  + " ackmark run --resume");
       case FAILED -> notes.add("the run failed: " + run.reason());
     }
     return notes;

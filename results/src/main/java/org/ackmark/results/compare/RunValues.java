@@ -16,8 +16,9 @@ import org.ackmark.results.Status;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * Extracts metric values from a set of benchmark runs, for comparison with another set. The values are returned as natural logarithms. Only valid measurements are used. If a run measured several builds, only the
- * values of its base build are used.
+ * Extracts metric values from a set of benchmark runs, for comparison with another set. The values
+ * are returned as natural logarithms. Only valid measurements are used. If a run measured several
+ * builds, only the values of its base build are used.
  */
 final class RunValues {
   private final List<Map<Point, List<Observation>>> runs;

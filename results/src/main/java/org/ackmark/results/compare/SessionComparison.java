@@ -22,7 +22,8 @@ import org.ackmark.results.stats.SessionSpread;
 
 /**
  * Compares candidate benchmark runs with base runs that were made at other times. Each run
- * (session) contributes one value, its median. Student's t test then checks whether candidate and base differ by more than the usual run-to-run variation. Pure.
+ * (session) contributes one value, its median. Student's t test then checks whether candidate and
+ * base differ by more than the usual run-to-run variation. Pure.
  *
  * <p>If the variation between runs cannot be estimated, a rank-sum confidence interval is computed
  * from the individual measurements instead. Such a comparison gets no verdict, because results vary
@@ -65,7 +66,8 @@ public final class SessionComparison {
     List<String> obstacles = methodAndProfile(base, candidate);
     String why =
         obstacles.isEmpty()
-            ? "environments are compared: differences are attributed to the environment, not a regression"
+            ? "environments are compared: differences are attributed to the environment, not a"
+                + " regression"
             : String.join("; ", obstacles);
     return comparison.comparison(Design.ENVIRONMENTS, differences, why);
   }
@@ -142,7 +144,9 @@ public final class SessionComparison {
     for (Point point : contrast.points()) {
       if (!observedByBoth(point)) {
         boolean inBase = baseValues.coverage().points().contains(point);
-        notes.add("only the %s has results for ".formatted(inBase ? "base" : "candidate") + point.title());
+        notes.add(
+            "only the %s has results for ".formatted(inBase ? "base" : "candidate")
+                + point.title());
       }
     }
     Stream.concat(base.stream(), candidate.stream())

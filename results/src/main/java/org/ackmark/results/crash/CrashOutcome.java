@@ -5,7 +5,8 @@ import org.ackmark.results.Checks;
 
 /**
  * The data loss of one log, aggregated over all tested crashes of one kind. A crash state is one
- * possible content of the disk after a crash. The loss statistics count each distinct crash state once, including the states in which nothing was lost. Immutable.
+ * possible content of the disk after a crash. The loss statistics count each distinct crash state
+ * once, including the states in which nothing was lost. Immutable.
  *
  * @param independentRuns recorded runs that the states come from; states of one run are correlated
  * @param statesTried crash states that a log was recovered from

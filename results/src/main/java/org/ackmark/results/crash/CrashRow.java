@@ -35,11 +35,16 @@ public record CrashRow(
     Checks.text("fileSystem", fileSystem);
     Checks.present("verdict", verdict);
     if (verdict.needsReason() != (reason != null)) {
-      throw new IllegalArgumentException("verdict=" + verdict + (reason == null ? " requires a reason" : " does not allow reason=" + reason));
+      throw new IllegalArgumentException(
+          "verdict="
+              + verdict
+              + (reason == null ? " requires a reason" : " does not allow reason=" + reason));
     }
     if ((verdict == CrashVerdict.SKIPPED) != (outcome == null)) {
       throw new IllegalArgumentException(
-          "verdict=" + verdict + (outcome == null ? " requires an outcome" : " must not have an outcome"));
+          "verdict="
+              + verdict
+              + (outcome == null ? " requires an outcome" : " must not have an outcome"));
     }
     if (outcome != null && verdict != CrashVerdict.NOT_JUDGED) {
       CrashVerdict judged = judged(log, crashClass, outcome);
@@ -50,7 +55,9 @@ public record CrashRow(
     }
     if (lossProbabilityBound != null && (outcome == null || !outcome.lostNothing())) {
       throw new IllegalArgumentException(
-          "lossProbabilityBound=" + lossProbabilityBound + ", allowed only if the crash test ran and lost no records");
+          "lossProbabilityBound="
+              + lossProbabilityBound
+              + ", allowed only if the crash test ran and lost no records");
     }
   }
 

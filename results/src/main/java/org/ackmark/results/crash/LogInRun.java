@@ -6,7 +6,8 @@ import org.ackmark.results.Checks;
  * Identifies a benchmarked log, so that its crash test results can be looked up. A result applies
  * if the log variant, settings, guarantees, code version and file system all match. Immutable.
  *
- * <p>A result from a simulated disk applies to every file system, because the simulation allows any write reordering that a real file system does.
+ * <p>A result from a simulated disk applies to every file system, because the simulation allows any
+ * write reordering that a real file system does.
  *
  * @param label the log's name in the benchmark run; a profile can set this name
  * @param fileSystem the file system that it ran on

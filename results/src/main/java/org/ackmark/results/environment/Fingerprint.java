@@ -20,8 +20,8 @@ import java.util.TreeMap;
  *   <li>{@code jdk}: vendor, version
  *   <li>{@code cgroup}: cpus, memoryMaxBytes, ioMax without the device numbers
  *   <li>{@code targets} (benchmark directories): fileSystem, mountOptions that contain no path
- *   <li>each target's {@code devices}: kind, model, firmware, sizeBytes, writeCache, fua, scheduler,
- *       rotational, logicalBlockBytes, physicalBlockBytes
+ *   <li>each target's {@code devices}: kind, model, firmware, sizeBytes, writeCache, fua,
+ *       scheduler, rotational, logicalBlockBytes, physicalBlockBytes
  *   <li>{@code networkInterfaces} (physical interfaces only): driver, model
  * </ul>
  *

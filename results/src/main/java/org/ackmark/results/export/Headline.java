@@ -6,7 +6,8 @@ import org.ackmark.results.Observation;
 
 /**
  * Selects the main metric of a measurement for export. If the workload has commits, this is commits
- * per second. For other workloads, the first duration metric is used. If there is no duration metric, the first rate metric is used.
+ * per second. For other workloads, the first duration metric is used. If there is no duration
+ * metric, the first rate metric is used.
  */
 record Headline(ExportMetric metric, double value) {
   private static final double NS_PER_SECOND = 1e9;

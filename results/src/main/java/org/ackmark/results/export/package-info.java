@@ -9,10 +9,12 @@
  *   otava     CSV for Apache Otava: a row for each run
  * </pre>
  *
- * <p>Every export is built from Ackmark's own measurement records. These records identify each measurement's status, build and configuration. This lets an export omit failed or unreliable measurements, select one build, and give every benchmark a unique name.
+ * <p>Every export is built from Ackmark's own measurement records. These records identify each
+ * measurement's status, build and configuration. This lets an export omit failed or unreliable
+ * measurements, select one build, and give every benchmark a unique name.
  *
- * <p>The {@code jmh.json} file in a run's directory is not an export. It is JMH's unfiltered
- * output for all builds.
+ * <p>The {@code jmh.json} file in a run's directory is not an export. It is JMH's unfiltered output
+ * for all builds.
  *
  * <p>The table of ranked disks is exported here too, as CSV, JSON and Markdown.
  */

@@ -29,7 +29,8 @@ public final class ObservationLog implements AutoCloseable {
   public synchronized void append(Observation observation) {
     byte[] line = JsonText.line(observation, redactor).getBytes(StandardCharsets.UTF_8);
     if (closed) {
-      throw new ResultsException(file, "cannot append because the file is closed or an earlier append failed");
+      throw new ResultsException(
+          file, "cannot append because the file is closed or an earlier append failed");
     }
     closed = true;
     try (FileOutputStream out = new FileOutputStream(file.toFile(), true)) {

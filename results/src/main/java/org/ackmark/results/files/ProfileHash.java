@@ -10,8 +10,8 @@ import org.ackmark.results.environment.Fingerprint;
 /**
  * Hashes the effective settings of a benchmark profile to 16 hexadecimal digits. Runs with equal
  * hashes measured the same workloads. The hash ignores settings that do not affect the workloads:
- * the name, the description, whether performance figures are reported ({@code figures}), the random seed, the number of measurement
- * rounds and the time budget for power-loss tests. Pure.
+ * the name, the description, whether performance figures are reported ({@code figures}), the random
+ * seed, the number of measurement rounds and the time budget for power-loss tests. Pure.
  */
 public final class ProfileHash {
   private static final List<String> NOT_COUNTED =

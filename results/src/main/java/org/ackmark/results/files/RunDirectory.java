@@ -93,7 +93,11 @@ public final class RunDirectory {
     } catch (IOException e) {
       throw ResultsException.unwritable(runs, e);
     }
-    throw new ResultsException(runs, "cannot create a unique directory name because " + MAX_ATTEMPTS + " runs began in the same second");
+    throw new ResultsException(
+        runs,
+        "cannot create a unique directory name because "
+            + MAX_ATTEMPTS
+            + " runs began in the same second");
   }
 
   /** Creates the directory at the given path; rejects one that is not empty. */

@@ -8,7 +8,8 @@ import org.ackmark.results.stats.ChangePoint;
 import org.ackmark.results.stats.ChangePoints;
 
 /**
- * A time series that tracks one benchmark metric from run to run. All runs in the series have the same machine, measurement method and profile. Immutable.
+ * A time series that tracks one benchmark metric from run to run. All runs in the series have the
+ * same machine, measurement method and profile. Immutable.
  *
  * @param profileName the name of the profile in the latest run
  * @param sessions the runs, oldest first

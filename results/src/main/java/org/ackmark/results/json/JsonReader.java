@@ -70,7 +70,11 @@ public final class JsonReader {
     }
     throw new ResultsException(
         file,
-        "schemaVersion " + text + " is not supported; this release reads only " + SchemaVersion.CURRENT.major() + ".x");
+        "schemaVersion "
+            + text
+            + " is not supported; this release reads only "
+            + SchemaVersion.CURRENT.major()
+            + ".x");
   }
 
   public <T> T object(Path file, Class<T> type) {

@@ -23,7 +23,9 @@ import org.ackmark.results.environment.Target;
  * the paths of the home, JDK and benchmark directories. Each is replaced by a placeholder such as
  * {@code <home>}.
  *
- * <p>Host and user names are not replaced in fields that hold only predefined values. For example, a host might be named {@code sync}, which is also the name of a log variant. The variant name must stay readable.
+ * <p>Host and user names are not replaced in fields that hold only predefined values. For example,
+ * a host might be named {@code sync}, which is also the name of a log variant. The variant name
+ * must stay readable.
  *
  * <p>Immutable and thread-safe.
  */

@@ -117,7 +117,8 @@ public final class HistogramFiles {
   private static Timing timing(Path file, int line, String tag) {
     return Timing.labelled(tag)
         .orElseThrow(() ->
-            new ResultsException(file, line, "the histogram tag must be 'service' or 'response', but is " + tag));
+            new ResultsException(
+                file, line, "the histogram tag must be 'service' or 'response', but is " + tag));
   }
 
   private static void write(Path file, ByteArrayOutputStream bytes) {

@@ -4,8 +4,8 @@ import org.ackmark.results.answer.CandidateLog;
 import org.ackmark.results.crash.CrashRow;
 
 /**
- * The fastest durable log on one disk, at a given number of writers. A log counts as durable if it guarantees that acknowledged writes survive power loss.
- * Immutable.
+ * The fastest durable log on one disk, at a given number of writers. A log counts as durable if it
+ * guarantees that acknowledged writes survive power loss. Immutable.
  *
  * @param loss its loss in crash tests; null if the run has no record of any
  */

@@ -18,7 +18,8 @@ import org.ackmark.results.files.RunArchive;
 
 /**
  * Loads benchmark results for the disk ranking. The input can be the directory of one run, or a
- * directory that contains runs and archived runs. A tar or zip archive of such a directory is also accepted. Anything excluded from the ranking is reported with a reason. Not thread-safe.
+ * directory that contains runs and archived runs. A tar or zip archive of such a directory is also
+ * accepted. Anything excluded from the ranking is reported with a reason. Not thread-safe.
  */
 public final class MachinesReader {
   /** The names of recorded runs have a date before the machine's name. */
@@ -222,7 +223,8 @@ public final class MachinesReader {
   }
 
   private static String superseded(DiskSource older, DiskSource newest) {
-    return ("left out %s: %s is a newer run of host '%s' and its disk; to show both, prefix each path with its own HOST=")
+    return ("left out %s: %s is a newer run of host '%s' and its disk; to show both, prefix each"
+            + " path with its own HOST=")
         .formatted(older.place(), newest.place(), older.disk().host());
   }
 }

@@ -78,7 +78,7 @@ final class Differences {
       facts.put("commit", run.git().commit() + (run.git().dirty() ? ", changed" : ""));
     }
     add("profile", run.profile(), facts);
- facts.remove("profile.description"); // prose, which does not affect a measurement
+    facts.remove("profile.description"); // prose, which does not affect a measurement
     return facts;
   }
 

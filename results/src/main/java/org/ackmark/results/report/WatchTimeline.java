@@ -26,7 +26,8 @@ import org.ackmark.results.watch.WatchResult;
 import org.ackmark.results.watch.WatchWords;
 
 /**
- * Plots a traced program's writes and syncs over time, and marks the slowest system calls. Files with similar names are grouped, and only the main groups are shown.
+ * Plots a traced program's writes and syncs over time, and marks the slowest system calls. Files
+ * with similar names are grouped, and only the main groups are shown.
  */
 final class WatchTimeline {
   private static final int MAX_FAMILIES = 4;
@@ -74,7 +75,8 @@ final class WatchTimeline {
     String reading =
         "The files with the most I/O wait time, in intervals of %s. Each call is counted in the interval"
                 .formatted(Quantities.time(result.stepNs()))
-            + " in which it ended. The latency axis is logarithmic. Numbered markers are the slowest calls, which are listed below.";
+            + " in which it ended. The latency axis is logarithmic. Numbered markers are the"
+            + " slowest calls, which are listed below.";
     String heading = "Syncs, writes and the slowest calls over time";
     Element figure =
         Element.of("figure")

@@ -13,19 +13,24 @@ import org.apache.commons.statistics.distribution.TDistribution;
  * algorithm is deterministic and has two phases.
  *
  * <p>The first phase finds candidate change points. It scans the series in windows of 50 values.
- * Each window starts in the middle of the previous window, or at the last candidate found if that is later. {@link
- * SplitSearch} splits a window repeatedly, as long as Student's t test finds a difference between
- * the two parts. This phase is deliberately lenient: it accepts p values up to ten times the caller's threshold (a smaller factor applies to thresholds of 0.05 or more).
+ * Each window starts in the middle of the previous window, or at the last candidate found if that
+ * is later. {@link SplitSearch} splits a window repeatedly, as long as Student's t test finds a
+ * difference between the two parts. This phase is deliberately lenient: it accepts p values up to
+ * ten times the caller's threshold (a smaller factor applies to thresholds of 0.05 or more).
  *
- * <p>The second phase removes candidates one at a time. As long as any candidate is not significant at the caller's threshold, the least significant candidate is removed. Then candidates whose shift is too small
- * are removed, smallest first. After each removal, the next two candidates in the series are tested again.
+ * <p>The second phase removes candidates one at a time. As long as any candidate is not significant
+ * at the caller's threshold, the least significant candidate is removed. Then candidates whose
+ * shift is too small are removed, smallest first. After each removal, the next two candidates in
+ * the series are tested again.
  *
  * <p>A change is detected only once several values follow it. To check a single new run, use the
  * {@code compare} package.
  *
  * <p>Source: M. Fleming et al., "Hunter: Using Change Point Detection to Hunt for Performance
  * Regressions", ICPE 2023, as implemented by Apache Otava 0.8.0 (github.com/apache/otava at
- * 1ceb153, {@code otava/analysis.py}). Two quirks of Otava are reproduced. The standard deviation is computed with n instead of n − 1. When a candidate is removed, the preceding candidate is not tested again. Pure and thread-safe.
+ * 1ceb153, {@code otava/analysis.py}). Two quirks of Otava are reproduced. The standard deviation
+ * is computed with n instead of n − 1. When a candidate is removed, the preceding candidate is not
+ * tested again. Pure and thread-safe.
  */
 public final class ChangePoints {
   public static final int WINDOW = 50;

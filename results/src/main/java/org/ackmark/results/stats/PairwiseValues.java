@@ -4,8 +4,9 @@ import java.util.Arrays;
 import org.ackmark.results.Checks;
 
 /**
- * Computes order statistics over all pairs of sample values. Each pair contributes its average or its difference, and this class finds the k-th smallest of these numbers. The pairs are
- * never stored, because n values form about n²/2 pairs. Instead, a binary search runs over the
+ * Computes order statistics over all pairs of sample values. Each pair contributes its average or
+ * its difference, and this class finds the k-th smallest of these numbers. The pairs are never
+ * stored, because n values form about n²/2 pairs. Instead, a binary search runs over the
  * representable {@code double} values, and each step counts pairs in one pass over the sorted
  * sample. The result is exact. Immutable.
  */

@@ -10,7 +10,8 @@ import org.apache.commons.statistics.distribution.TDistribution;
  * result of the next run. To compare ratios, pass the logarithms of the values.
  *
  * <p>If there are several candidate runs, the variances of both sets are pooled. A single candidate
- * run has no variance, so it is compared with a prediction interval computed from the base runs. For m base runs with standard deviation sd, the standard error is sd·√(1/m + 1).
+ * run has no variance, so it is compared with a prediction interval computed from the base runs.
+ * For m base runs with standard deviation sd, the standard error is sd·√(1/m + 1).
  *
  * <p>Source: Student, "The Probable Error of a Mean", Biometrika 6 (1908). Pure and thread-safe.
  */

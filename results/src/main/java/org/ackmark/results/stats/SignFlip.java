@@ -7,7 +7,9 @@ import org.apache.commons.statistics.distribution.NormalDistribution;
 
 /**
  * The two-sided sign-flip permutation test for paired differences. Under the null hypothesis, each
- * difference is equally likely to be positive or negative. The test recomputes the mean for each possible assignment of signs to the differences. The p value is the fraction of these means that are at least as far from zero as the observed mean.
+ * difference is equally likely to be positive or negative. The test recomputes the mean for each
+ * possible assignment of signs to the differences. The p value is the fraction of these means that
+ * are at least as far from zero as the observed mean.
  *
  * <p>Source: R. A. Fisher, "The Design of Experiments" (1935), section 21. When the assignments are
  * sampled at random, the p value is corrected as in B. Phipson and G. K. Smyth, "Permutation

@@ -1,8 +1,9 @@
 package org.ackmark.results.systems;
 
 /**
- * Describes how a storage system was run in a test. The setup lists all non-default settings except the durability setting under test. It also states any extra work that the test harness does. Results
- * of different setups are never combined. Immutable.
+ * Describes how a storage system was run in a test. The setup lists all non-default settings except
+ * the durability setting under test. It also states any extra work that the test harness does.
+ * Results of different setups are never combined. Immutable.
  *
  * @param settings all other settings that differ from the system's defaults; absent if none is
  *     stated

@@ -12,7 +12,9 @@ import org.ackmark.results.text.Phrases;
 import org.ackmark.results.watch.FileFamily.Kind;
 
 /**
- * Summarises in a few sentences how a traced program makes its data durable. The summary states which data a power loss could destroy. It never claims that a durability guarantee is violated, because the trace does not show which writes the program acknowledges or what its files are for.
+ * Summarises in a few sentences how a traced program makes its data durable. The summary states
+ * which data a power loss could destroy. It never claims that a durability guarantee is violated,
+ * because the trace does not show which writes the program acknowledges or what its files are for.
  */
 public final class Conclusions {
   /** A timer of one second fires a little less often, and the watch may miss one of its ticks. */
@@ -191,7 +193,8 @@ public final class Conclusions {
                   left.stream().anyMatch(FileFamily::direct)
                       ? "O_DIRECT does not help: data may stay in the device's cache."
                       : unsafeRenames().isEmpty()
-                          ? "This is acceptable for message logs, and for data protected by a synced write-ahead log."
+                          ? "This is acceptable for message logs, and for data protected by a"
+                              + " synced write-ahead log."
                           : "")
               .strip());
     }

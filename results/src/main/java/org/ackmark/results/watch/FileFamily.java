@@ -6,7 +6,9 @@ import org.ackmark.results.Labelled;
 import org.ackmark.results.Latency;
 
 /**
- * Write and sync statistics for a file family of a traced program. A family is a single file, or several files on one disk whose paths differ only in numbers, such as {@code wal-1.log} and {@code wal-2.log}. Immutable.
+ * Write and sync statistics for a file family of a traced program. A family is a single file, or
+ * several files on one disk whose paths differ only in numbers, such as {@code wal-1.log} and
+ * {@code wal-2.log}. Immutable.
  *
  * @param name the path suffix that uniquely identifies the family, such as {@code pg_wal/*}
  * @param path its path, with {@code *} where its files differ; absent if they have no name

@@ -76,7 +76,8 @@ class AnswersTest {
             "mmap lost nothing in simulated process crashes."),
         answers.all().stream().map(Answer::remark).toList());
     assertTrue(
-        answers.notes().getLast().startsWith("Simulated crashes use scaled-down logs"), answers::toString);
+        answers.notes().getLast().startsWith("Simulated crashes use scaled-down logs"),
+        answers::toString);
   }
 
   @Test

@@ -78,7 +78,8 @@ class QuorumAnswersTest {
     steady(5, 3, SYNCED, 30_000);
     assertEquals(MAJORITY, picks());
     assertSays(
-        "5/3/3 SYNCED survives 2 machines failing, at 300 % of the recommended setting's throughput (not slower in every block).");
+        "5/3/3 SYNCED survives 2 machines failing, at 300 % of the recommended setting's throughput"
+            + " (not slower in every block).");
     List<QuorumSetting> all = QuorumChoice.candidates(observations);
     assertFalse(all.getFirst().beats(all.get(1)), all.getFirst().label());
   }
@@ -167,7 +168,8 @@ class QuorumAnswersTest {
     steady(3, 2, SYNCED, 10_000);
     lost(SYNCED, 0, 3);
     assertEquals(List.of(), picks());
-    assertSays("Settings excluded because they lost more data than their guarantee allows: 3/2/2 SYNCED.");
+    assertSays(
+        "Settings excluded because they lost more data than their guarantee allows: 3/2/2 SYNCED.");
   }
 
   private void lost(String level, long byOne, long byAll) {

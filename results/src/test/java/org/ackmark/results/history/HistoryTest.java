@@ -1,7 +1,5 @@
 package org.ackmark.results.history;
 
-import org.junit.jupiter.api.Tag;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -23,6 +21,7 @@ import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.environment.Environment;
 import org.ackmark.results.environment.Kernel;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -153,7 +152,7 @@ class HistoryTest {
   }
 
   @Test
-@Tag("deep")
+  @Tag("deep")
   void shouldShowAnUnreliableRunButNotSearchIt() {
     runs.nights(0, 8, 40_000);
     Observation disturbed =

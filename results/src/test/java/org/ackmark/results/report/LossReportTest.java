@@ -40,7 +40,8 @@ class LossReportTest {
             power(CrashSamples.async(), CrashSamples.lost(900, 18)));
     Element section = page.byId("loss").orElseThrow();
     assertEquals(
-        "With 64 writes in flight, p99 commit latency is 900 µs for commits that survive a power loss (group), 15.0 µs with up to 20 ms of commits at risk (async)",
+        "With 64 writes in flight, p99 commit latency is 900 µs for commits that survive a power"
+            + " loss (group), 15.0 µs with up to 20 ms of commits at risk (async)",
         heading(section));
     List<String> tooltips = ParsedPage.tooltips(section);
     assertTrue(tooltips.contains("sync: lost nothing, may lose nothing"), tooltips.toString());

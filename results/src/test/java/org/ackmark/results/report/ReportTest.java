@@ -291,7 +291,7 @@ class ReportTest {
   }
 
   @Test
-@Tag("deep")
+  @Tag("deep")
   void shouldNameWhatIsMissingOrDamaged() throws IOException {
     Path run = SampleRun.everything(folder.resolve("run"));
     Files.delete(run.resolve("environment.json"));

@@ -226,6 +226,7 @@ class QuorumSectionTest {
     assertEquals(2, text.split("records of 256 B", -1).length - 1, text);
     assertTrue(text.contains("fault down"), text);
     assertTrue(text.replaceAll("\\s+", " ").contains("do not compare them with other rows"), text);
-    assertFalse(ResultTable.of(table()).render(TableStyle.plain()).matches("(?s).*\\bfault.*"), text);
+    assertFalse(
+        ResultTable.of(table()).render(TableStyle.plain()).matches("(?s).*\\bfault.*"), text);
   }
 }

@@ -14,7 +14,8 @@ import java.util.concurrent.FutureTask;
 
 /**
  * The asynchronous file channel of the simulated file system. Reads and writes run on an executor,
- * as in the JDK on Linux. {@link #force} does not wait for pending writes, so it makes only completed writes durable.
+ * as in the JDK on Linux. {@link #force} does not wait for pending writes, so it makes only
+ * completed writes durable.
  */
 final class DiskAsynchronousChannel extends AsynchronousFileChannel {
   private final OpenFile file;

@@ -24,7 +24,9 @@ import java.util.regex.Pattern;
  * A path on the simulated file system, with Linux syntax. The empty path has one empty name
  * element.
  *
- * <p>A simulated power loss creates a copy of the file system. Some libraries track their open files in a static set of paths. That set survives the simulated power loss, because the JVM keeps running, so the library would consider the copied files already open. To make the paths differ,
+ * <p>A simulated power loss creates a copy of the file system. Some libraries track their open
+ * files in a static set of paths. That set survives the simulated power loss, because the JVM keeps
+ * running, so the library would consider the copied files already open. To make the paths differ,
  * {@code toRealPath} on the copy adds a unique prefix that does not change the path's meaning, as
  * in {@code /power-loss-7/../index}. This prefix, called the detour, is inherited by derived paths
  * and appears only in a path's string form.

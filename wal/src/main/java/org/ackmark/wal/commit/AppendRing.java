@@ -23,7 +23,8 @@ import org.ackmark.wal.format.EntryType;
  * buffer. Records too large for the ring get a separate buffer.
  *
  * <p>If an exception prevents a thread from publishing a record after it has claimed the LSN, no
- * later record can be written. The ring buffer therefore reports a {@link Fault}, which marks the log as permanently failed.
+ * later record can be written. The ring buffer therefore reports a {@link Fault}, which marks the
+ * log as permanently failed.
  */
 final class AppendRing {
   private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(long[].class);

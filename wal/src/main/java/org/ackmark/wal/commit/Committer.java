@@ -7,7 +7,8 @@ import org.ackmark.wal.io.Joining;
 
 /**
  * A background thread that writes and syncs the log while there is pending work. The thread is
- * started when it is first needed. If a write or sync throws an exception, the log is marked as failed, but the thread keeps running.
+ * started when it is first needed. If a write or sync throws an exception, the log is marked as
+ * failed, but the thread keeps running.
  */
 final class Committer {
   private final Progress progress;

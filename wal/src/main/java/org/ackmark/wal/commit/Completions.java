@@ -13,8 +13,9 @@ import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.io.Joining;
 
 /**
- * Invokes a log's acknowledgement listeners. They normally run on a dedicated completion thread, which starts when the first listener is added. {@linkplain AckListener.Brief Non-blocking} listeners run directly on the
- * thread that advanced the written or durable LSN.
+ * Invokes a log's acknowledgement listeners. They normally run on a dedicated completion thread,
+ * which starts when the first listener is added. {@linkplain AckListener.Brief Non-blocking}
+ * listeners run directly on the thread that advanced the written or durable LSN.
  *
  * <p>The completion thread spins only while it waits for a write to the page cache. It sleeps
  * during device I/O, because in a virtual machine a spinning thread competes for CPUs with the

@@ -13,7 +13,9 @@ import org.ackmark.wal.format.EntryType;
 import org.ackmark.wal.segment.SegmentWriter;
 
 /**
- * Writes buffered records to the active log segment. It also writes control entries, which store metadata such as the durable LSN. A thread must hold the log's I/O lock to write; any thread may read the counters.
+ * Writes buffered records to the active log segment. It also writes control entries, which store
+ * metadata such as the durable LSN. A thread must hold the log's I/O lock to write; any thread may
+ * read the counters.
  */
 final class EntryWriter {
   private final WalOptions options;

@@ -1,14 +1,15 @@
 package org.ackmark.wal.commit;
 
 /**
- * A short wait between two group commits. It gives the writers whose records were just acknowledged time to submit new records and join the next group. If the writers are blocking threads, the last thread to submit a record
- * writes and syncs the next group. If the writers use listeners, the wait ends when all listeners
- * have been called. If some writers have not submitted a record by the deadline, the background
- * committer thread writes and syncs the group. The committer polls for the deadline, so that it
- * does not have to be woken for every group.
+ * A short wait between two group commits. It gives the writers whose records were just acknowledged
+ * time to submit new records and join the next group. If the writers are blocking threads, the last
+ * thread to submit a record writes and syncs the next group. If the writers use listeners, the wait
+ * ends when all listeners have been called. If some writers have not submitted a record by the
+ * deadline, the background committer thread writes and syncs the group. The committer polls for the
+ * deadline, so that it does not have to be woken for every group.
  *
- * <p>The thread that performed the sync starts the wait by opening the window. Any thread may close it or read its
- * state.
+ * <p>The thread that performed the sync starts the wait by opening the window. Any thread may close
+ * it or read its state.
  */
 final class GroupJoinWindow {
   /** The committer stops checking when no such wait has happened for this time. */
@@ -75,9 +76,9 @@ final class GroupJoinWindow {
   /** How long the committer may sleep before it checks again; 0 to sleep until signalled. */
   long pollIntervalNs() {
     return pollIntervalNs(System.nanoTime());
-}
+  }
 
-long pollIntervalNs(long nowNs) {
+  long pollIntervalNs(long nowNs) {
     if (isOpen() && nowNs - deadlineNs >= WATCH_NS) {
       end();
       return POLL_INTERVAL_NS; // checks once more, for threads that have relied on it until now

@@ -6,11 +6,14 @@ import java.util.concurrent.TimeUnit;
 import org.ackmark.wal.io.Joining;
 
 /**
- * A background thread that writes the durable LSN into the log when the log becomes idle. This marker entry proves to recovery that the last records were synced. Without it, recovery would mistake corruption of those records for an incomplete write (a torn tail).
- * The marker is not synced. The thread starts with the first append, because a log that is only
- * read does not need it.
+ * A background thread that writes the durable LSN into the log when the log becomes idle. This
+ * marker entry proves to recovery that the last records were synced. Without it, recovery would
+ * mistake corruption of those records for an incomplete write (a torn tail). The marker is not
+ * synced. The thread starts with the first append, because a log that is only read does not need
+ * it.
  *
- * <p>If the log fails, this thread wakes all waiters before exiting. The thread that detected the failure normally wakes them, but it may have run out of stack or heap.
+ * <p>If the log fails, this thread wakes all waiters before exiting. The thread that detected the
+ * failure normally wakes them, but it may have run out of stack or heap.
  */
 final class IdleMarker {
   /** The longest time for which a failure can go unnoticed. */

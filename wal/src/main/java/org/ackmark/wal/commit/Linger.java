@@ -14,7 +14,8 @@ package org.ackmark.wal.commit;
  * help if waking the writers takes as long as a sync, because one group can then wake up while the
  * other group is being synced.
  *
- * <p>Because the better choice depends on the workload, this class periodically compares the latency with and without waiting, and uses the faster strategy. Not thread-safe.
+ * <p>Because the better choice depends on the workload, this class periodically compares the
+ * latency with and without waiting, and uses the faster strategy. Not thread-safe.
  */
 final class Linger {
   /** Rounds after a change of method before measuring starts. */

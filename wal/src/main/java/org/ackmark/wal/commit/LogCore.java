@@ -22,7 +22,9 @@ import org.ackmark.wal.segment.SegmentWriter;
  * sync returns, the LSN of the last such record is published as the durable LSN. Thread-safe.
  *
  * <p>Any exception thrown under a lock is reported as a {@link Fault} before another thread gets
- * the lock. Most methods rely on {@link #locked} for this. Methods on the commit path catch exceptions themselves, because a call to {@code locked} allocates memory. The locks are monitors, which are released even after a stack overflow.
+ * the lock. Most methods rely on {@link #locked} for this. Methods on the commit path catch
+ * exceptions themselves, because a call to {@code locked} allocates memory. The locks are monitors,
+ * which are released even after a stack overflow.
  */
 final class LogCore {
   /** Above this many unsynced segments, the log syncs the oldest so that it can close the file. */

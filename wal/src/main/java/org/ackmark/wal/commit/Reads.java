@@ -90,7 +90,8 @@ final class Reads {
   long follow(long fromLsn, Level level, RecordVisitor visitor)
       throws IOException, InterruptedException {
     if (level == Level.RECEIVED) {
-      throw new IllegalArgumentException("level=" + level + ": the log can be followed only at level WRITTEN or SYNCED");
+      throw new IllegalArgumentException(
+          "level=" + level + ": the log can be followed only at level WRITTEN or SYNCED");
     }
     progress.completions().requireMayWait("follow");
     replays.requireOutside("follow");

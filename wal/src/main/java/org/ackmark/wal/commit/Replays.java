@@ -6,8 +6,9 @@ import java.util.List;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * Tracks the log replays in progress. Segments being replayed must not be recycled. All replays must finish before the log is closed or its tail is truncated. No lock is held while a record visitor
- * runs, so visitors can call the log. Thread-safe.
+ * Tracks the log replays in progress. Segments being replayed must not be recycled. All replays
+ * must finish before the log is closed or its tail is truncated. No lock is held while a record
+ * visitor runs, so visitors can call the log. Thread-safe.
  */
 final class Replays {
   /** A thread that has run out of stack can't notify, so those that wait also poll. */
@@ -79,7 +80,8 @@ final class Replays {
       throw new IllegalStateException(
           "call="
               + call
-              + " is not allowed in a RecordVisitor, because it would deadlock waiting for the visitor's own replay to finish");
+              + " is not allowed in a RecordVisitor, because it would deadlock waiting for the"
+              + " visitor's own replay to finish");
     }
   }
 

@@ -21,7 +21,9 @@ import org.ackmark.wal.segment.Recovery;
 /**
  * The log implementation for all file-backed variants: segment files combined with a commit policy.
  *
- * <p>Writes and syncs can run on application threads. If such an operation throws an unchecked exception, such as a {@link StackOverflowError}, the log is marked as permanently failed, because other threads may depend on the unfinished operation.
+ * <p>Writes and syncs can run on application threads. If such an operation throws an unchecked
+ * exception, such as a {@link StackOverflowError}, the log is marked as permanently failed, because
+ * other threads may depend on the unfinished operation.
  */
 public final class SegmentedLog implements Wal {
   private static final int MAX_CLOSING_ATTEMPTS = 100;
@@ -82,7 +84,9 @@ public final class SegmentedLog implements Wal {
     if (options.variant().fileMethod() == FileMethod.MAPPED
         && options.preallocation() == Preallocation.APPEND) {
       throw new IllegalArgumentException(
-          "preallocation=APPEND can't be used with variant=" + options.variant() + ", because a mapped file can't grow");
+          "preallocation=APPEND can't be used with variant="
+              + options.variant()
+              + ", because a mapped file can't grow");
     }
     Closeable lock = disk.lock();
     Recovery.Opened opened = null;

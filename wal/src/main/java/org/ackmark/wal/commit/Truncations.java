@@ -8,9 +8,10 @@ import org.ackmark.wal.segment.Recovery;
 /**
  * Removes records from either end of a log, one call at a time. Thread-safe.
  *
- * <p>A replay's record visitor may itself truncate the log, which takes this object's lock. To avoid deadlock, no thread holds that lock while waiting for a replay. Removing the newest records first waits for running replays to
- * finish. Removing the oldest records does not wait for replays. Instead, segments still being read
- * are removed when the replays finish.
+ * <p>A replay's record visitor may itself truncate the log, which takes this object's lock. To
+ * avoid deadlock, no thread holds that lock while waiting for a replay. Removing the newest records
+ * first waits for running replays to finish. Removing the oldest records does not wait for replays.
+ * Instead, segments still being read are removed when the replays finish.
  */
 final class Truncations {
   private final Disk disk;

@@ -11,7 +11,8 @@ import org.ackmark.wal.io.Futex;
  * calling {@link #nextGroup}.
  *
  * <p>A thread stays in the list until it has been woken, and no thread relies on another waiter to
- * wake it. If {@link #wake} fails partway, calling it again therefore wakes the remaining threads. Thread-safe.
+ * wake it. If {@link #wake} fails partway, calling it again therefore wakes the remaining threads.
+ * Thread-safe.
  */
 public final class Waiters {
   /**

@@ -19,7 +19,8 @@ import java.nio.ByteOrder;
  * </pre>
  *
  * <p>The header's CRC covers bytes 4 to 40 and the {@link Place} (log id, segment number, offset in
- * the segment), so the check fails for an entry that was copied or moved. The header's CRC also covers the payload's CRC, so a payload that belongs to another entry is also detected.
+ * the segment), so the check fails for an entry that was copied or moved. The header's CRC also
+ * covers the payload's CRC, so a payload that belongs to another entry is also detected.
  */
 public final class EntryHeader {
   /** Size of a header in bytes. */

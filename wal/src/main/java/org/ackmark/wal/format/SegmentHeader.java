@@ -24,9 +24,9 @@ import java.util.zip.CRC32C;
  * </pre>
  *
  * <p>The second checksum covers all bytes before it. The durable LSN and the second checksum are
- * optional: both are written as zero if the durable LSN equals the kept LSN (the last LSN retained when the log was opened or truncated). A reader that ignores
- * these two fields can still read the log, but has less information about which records were
- * durable.
+ * optional: both are written as zero if the durable LSN equals the kept LSN (the last LSN retained
+ * when the log was opened or truncated). A reader that ignores these two fields can still read the
+ * log, but has less information about which records were durable.
  *
  * @param logId the log's identity; a segment of another log is refused
  * @param number the segment's number. Numbers increase, and a number is reused only if its segment
@@ -130,7 +130,8 @@ public record SegmentHeader(
   public static SegmentHeader decode(MemorySegment block, long readBytes)
       throws BadHeaderException {
     if (readBytes < BYTES) {
-      throw new BadHeaderException("the file is too short to hold a segment header: bytes=" + readBytes);
+      throw new BadHeaderException(
+          "the file is too short to hold a segment header: bytes=" + readBytes);
     }
     if (block.get(EntryHeader.LONG, MAGIC_AT) != MAGIC) {
       throw new BadHeaderException("not a segment file: the magic number is missing");

@@ -115,7 +115,11 @@ final class FileCalls {
       long n = pwriteSome(fd, address + done, length - done, offset + done);
       if (n == 0) {
         throw new IOException(
-            "pwrite " + path + ": the call wrote nothing, although " + (length - done) + " bytes remained to be written");
+            "pwrite "
+                + path
+                + ": the call wrote nothing, although "
+                + (length - done)
+                + " bytes remained to be written");
       }
       if (n < 0 && errno(CALL_STATE.get()) != EINTR) {
         throw failure("pwrite", path, errno(CALL_STATE.get()));

@@ -20,7 +20,9 @@ import java.lang.invoke.VarHandle;
  * themselves are in {@code FileCalls}, {@code LockCalls}, {@code MemoryCalls} and {@code
  * FutexCalls}.
  *
- * <p>A log can safely make these system calls on application threads, because interrupts do not affect them. In contrast, a {@link java.nio.channels.FileChannel} closes itself when the calling thread is interrupted.
+ * <p>A log can safely make these system calls on application threads, because interrupts do not
+ * affect them. In contrast, a {@link java.nio.channels.FileChannel} closes itself when the calling
+ * thread is interrupted.
  *
  * <p>Each call blocks on disk I/O and may be made from any thread. When the kernel reports an
  * error, the call throws an {@link IOException} with the name of the call, the file and the error;
@@ -95,7 +97,8 @@ public final class LibC {
     return lookup
         .find(name)
         .or(() -> lookup.find(name.replace("64", ""))) // musl has no separate large-file functions
-        .orElseThrow(() -> new UnsupportedOperationException("the C library has no function named " + name));
+        .orElseThrow(
+            () -> new UnsupportedOperationException("the C library has no function named " + name));
   }
 
   static MethodHandle link(String name, FunctionDescriptor descriptor) {

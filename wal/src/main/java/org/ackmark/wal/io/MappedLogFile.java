@@ -59,7 +59,10 @@ final class MappedLogFile implements LogFile {
     } catch (NoClassDefFoundError e) {
       file.close();
       throw new IOException(
-          "memory-mapped files need the chronicle-bytes library; add a dependency on org.ackmark:ackmark-wal-mmap (" + e + ")",
+          "memory-mapped files need the chronicle-bytes library; add a dependency on"
+              + " org.ackmark:ackmark-wal-mmap ("
+              + e
+              + ")",
           e);
     } catch (RuntimeException e) {
       // The library's IORuntimeException. A class that names it can't be loaded without the
@@ -141,7 +144,8 @@ final class MappedLogFile implements LogFile {
                 + file
                 + ": offset="
                 + offset
-                + ": No space left on device when a memory-mapped page was written; space has since been freed");
+                + ": No space left on device when a memory-mapped page was written; space has since"
+                + " been freed");
     full.initCause(fault);
     return full;
   }

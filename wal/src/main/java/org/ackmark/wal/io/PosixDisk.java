@@ -143,7 +143,9 @@ public final class PosixDisk implements Disk {
 
   private LogLockedException inUse() {
     return new LogLockedException(
-        "directory=" + directory + " is in use by another log or process, which has locked the file named LOCK");
+        "directory="
+            + directory
+            + " is in use by another log or process, which has locked the file named LOCK");
   }
 
   /**

@@ -5,7 +5,9 @@ import java.nio.file.FileAlreadyExistsException;
 
 /**
  * Writes a file atomically: writes and syncs a temporary file, renames it, and syncs the directory.
- * The file is durable when {@link #write} or {@link #finish} returns. A crash therefore can't leave a partly written file under the final name. If that file is invalid, it has been corrupted. Blocks on disk I/O.
+ * The file is durable when {@link #write} or {@link #finish} returns. A crash therefore can't leave
+ * a partly written file under the final name. If that file is invalid, it has been corrupted.
+ * Blocks on disk I/O.
  */
 public final class WholeFile {
   private WholeFile() {}

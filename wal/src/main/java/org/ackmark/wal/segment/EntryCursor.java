@@ -12,8 +12,9 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * A buffered cursor over the entries of one log segment. {@link #next} advances to the following entry. {@link #search} looks for a valid entry by trying every aligned file offset. After either has returned true, the other methods
- * describe the entry that was found. Not thread-safe.
+ * A buffered cursor over the entries of one log segment. {@link #next} advances to the following
+ * entry. {@link #search} looks for a valid entry by trying every aligned file offset. After either
+ * has returned true, the other methods describe the entry that was found. Not thread-safe.
  */
 public final class EntryCursor implements Closeable {
   private final FileWindow window;

@@ -16,9 +16,13 @@ import org.ackmark.wal.io.Disk;
 /**
  * Scans a log's segments during recovery to find the valid records. The scan starts at the
  * low-water mark (the first LSN that the log keeps) and reads consecutive records up to the first
- * gap. It then searches the remaining bytes for valid entries. Each entry stores the log's durable LSN at the time of writing, and the scan uses the highest value found. If an entry shows that the low-water mark was later raised beyond the gap, the missing records are no longer needed.
+ * gap. It then searches the remaining bytes for valid entries. Each entry stores the log's durable
+ * LSN at the time of writing, and the scan uses the highest value found. If an entry shows that the
+ * low-water mark was later raised beyond the gap, the missing records are no longer needed.
  *
- * <p>An unreadable record at or below the durable LSN means that the log is corrupt. An unreadable record above that LSN is treated as an incomplete write (a torn tail). Not thread-safe; single use.
+ * <p>An unreadable record at or below the durable LSN means that the log is corrupt. An unreadable
+ * record above that LSN is treated as an incomplete write (a torn tail). Not thread-safe; single
+ * use.
  */
 final class LogScan {
   private final Disk disk;

@@ -20,8 +20,10 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * Recovers a log when it is opened. Recovery rejects a corrupt log. Otherwise it keeps the valid prefix of records and starts a new segment with a higher epoch (generation) number. This class also truncates the tail of an open log. The order of the steps is essential;
- * the package documentation explains why a crash at any step loses no valid record.
+ * Recovers a log when it is opened. Recovery rejects a corrupt log. Otherwise it keeps the valid
+ * prefix of records and starts a new segment with a higher epoch (generation) number. This class
+ * also truncates the tail of an open log. The order of the steps is essential; the package
+ * documentation explains why a crash at any step loses no valid record.
  */
 public final class Recovery {
   private static final int COPY_BYTES = 1 << 20;
@@ -120,7 +122,8 @@ public final class Recovery {
           disk.toString(),
           0,
           options.knownDurableLsn(),
-          "the directory holds no log, although knownDurableLsn indicates that it held durable records");
+          "the directory holds no log, although knownDurableLsn indicates that it held durable"
+              + " records");
     }
     files.adopt(names);
     SegmentHeader header = new SegmentHeader(UUID.randomUUID(), 1, 0, 1, 0, 1, runAlignmentBytes);
@@ -151,7 +154,9 @@ public final class Recovery {
             name,
             0,
             0,
-            "the file was renamed: its name does not match the segment number=" + header.number() + " in its header");
+            "the file was renamed: its name does not match the segment number="
+                + header.number()
+                + " in its header");
       }
       return header;
     } catch (BadHeaderException e) {

@@ -20,7 +20,10 @@ import org.ackmark.wal.io.NoSpaceException;
 import org.ackmark.wal.io.WholeFile;
 
 /**
- * Creates and removes segment files. A new file is prepared under a temporary name, and is renamed only after its blocks and header are durable. The rename is durable before {@link #make} returns. A crash therefore can't leave an incomplete header in a renamed file, so an invalid header there indicates corruption.
+ * Creates and removes segment files. A new file is prepared under a temporary name, and is renamed
+ * only after its blocks and header are durable. The rename is durable before {@link #make} returns.
+ * A crash therefore can't leave an incomplete header in a renamed file, so an invalid header there
+ * indicates corruption.
  *
  * <p>Thread-safe. Calls block on disk I/O.
  */

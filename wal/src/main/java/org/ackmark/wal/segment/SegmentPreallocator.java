@@ -22,13 +22,16 @@ import org.ackmark.wal.io.Uninterrupted;
  * next segment. Zeros are therefore written in small synced steps, at about 50 MB/s, or faster if
  * needed to stay ahead of the log. If the log writes more than about 100 MB/s, writing zeros would
  * take bandwidth away from commits. In that case the device is instructed to zero the disk blocks
- * itself or, if it can't, the blocks are allocated without being zeroed. The same shortcut is used if the log needs a segment before its zero-filling has finished.
+ * itself or, if it can't, the blocks are allocated without being zeroed. The same shortcut is used
+ * if the log needs a segment before its zero-filling has finished.
  *
  * <p>If there are fewer spare segment files than configured, the thread creates more. It also fills
  * these files in small steps, but only while the log is idle.
  *
- * <p>If the disk is full, the thread keeps retrying. The error is reported only if the disk is still full when the log needs the next segment. Any other failure is not retried, and is thrown when the log
- * requests its next segment. Used by one thread at a time: the holder of the log's I/O lock.
+ * <p>If the disk is full, the thread keeps retrying. The error is reported only if the disk is
+ * still full when the log needs the next segment. Any other failure is not retried, and is thrown
+ * when the log requests its next segment. Used by one thread at a time: the holder of the log's I/O
+ * lock.
  */
 final class SegmentPreallocator implements Closeable {
   private static final int READ_BYTES = 32 << 10;

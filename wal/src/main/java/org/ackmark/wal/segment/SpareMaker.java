@@ -10,7 +10,9 @@ import org.ackmark.wal.io.NoSpaceException;
 import org.ackmark.wal.io.WholeFile;
 
 /**
- * Creates spare segment files in advance for {@link Preallocation#PREPARED}. Each file is filled under a temporary name, and is renamed for use as a spare only after its blocks are durable. Blocks on disk I/O. Not thread-safe.
+ * Creates spare segment files in advance for {@link Preallocation#PREPARED}. Each file is filled
+ * under a temporary name, and is renamed for use as a spare only after its blocks are durable.
+ * Blocks on disk I/O. Not thread-safe.
  */
 final class SpareMaker {
   /** No segment has this number. */

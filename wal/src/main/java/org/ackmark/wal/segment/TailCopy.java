@@ -13,7 +13,10 @@ import org.ackmark.wal.format.SegmentHeader;
 import org.ackmark.wal.io.Disk;
 
 /**
- * Prevents nearly empty log segments from accumulating. A log starts a new segment whenever it is opened or truncated, so each restart could leave behind a segment with only one or two records. This class copies the records of such segments from the end of the log into the new segment. The old segments can then be removed.
+ * Prevents nearly empty log segments from accumulating. A log starts a new segment whenever it is
+ * opened or truncated, so each restart could leave behind a segment with only one or two records.
+ * This class copies the records of such segments from the end of the log into the new segment. The
+ * old segments can then be removed.
  */
 final class TailCopy {
   private final Disk disk;

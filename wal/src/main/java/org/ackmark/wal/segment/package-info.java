@@ -18,11 +18,13 @@
  *
  * <h2>Terms</h2>
  *
- * A new <em>epoch</em> begins whenever the log is opened or its tail is truncated. A later epoch may discard the last records of an earlier epoch. An epoch's <em>bound</em> is the LSN of its last record that has not been discarded in this way. The <em>low-water mark</em> is the
- * first LSN that the log keeps. Besides records, a segment holds <em>control entries</em>, which
- * store the durable LSN or a new low-water mark. A <em>seal</em> is a control entry that is written
- * when the log is closed. A segment is <em>retired</em> by deleting it or by keeping its file for
- * reuse as a <em>spare</em>.
+ * A new <em>epoch</em> begins whenever the log is opened or its tail is truncated. A later epoch
+ * may discard the last records of an earlier epoch. An epoch's <em>bound</em> is the LSN of its
+ * last record that has not been discarded in this way. The <em>low-water mark</em> is the first LSN
+ * that the log keeps. Besides records, a segment holds <em>control entries</em>, which store the
+ * durable LSN or a new low-water mark. A <em>seal</em> is a control entry that is written when the
+ * log is closed. A segment is <em>retired</em> by deleting it or by keeping its file for reuse as a
+ * <em>spare</em>.
  *
  * <h2>State after a crash at each step</h2>
  *
@@ -92,8 +94,10 @@
  * <h2>Design rationale</h2>
  *
  * <ul>
- *   <li>The durable LSN stored in an entry never covers records that follow the entry. Otherwise, if those records were later truncated, the entry would still show them as durable, and recovery would reject the log as corrupt. So a low-water mark entry stores the LSN just below the mark, and a copied
- *       record stores the LSN of the preceding record.
+ *   <li>The durable LSN stored in an entry never covers records that follow the entry. Otherwise,
+ *       if those records were later truncated, the entry would still show them as durable, and
+ *       recovery would reject the log as corrupt. So a low-water mark entry stores the LSN just
+ *       below the mark, and a copied record stores the LSN of the preceding record.
  *   <li>Recovery trusts the durable LSN in a segment header only up to the bound of that segment's
  *       epoch, because a segment that a truncation deleted can come back after a power loss.
  *   <li>A segment counts as completely synced only if it was already full when the sync began. The

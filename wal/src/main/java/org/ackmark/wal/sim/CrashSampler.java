@@ -6,8 +6,9 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * Chooses at random, from a seed, which unsynced changes survive a simulated crash. Each crash also gets its own random survival probability, so a few dozen seeds include crashes that
- * preserve everything and crashes that preserve nothing.
+ * Chooses at random, from a seed, which unsynced changes survive a simulated crash. Each crash also
+ * gets its own random survival probability, so a few dozen seeds include crashes that preserve
+ * everything and crashes that preserve nothing.
  *
  * @param lastKept for {@link Strictness#PREFIX}: the sequence number of the last surviving change
  */

@@ -8,9 +8,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
 /**
- * Tracks the successive values of one item on the simulated disk, either a sector's contents or a file's size. It holds the durable value, the
- * unsynced versions (oldest first), and the value visible to readers. Guarded by the {@link Volume}
- * lock.
+ * Tracks the successive values of one item on the simulated disk, either a sector's contents or a
+ * file's size. It holds the durable value, the unsynced versions (oldest first), and the value
+ * visible to readers. Guarded by the {@link Volume} lock.
  */
 final class History<T> {
   private T durable;

@@ -48,7 +48,11 @@ final class OperationInterceptor {
   synchronized void crashAt(long operation, long seed) {
     if (operation <= operations) {
       throw new IllegalArgumentException(
-          "operation=" + operation + ": a crash can be scheduled only for a future disk operation; the latest operation has number " + operations);
+          "operation="
+              + operation
+              + ": a crash can be scheduled only for a future disk operation; the latest operation"
+              + " has number "
+              + operations);
     }
     crashAt = operation;
     tear = new SplittableRandom(seed);

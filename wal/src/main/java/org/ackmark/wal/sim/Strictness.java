@@ -1,6 +1,9 @@
 package org.ackmark.wal.sim;
 
-/** Determines whether unsynced changes on a simulated disk survive a crash independently of each other, or only in the order in which they were made. */
+/**
+ * Determines whether unsynced changes on a simulated disk survive a crash independently of each
+ * other, or only in the order in which they were made.
+ */
 public enum Strictness {
   /**
    * None. Each sector, size and directory operation survives independently, as POSIX allows. A

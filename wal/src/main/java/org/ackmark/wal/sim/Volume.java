@@ -22,7 +22,9 @@ import org.ackmark.wal.io.LogLockedException;
 import org.ackmark.wal.io.NoSpaceException;
 
 /**
- * Holds the state of a simulated disk (its directory tree and files), and executes file operations on it. Each operation first passes through {@link OperationInterceptor}, which gives it a sequence number.
+ * Holds the state of a simulated disk (its directory tree and files), and executes file operations
+ * on it. Each operation first passes through {@link OperationInterceptor}, which gives it a
+ * sequence number.
  */
 final class Volume {
   final String label;

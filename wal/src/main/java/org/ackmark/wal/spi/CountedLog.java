@@ -8,8 +8,9 @@ import org.ackmark.wal.AckListener;
 import org.ackmark.wal.RecordVisitor;
 
 /**
- * Adds counters to a third-party log that does not implement {@link CountingLog}. It counts appends, and tracks the highest record ID (token) appended and the highest acknowledged. Tokens need not be consecutive. Thread-safe; uses
- * striped counters to avoid contention.
+ * Adds counters to a third-party log that does not implement {@link CountingLog}. It counts
+ * appends, and tracks the highest record ID (token) appended and the highest acknowledged. Tokens
+ * need not be consecutive. Thread-safe; uses striped counters to avoid contention.
  */
 final class CountedLog implements CountingLog {
   private final ForeignLog log;

@@ -12,8 +12,11 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
 
 /**
- * Adapts a third-party log ({@link ForeignLog}) to the {@link Wal} interface for benchmarks. The record IDs (tokens) returned by {@code append} serve as LSNs. If the log has no callbacks, a virtual thread waits for each acknowledgement and then calls the listener. The adapter supports only the durability level at which the
- * third-party log acknowledges records. It does not support truncation.
+ * Adapts a third-party log ({@link ForeignLog}) to the {@link Wal} interface for benchmarks. The
+ * record IDs (tokens) returned by {@code append} serve as LSNs. If the log has no callbacks, a
+ * virtual thread waits for each acknowledgement and then calls the listener. The adapter supports
+ * only the durability level at which the third-party log acknowledges records. It does not support
+ * truncation.
  */
 public final class ForeignWal implements Wal {
   private final LogProvider provider;

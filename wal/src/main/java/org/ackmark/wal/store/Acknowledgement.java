@@ -7,7 +7,10 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 
 /**
- * Waits until a log record reaches the durability level configured for the key-value store. The store may require less durability than the log normally provides, for example a write without a sync. In that case, this class also requests a normal commit in the background. Otherwise the log would not sync the record.
+ * Waits until a log record reaches the durability level configured for the key-value store. The
+ * store may require less durability than the log normally provides, for example a write without a
+ * sync. In that case, this class also requests a normal commit in the background. Otherwise the log
+ * would not sync the record.
  */
 record Acknowledgement(Wal log, Level level) {
   /** Ignores the result: if the commit fails, the log has failed, and the next write reports it. */

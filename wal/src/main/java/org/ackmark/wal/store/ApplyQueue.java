@@ -10,11 +10,12 @@ import org.ackmark.wal.Wal;
  * once they are acknowledged.
  *
  * <p>No lock is held during an append to the log, because the append may wait for another thread
- * that is also writing to the store. So a write enters the queue first and gets its LSN afterwards. As a result, queue order can differ slightly from LSN order.
+ * that is also writing to the store. So a write enters the queue first and gets its LSN afterwards.
+ * As a result, queue order can differ slightly from LSN order.
  *
- * <p>When a thread receives a record's acknowledgement, it takes a lock and applies every write up to that record. Records are acknowledged in LSN order, so
- * all earlier writes are acknowledged too, and most threads in a group commit find their write
- * already applied. Readers take no lock.
+ * <p>When a thread receives a record's acknowledgement, it takes a lock and applies every write up
+ * to that record. Records are acknowledged in LSN order, so all earlier writes are acknowledged
+ * too, and most threads in a group commit find their write already applied. Readers take no lock.
  */
 final class ApplyQueue {
   /** In place of an LSN, until the log has returned. */

@@ -7,7 +7,10 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.ackmark.wal.Wal;
 
 /**
- * Applies backpressure to asynchronous key-value writes by limiting the memory that pending writes use. A write is pending until its future completes. The log buffer's size limit is not enough, because slow callbacks can keep a write pending long after its record has left the buffer. Thread-safe.
+ * Applies backpressure to asynchronous key-value writes by limiting the memory that pending writes
+ * use. A write is pending until its future completes. The log buffer's size limit is not enough,
+ * because slow callbacks can keep a write pending long after its record has left the buffer.
+ * Thread-safe.
  */
 final class Backlog {
   static final long MAX_BYTES = 8 << 20;

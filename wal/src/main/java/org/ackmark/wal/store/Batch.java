@@ -5,7 +5,8 @@ import java.util.List;
 
 /**
  * An atomic batch of key-value changes, stored as one log record. The changes are applied in order,
- * so the last one for a key wins. A change may carry a version number. If that number is not higher than the key's current version, none of the batch's changes is applied. Immutable.
+ * so the last one for a key wins. A change may carry a version number. If that number is not higher
+ * than the key's current version, none of the batch's changes is applied. Immutable.
  */
 public final class Batch {
   private final List<Change> changes;

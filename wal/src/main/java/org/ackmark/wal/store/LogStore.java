@@ -100,9 +100,7 @@ public final class LogStore implements KeyValue {
           disk.toString(),
           0,
           log.appendedLsn() + 1,
-          "the log ends before the snapshot at lsn="
-              + syncedLsn
-              + ", so log records are missing");
+          "the log ends before the snapshot at lsn=" + syncedLsn + ", so log records are missing");
     }
     List<CorruptSnapshotException> refused = new ArrayList<>();
     StoreState loaded = files.newest(log.firstLsn(), refused);

@@ -15,7 +15,8 @@ import org.ackmark.wal.io.LogFile;
  * while its store is running. Only one thread at a time may write a copy, and only to a directory
  * with no open store.
  *
- * <p>Until {@link #publish} is called, a copy has a temporary name, so no key-value store will load it. Before publishing, call {@link #seal}, which checks that the copy is complete and makes it
+ * <p>Until {@link #publish} is called, a copy has a temporary name, so no key-value store will load
+ * it. Before publishing, call {@link #seal}, which checks that the copy is complete and makes it
  * durable.
  */
 public final class SnapshotCopies {

@@ -21,10 +21,11 @@ import java.nio.ByteBuffer;
  *
  * <p>Each CRC32C covers every byte of the file before it except the earlier CRCs. A damaged,
  * missing or misplaced chunk is therefore detected by the next CRC, and no chunk is used before its
- * CRC has been checked. The earlier CRCs must be excluded, because data followed by its own CRC always has the same CRC. Including them would make each CRC independent of the earlier chunks.
+ * CRC has been checked. The earlier CRCs must be excluded, because data followed by its own CRC
+ * always has the same CRC. Including them would make each CRC independent of the earlier chunks.
  *
- * <p>Entries are sorted by key and
- * never span chunks. The header's {@code count} is the number of entries, including tombstones.
+ * <p>Entries are sorted by key and never span chunks. The header's {@code count} is the number of
+ * entries, including tombstones.
  */
 final class SnapshotFormat {
   /** {@code ACKSNAP1} in ASCII. */

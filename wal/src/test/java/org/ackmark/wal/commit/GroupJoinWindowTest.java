@@ -44,7 +44,7 @@ class GroupJoinWindowTest {
   }
 
   private long intervalAtDeadlineNs() {
-window.begin(7, 1);
-return window.pollIntervalNs(1);
+    window.begin(7, 1);
+    return window.pollIntervalNs(1);
   }
 }

@@ -1,7 +1,5 @@
 package org.ackmark.wal.segment;
 
-import org.junit.jupiter.api.Tag;
-
 import static org.ackmark.wal.segment.Records.run;
 import static org.ackmark.wal.segment.Records.runs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -17,6 +15,7 @@ import org.ackmark.wal.format.SegmentName;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,7 +72,7 @@ class CutTest {
   /** W3: a cut is durable when it returns, and with it all that it keeps. */
   @ParameterizedTest
   @EnumSource(mode = Mode.EXCLUDE, names = "MEMORY")
-@Tag("deep")
+  @Tag("deep")
   void shouldSurvivePowerLossOnceTheCutReturned(Variant variant) throws Exception {
     for (long lsn = 0; lsn <= RECORDS; lsn++) {
       SimDisk disk = new SimDisk("cut at " + lsn);

@@ -18,8 +18,8 @@ import org.agrona.concurrent.YieldingIdleStrategy;
  * Provides Aeron Archive as a log to benchmark. It sets {@code fileSyncLevel} to 1, which syncs the
  * data of each write but not the file metadata. The default level, 0, does not sync at all (see the
  * Javadoc of {@code Archive.Configuration}). A record is durable once the archive's recorded
- * position has passed the end of the record. Aeron's components communicate through shared memory. The archive can't
- * preallocate its files.
+ * position has passed the end of the record. Aeron's components communicate through shared memory.
+ * The archive can't preallocate its files.
  *
  * <p>The archive's own checksum is enabled, because Aeron needs it to repair a recording after a
  * crash. The adapter adds no other checksum. The repair verifies only the last message fragment of
@@ -28,7 +28,9 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 public final class AeronProvider implements LogProvider {
   private static final String NEEDED = "jdk.internal.misc"; // a package of java.base
   private static final String SETTINGS =
-      "file.sync.level=1, catalog.file.sync.level=1, record.checksum=CRC-32C, term-length=16m, sparse=false, segment.file.length=16m (default in benchmarks), threading.mode=SHARED, recorder.idle.strategy=";
+      "file.sync.level=1, catalog.file.sync.level=1, record.checksum=CRC-32C, term-length=16m,"
+          + " sparse=false, segment.file.length=16m (default in benchmarks), threading.mode=SHARED,"
+          + " recorder.idle.strategy=";
   private static final long SLEEP_NS = 1_000_000; // each append ends the sleep
 
   @Override
@@ -54,7 +56,8 @@ public final class AeronProvider implements LogProvider {
   @Override
   public Optional<String> adapterWork() {
     return Optional.of(
-        "wakes the recorder for each record; calls brief listeners on its thread, others on a thread of their own");
+        "wakes the recorder for each record; calls brief listeners on its thread, others on a"
+            + " thread of their own");
   }
 
   @Override

@@ -14,8 +14,8 @@ import org.ackmark.wal.spi.LogProvider;
 
 /**
  * Provides Chronicle Queue as a log to benchmark, with {@code SyncMode.SYNC} and one {@code sync()}
- * per group commit. This is how Chronicle Queue makes records durable on a single machine. Its FAQ ("Does Chronicle Queue support a synchronous mode?") recommends replication
- * instead.
+ * per group commit. This is how Chronicle Queue makes records durable on a single machine. Its FAQ
+ * ("Does Chronicle Queue support a synchronous mode?") recommends replication instead.
  *
  * <p>When a sync fails, Chronicle Queue only logs the error ({@code
  * MappedBytesStore.performMsync}), so the unsynced records are still acknowledged. Only the

@@ -15,7 +15,9 @@ import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * Provides Ackmark's {@code group} log variant through the third-party log interface, to measure that interface's overhead. The log should be as fast through the interface as without it. It uses the same segment size as the benchmark profile named {@code peers}.
+ * Provides Ackmark's {@code group} log variant through the third-party log interface, to measure
+ * that interface's overhead. The log should be as fast through the interface as without it. It uses
+ * the same segment size as the benchmark profile named {@code peers}.
  */
 public final class AdaptedGroupProvider implements LogProvider {
   private static final long SEGMENT_BYTES = 16 << 20;

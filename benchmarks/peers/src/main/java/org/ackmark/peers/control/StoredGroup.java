@@ -6,7 +6,8 @@ import org.ackmark.peers.RecordGroup;
 import org.ackmark.wal.RecordVisitor;
 
 /**
- * An adapter that exposes only the write and sync operations of Ackmark's own log. {@link GroupedLog} then adds group commit, exactly as it does for third-party logs.
+ * An adapter that exposes only the write and sync operations of Ackmark's own log. {@link
+ * GroupedLog} then adds group commit, exactly as it does for third-party logs.
  */
 record StoredGroup(AdaptedGroup log, long records) implements GroupedLog.Store {
   @Override

@@ -13,8 +13,9 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * Lists the file changes that a program made, based on its traced system calls. For each change, computes the time from which POSIX guarantees that the change is durable. A real file system may persist a change earlier.
- * Immutable.
+ * Lists the file changes that a program made, based on its traced system calls. For each change,
+ * computes the time from which POSIX guarantees that the change is durable. A real file system may
+ * persist a change earlier. Immutable.
  */
 final class CallModel {
   private final List<FileCall> calls;

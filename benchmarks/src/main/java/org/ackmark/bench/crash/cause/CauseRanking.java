@@ -12,7 +12,10 @@ import java.util.function.Predicate;
 import org.ackmark.bench.machine.trace.FileCall;
 
 /**
- * Ranks the possible causes of a failed crash test. Not every lost write is a cause, because most programs deliberately leave some files unsynced. This class therefore looks at other simulated crashes of the same run, from which the program recovered correctly. If those crashes lost the same data, that loss is unlikely to be the cause. Not thread-safe.
+ * Ranks the possible causes of a failed crash test. Not every lost write is a cause, because most
+ * programs deliberately leave some files unsynced. This class therefore looks at other simulated
+ * crashes of the same run, from which the program recovered correctly. If those crashes lost the
+ * same data, that loss is unlikely to be the cause. Not thread-safe.
  */
 final class CauseRanking {
   private static final long MAX_NS = 2_000_000_000L; // no recovery begins after this time

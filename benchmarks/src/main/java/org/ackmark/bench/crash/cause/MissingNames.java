@@ -11,8 +11,10 @@ import org.ackmark.bench.machine.device.Extent;
 import org.ackmark.bench.machine.trace.FileCall;
 
 /**
- * Finds the directory operations (such as create, rename and unlink) lost in a crash. A file system journal persists these operations in order, so a crash loses all operations after some point. To find that point, this class replays the traced operations one by one. It picks the last point at which the resulting file names best match the names on disk after the crash. Not
- * thread-safe.
+ * Finds the directory operations (such as create, rename and unlink) lost in a crash. A file system
+ * journal persists these operations in order, so a crash loses all operations after some point. To
+ * find that point, this class replays the traced operations one by one. It picks the last point at
+ * which the resulting file names best match the names on disk after the crash. Not thread-safe.
  */
 final class MissingNames {
 

@@ -12,7 +12,10 @@ import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.machine.trace.FileCall;
 
 /**
- * The times at which a crash-tested program started and acknowledged its operations. The program prints a line for each of these events. The time of an event is taken from the system call that printed the line, if that call was traced. The time at which the test reads the line is less accurate, because the next operation has often made its system calls by then. Immutable.
+ * The times at which a crash-tested program started and acknowledged its operations. The program
+ * prints a line for each of these events. The time of an event is taken from the system call that
+ * printed the line, if that call was traced. The time at which the test reads the line is less
+ * accurate, because the next operation has often made its system calls by then. Immutable.
  */
 final class Operations {
   /**

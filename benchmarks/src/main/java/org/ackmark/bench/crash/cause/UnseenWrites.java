@@ -18,9 +18,9 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * Explains the loss of an acknowledged operation that has no successful write in the system call trace. There are four possible reasons: the write failed, the
- * program wrote only after acknowledging, the program never wrote the data, or the program wrote
- * through a memory mapping.
+ * Explains the loss of an acknowledged operation that has no successful write in the system call
+ * trace. There are four possible reasons: the write failed, the program wrote only after
+ * acknowledging, the program never wrote the data, or the program wrote through a memory mapping.
  *
  * @param lost the acknowledgement of the oldest lost operation
  * @param matters selects the files that a recovery may read

@@ -17,7 +17,8 @@ import org.ackmark.results.Guarantee;
 /**
  * Determines which operations survived a crash. Not thread-safe; single use.
  *
- * <p>If several operations could have written a recovered value, the checker assumes that the newest one did. This assumption avoids false reports of data loss.
+ * <p>If several operations could have written a recovered value, the checker assumes that the
+ * newest one did. This assumption avoids false reports of data loss.
  */
 final class ContentChecker {
   private static final int GONE = -1; // not even the version from before the run exists

@@ -16,10 +16,10 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashedLog;
 
 /**
- * A user-supplied program that a crash test calls to set up, run and check the tested software. With {@code
- * --exec}, the driver is one program that takes an action ({@code prepare}, {@code run} or {@code
- * check}) and a directory as arguments. With {@code --run}, the user gives a separate shell command
- * for each action. Stored as JSON when a failed test is saved. Immutable.
+ * A user-supplied program that a crash test calls to set up, run and check the tested software.
+ * With {@code --exec}, the driver is one program that takes an action ({@code prepare}, {@code run}
+ * or {@code check}) and a directory as arguments. With {@code --run}, the user gives a separate
+ * shell command for each action. Stored as JSON when a failed test is saved. Immutable.
  *
  * @param command the program and its leading arguments, in shell syntax. With {@code --run}, this
  *     is the command to be crash-tested

@@ -9,8 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ObjLongConsumer;
 
 /**
- * An operating system process that executes one action of a crash test driver. Terminating the process also terminates its children. Not
- * thread-safe; the output listener runs on a separate thread.
+ * An operating system process that executes one action of a crash test driver. Terminating the
+ * process also terminates its children. Not thread-safe; the output listener runs on a separate
+ * thread.
  */
 final class DriverProcess implements AutoCloseable {
   private static final long POLL_INTERVAL_MS = 10;

@@ -13,8 +13,8 @@ import org.ackmark.results.latency.LatencyHistogram;
 /**
  * The operations of one crash test run, parsed from the driver's output. An acknowledgement is
  * timestamped when the test reads it. If reading is delayed, an operation may appear to have been
- * acknowledged only after the crash, and is then not required to survive. The test can therefore miss a loss, but never reports a loss
- * that did not happen. Thread-safe.
+ * acknowledged only after the crash, and is then not required to survive. The test can therefore
+ * miss a loss, but never reports a loss that did not happen. Thread-safe.
  */
 public final class OperationHistory {
   /** The versions of each key, the oldest first. The first of each is the initial content. */

@@ -27,7 +27,10 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 
 /**
- * Tests process crashes by killing JVMs that write to logs. To save JVM start-up time, each JVM writes to many logs, so that one kill crashes all of them. Each log runs on its own threads until it reaches a point chosen for that log. The log then waits there until the JVM is killed. Not thread-safe.
+ * Tests process crashes by killing JVMs that write to logs. To save JVM start-up time, each JVM
+ * writes to many logs, so that one kill crashes all of them. Each log runs on its own threads until
+ * it reaches a point chosen for that log. The log then waits there until the JVM is killed. Not
+ * thread-safe.
  *
  * @param folder the working directory, which the test creates and afterwards deletes
  * @param random generates the records, and chooses when and where each crash happens

@@ -20,7 +20,9 @@ import org.ackmark.results.crash.CrashClass;
 
 /**
  * Tracks which records a log has written, acknowledged and recovered while a crash test repeatedly
- * kills the log's process. This class runs in the parent process. The test calls {@link #nextTask} for each new child process (called an incarnation), and {@link #killed} after killing that process.
+ * kills the log's process. This class runs in the parent process. The test calls {@link #nextTask}
+ * for each new child process (called an incarnation), and {@link #killed} after killing that
+ * process.
  */
 final class KilledLog implements VictimListener {
   /**

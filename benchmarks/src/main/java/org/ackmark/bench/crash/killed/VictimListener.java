@@ -3,7 +3,9 @@ package org.ackmark.bench.crash.killed;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 
 /**
- * Receives, in order, the events that a crash test's child JVM (the victim) reports for one log. A single thread in the parent process reads all events from a pipe and calls the listeners. If a listener blocks, the pipe fills up and the child JVM blocks too.
+ * Receives, in order, the events that a crash test's child JVM (the victim) reports for one log. A
+ * single thread in the parent process reads all events from a pipe and calls the listeners. If a
+ * listener blocks, the pipe fills up and the child JVM blocks too.
  */
 interface VictimListener {
 

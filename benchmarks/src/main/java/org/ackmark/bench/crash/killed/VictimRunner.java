@@ -10,7 +10,9 @@ import org.ackmark.bench.crash.lab.RunningProgram;
 import org.ackmark.bench.crash.lab.TestedLog;
 
 /**
- * Starts child JVMs (victims) that write to a log while the caller injects a crash, such as a power loss. Root privileges are needed to give the child JVMs the highest scheduling priority. Not thread-safe.
+ * Starts child JVMs (victims) that write to a log while the caller injects a crash, such as a power
+ * loss. Root privileges are needed to give the child JVMs the highest scheduling priority. Not
+ * thread-safe.
  */
 public final class VictimRunner implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -4,7 +4,10 @@ import java.util.Arrays;
 import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
 
 /**
- * Tracks which log records were acknowledged, and when. The recorded time may be later than the actual acknowledgement, but never earlier, because a writer thread reports an acknowledgement after receiving it. A crash test therefore never counts a record as lost unless the record really was acknowledged before the crash. Thread-safe.
+ * Tracks which log records were acknowledged, and when. The recorded time may be later than the
+ * actual acknowledgement, but never earlier, because a writer thread reports an acknowledgement
+ * after receiving it. A crash test therefore never counts a record as lost unless the record really
+ * was acknowledged before the crash. Thread-safe.
  */
 public final class AcknowledgedRecords {
   private static final int FIRST_CAPACITY = 1 << 12;

@@ -17,7 +17,8 @@ import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.environment.Kernel;
 
 /**
- * Collects crash test results and forwards progress messages. Each result is complete in itself, so the results collected so far remain usable if the test is interrupted. Thread-safe.
+ * Collects crash test results and forwards progress messages. Each result is complete in itself, so
+ * the results collected so far remain usable if the test is interrupted. Thread-safe.
  */
 public final class CrashNotes {
   private final Consumer<String> stages;

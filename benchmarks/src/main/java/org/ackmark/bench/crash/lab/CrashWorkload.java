@@ -15,10 +15,10 @@ import java.util.function.LongSupplier;
 import org.ackmark.wal.Level;
 
 /**
- * A randomised multi-threaded write workload for crash tests. Writers handle acknowledgements in one of three ways: they block, use a callback, or do not wait at all. Some
- * writers request a non-default durability level. Occasionally all writers pause, a snapshot is
- * taken, or the log's tail is truncated while commits are in flight. A seed determines all choices.
- * Single use.
+ * A randomised multi-threaded write workload for crash tests. Writers handle acknowledgements in
+ * one of three ways: they block, use a callback, or do not wait at all. Some writers request a
+ * non-default durability level. Occasionally all writers pause, a snapshot is taken, or the log's
+ * tail is truncated while commits are in flight. A seed determines all choices. Single use.
  */
 public final class CrashWorkload {
   private static final int[] OTHER_LEVEL_IN = {

@@ -3,8 +3,8 @@ package org.ackmark.bench.crash.lab;
 import java.util.Optional;
 
 /**
- * Reports the progress of the tested log or program while a disk fault is injected. The log or program runs in a child process.
- * Not thread-safe.
+ * Reports the progress of the tested log or program while a disk fault is injected. The log or
+ * program runs in a child process. Not thread-safe.
  */
 public interface RunningProgram {
   /** Returns the number of operations that it has acknowledged so far. */

@@ -11,8 +11,10 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.spi.ForeignLog;
 
 /**
- * Adapts a third-party log for crash tests. The test's records are appended directly to the log and numbered from 1. There is no key-value store on top of the log, and no snapshots are taken. Third-party logs only offer blocking calls, so one background
- * thread waits for commits and runs the callbacks.
+ * Adapts a third-party log for crash tests. The test's records are appended directly to the log and
+ * numbered from 1. There is no key-value store on top of the log, and no snapshots are taken.
+ * Third-party logs only offer blocking calls, so one background thread waits for commits and runs
+ * the callbacks.
  */
 final class ScriptedForeignLog implements ScriptedLog {
   private final ForeignLog log;

@@ -2,7 +2,9 @@ package org.ackmark.bench.crash.lab;
 
 /**
  * Limits how long one log is crash-tested. Testing stops after a given number of distinct
- * post-crash disk states or after a given time, whichever comes first. On a busy machine, the time may run out before enough states have been tested for a meaningful result. The time is then extended, unless the budget was created by {@link #ofTime}.
+ * post-crash disk states or after a given time, whichever comes first. On a busy machine, the time
+ * may run out before enough states have been tested for a meaningful result. The time is then
+ * extended, unless the budget was created by {@link #ofTime}.
  *
  * @param byClock whether the time limit is strict and is never extended
  */

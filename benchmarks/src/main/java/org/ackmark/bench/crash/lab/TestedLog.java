@@ -15,7 +15,9 @@ import org.ackmark.wal.io.PosixDisk;
 import org.ackmark.wal.store.StoreOptions;
 
 /**
- * Identifies the log that a crash test examines. {@link #spec} returns the log's full description. The fields of this record must not change, because they are stored as JSON when a failed test is saved. Immutable.
+ * Identifies the log that a crash test examines. {@link #spec} returns the log's full description.
+ * The fields of this record must not change, because they are stored as JSON when a failed test is
+ * saved. Immutable.
  *
  * @param options the variant and settings of Ackmark's own log; ignored for a third-party log
  * @param foreignLog the provider name of a third-party log; null for Ackmark's own log
@@ -100,7 +102,8 @@ public record TestedLog(WalOptions options, String foreignLog) implements Lab.Su
 
   private Disk requireOurs(Disk disk) {
     if (foreignLog != null) {
-      throw new IllegalStateException("log=" + foreignLog + " is a third-party log and needs a real directory");
+      throw new IllegalStateException(
+          "log=" + foreignLog + " is a third-party log and needs a real directory");
     }
     return disk;
   }

@@ -16,7 +16,9 @@ import java.util.concurrent.TimeUnit;
  * not their data. These journal commits expose some bugs and hide others, so only some crash test
  * runs start the process. Not thread-safe.
  *
- * <p>The syncs run in a separate process because this JVM emulates the block device. Killing the JVM stops the device. If a thread of the same JVM were in a sync at that moment, the thread would wait for the device for ever.
+ * <p>The syncs run in a separate process because this JVM emulates the block device. Killing the
+ * JVM stops the device. If a thread of the same JVM were in a sync at that moment, the thread would
+ * wait for the device for ever.
  */
 final class BackgroundSyncer implements AutoCloseable {
   /** What a neighbour does during a run. */

@@ -12,7 +12,8 @@ import org.ackmark.bench.machine.device.PagedImage;
  * The initial content of a block device, and all its writes and flushes up to a simulated power
  * loss. Immutable.
  *
- * <p>Each write or flush is an event, and a crash can be simulated before any event. A parameter named {@code cut} is an event index: the crash happens just before that event.
+ * <p>Each write or flush is an event, and a crash can be simulated before any event. A parameter
+ * named {@code cut} is an event index: the crash happens just before that event.
  */
 final class BlockTrace {
   private final PagedImage base;

@@ -12,8 +12,10 @@ import org.ackmark.bench.crash.lab.RecordScript;
 
 /**
  * Scans a block I/O trace for records that a log acknowledged before they were fully durable. The
- * scan does not mount the file system. Instead, it takes unique eight-byte samples from each record and searches the written blocks for them. If a sample was flushed only after its record was acknowledged, the test simulates a crash just before that flush to expose the bug. Not thread-safe;
- * single use.
+ * scan does not mount the file system. Instead, it takes unique eight-byte samples from each record
+ * and searches the written blocks for them. If a sample was flushed only after its record was
+ * acknowledged, the test simulates a crash just before that flush to expose the bug. Not
+ * thread-safe; single use.
  */
 final class EarlyAcknowledgement {
   /**

@@ -12,7 +12,9 @@ import org.ackmark.bench.crash.power.Recording.Request;
 /**
  * An injected disk fault that fails a single write or flush with EIO.
  *
- * <p>The kernel may then drop a page that was never synced, or shut down the whole file system. Either reaction loses unsynced data, as a kernel crash does. The tested program therefore only has to meet its durability guarantee for kernel crashes.
+ * <p>The kernel may then drop a page that was never synced, or shut down the whole file system.
+ * Either reaction loses unsynced data, as a kernel crash does. The tested program therefore only
+ * has to meet its durability guarantee for kernel crashes.
  */
 final class FailedRequest implements DiskFault {
   private final Request kind;

@@ -5,7 +5,8 @@ import org.ackmark.bench.crash.power.Recording.Request;
 import org.ackmark.results.crash.CrashClass;
 
 /**
- * Chooses a random point at which to inject a disk fault. The range of possible points comes from counting the I/O in an earlier run of the same program without faults. Immutable.
+ * Chooses a random point at which to inject a disk fault. The range of possible points comes from
+ * counting the I/O in an earlier run of the same program without faults. Immutable.
  *
  * <pre>
  * fault      begins                        ends

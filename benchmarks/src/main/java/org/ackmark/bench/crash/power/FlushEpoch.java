@@ -12,7 +12,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * Generates the disk states that can result from a crash just before a device flush completes. At that moment, the amount of unflushed data is greatest. If there are too many possible states, only a representative sample is generated. Immutable.
+ * Generates the disk states that can result from a crash just before a device flush completes. At
+ * that moment, the amount of unflushed data is greatest. If there are too many possible states,
+ * only a representative sample is generated. Immutable.
  */
 final class FlushEpoch {
   /** Limit for each shape, because a cache with thousands of writes would use up all states. */

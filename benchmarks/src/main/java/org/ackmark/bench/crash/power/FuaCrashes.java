@@ -13,7 +13,10 @@ import org.ackmark.bench.machine.trace.FileCall.Flag;
 
 /**
  * Finds unsynced direct writes that survive on the test device but could be lost on a device with
- * FUA (force unit access). The two devices differ in how they handle a direct {@code O_DSYNC} write that changes no metadata. A device with FUA persists only that write. The test device (a loop device) lacks FUA, so the kernel flushes the device's whole cache. That flush also persists earlier writes that the program never synced. Not thread-safe.
+ * FUA (force unit access). The two devices differ in how they handle a direct {@code O_DSYNC} write
+ * that changes no metadata. A device with FUA persists only that write. The test device (a loop
+ * device) lacks FUA, so the kernel flushes the device's whole cache. That flush also persists
+ * earlier writes that the program never synced. Not thread-safe.
  */
 final class FuaCrashes {
   private static final int MAX_STATES = 3;
@@ -30,7 +33,9 @@ final class FuaCrashes {
    */
   record Suspect(CrashState state, FileCall lost, FileCall synced) {
     String sentence() {
-      return ("a device with FUA (force unit access) can lose the unsynced direct `%s` at offset %s of `%s`; it survived this test only because the `O_DSYNC` write at offset %s of `%s` flushed the whole device cache")
+      return ("a device with FUA (force unit access) can lose the unsynced direct `%s` at offset %s"
+              + " of `%s`; it survived this test only because the `O_DSYNC` write at offset %s"
+              + " of `%s` flushed the whole device cache")
           .formatted(lost.name(), lost.offset(), lost.path(), synced.offset(), synced.path());
     }
   }

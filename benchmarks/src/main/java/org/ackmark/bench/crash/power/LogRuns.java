@@ -15,7 +15,8 @@ import org.ackmark.wal.Guarantee;
 /**
  * Records successive runs of a log for power loss tests. Every second run starts from the disk
  * contents left by a crash of the previous run, and every third run includes a process kill. Half
- * of the runs include records larger than a log segment. Such large records make the disk images several times larger, and slower to check. Not thread-safe.
+ * of the runs include records larger than a log segment. Such large records make the disk images
+ * several times larger, and slower to check. Not thread-safe.
  */
 final class LogRuns implements FaultedRuns {
   private static final int VALUE_BYTES = 200;

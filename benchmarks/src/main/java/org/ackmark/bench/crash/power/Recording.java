@@ -12,9 +12,12 @@ import org.ackmark.bench.machine.device.BlockImage;
 import org.ackmark.bench.machine.device.PagedImage;
 
 /**
- * A virtual block device that records all writes and flushes in order. The device has a volatile write cache.
+ * A virtual block device that records all writes and flushes in order. The device has a volatile
+ * write cache.
  *
- * <p>Each request is timestamped before the device replies to the kernel. If a commit was acknowledged before that timestamp, the commit cannot have waited for the request to complete. The commit must therefore survive a crash just before the request.
+ * <p>Each request is timestamped before the device replies to the kernel. If a commit was
+ * acknowledged before that timestamp, the commit cannot have waited for the request to complete.
+ * The commit must therefore survive a crash just before the request.
  *
  * <p>As on a real device, a flush takes time and does not cover writes that arrive during the
  * flush. Tests can inject faults through a {@link Defect} or a {@link Gate}. Thread-safe.

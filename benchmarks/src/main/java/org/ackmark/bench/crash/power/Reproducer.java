@@ -145,7 +145,8 @@ public record Reproducer(Note note, BlockTrace trace) {
   public Reproducer at(int event) {
     if (event < 0 || event >= trace.events().size()) {
       throw new IllegalArgumentException(
-          "event=%s does not exist; the event number must be from 0 to %s".formatted(event, trace.events().size() - 1));
+          "event=%s does not exist; the event number must be from 0 to %s"
+              .formatted(event, trace.events().size() - 1));
     }
     return with(new FlushEpoch(trace, event).dropped(), note.printed());
   }

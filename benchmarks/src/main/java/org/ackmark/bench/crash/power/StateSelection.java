@@ -11,7 +11,9 @@ import org.ackmark.results.crash.CrashClass;
 /**
  * Selects which of the possible post-crash disk states of a recorded run to test. The selected
  * states have distinct contents and are spread over the whole run. More states are selected at
- * points where many writes are unflushed. Such points occur when the log switches segments, takes a snapshot or is truncated, because these actions cause extra writes to the file system journal. Has no side effects.
+ * points where many writes are unflushed. Such points occur when the log switches segments, takes a
+ * snapshot or is truncated, because these actions cause extra writes to the file system journal.
+ * Has no side effects.
  */
 final class StateSelection {
   private static final int MAX_SUSPICIOUS = 8; // of each kind

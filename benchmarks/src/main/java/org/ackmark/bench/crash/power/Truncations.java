@@ -23,7 +23,11 @@ import org.ackmark.results.crash.Timeline.Event;
 import org.ackmark.results.crash.Timeline.Kind;
 
 /**
- * Simulates crashes immediately after a file is truncated to zero length. Such a crash leaves the file empty if the file system has committed the truncation to its journal, and the program has not yet rewritten the file. A test run rarely hits this case, because the rewrite follows within microseconds. This class therefore constructs the case: it takes the disk image from just before the truncation, and empties the file in that image. Immutable.
+ * Simulates crashes immediately after a file is truncated to zero length. Such a crash leaves the
+ * file empty if the file system has committed the truncation to its journal, and the program has
+ * not yet rewritten the file. A test run rarely hits this case, because the rewrite follows within
+ * microseconds. This class therefore constructs the case: it takes the disk image from just before
+ * the truncation, and empties the file in that image. Immutable.
  */
 final class Truncations {
   private static final int MAX_STATES = 2;

@@ -2,7 +2,8 @@ package org.ackmark.bench.crash.power;
 
 /**
  * Measures scheduling latency during a crash test, using a thread that sleeps repeatedly and
- * records how late it wakes. Writer threads are delayed in the same way, so the result estimates how late a writer may have received an acknowledgement. Thread-safe.
+ * records how late it wakes. Writer threads are delayed in the same way, so the result estimates
+ * how late a writer may have received an acknowledgement. Thread-safe.
  */
 final class WakeUpDelay implements AutoCloseable {
   private static final long SLEEP_MS = 1;

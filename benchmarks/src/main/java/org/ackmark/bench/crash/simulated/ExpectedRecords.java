@@ -13,7 +13,10 @@ import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * Tracks which records a log has written and acknowledged, so that recovery can be verified after each simulated crash. Just after each acknowledgement, this class also simulates a crash that loses all unsynced data. Such a crash is the quickest way to detect that a record was acknowledged too early. Thread-safe.
+ * Tracks which records a log has written and acknowledged, so that recovery can be verified after
+ * each simulated crash. Just after each acknowledgement, this class also simulates a crash that
+ * loses all unsynced data. Such a crash is the quickest way to detect that a record was
+ * acknowledged too early. Thread-safe.
  */
 final class ExpectedRecords implements CrashWorkload.Ledger {
   private static final int CLAIMS_CHECKED_IN = 4; // one in this many crashes

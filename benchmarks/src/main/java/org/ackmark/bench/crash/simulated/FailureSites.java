@@ -9,11 +9,15 @@ import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * Injects an I/O error at each call site where a log or its key-value store modifies the disk. Other threads keep writing while the error is injected. Thread-safe.
+ * Injects an I/O error at each call site where a log or its key-value store modifies the disk.
+ * Other threads keep writing while the error is injected. Thread-safe.
  *
- * <p>Call sites ({@code Place}) are discovered at run time. Each is identified by the disk operation and the top stack frames, because different callers may handle the same failed sync differently.
+ * <p>Call sites ({@code Place}) are discovered at run time. Each is identified by the disk
+ * operation and the top stack frames, because different callers may handle the same failed sync
+ * differently.
  *
- * <p>Errors are injected in rounds, with one error per call site in each round. The first round covers only the call sites that sync. Later rounds cover all call sites.
+ * <p>Errors are injected in rounds, with one error per call site in each round. The first round
+ * covers only the call sites that sync. Later rounds cover all call sites.
  */
 final class FailureSites {
   private static final StackWalker STACK = StackWalker.getInstance();

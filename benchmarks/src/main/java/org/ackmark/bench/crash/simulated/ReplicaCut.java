@@ -18,7 +18,9 @@ import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * The disks of a replicated log at the moment of a simulated power loss. Each replica's disk is stored twice, with and without the effects of the power loss. By choosing one of the two images for each replica, a test can evaluate any combination of failed replicas. Not thread-safe.
+ * The disks of a replicated log at the moment of a simulated power loss. Each replica's disk is
+ * stored twice, with and without the effects of the power loss. By choosing one of the two images
+ * for each replica, a test can evaluate any combination of failed replicas. Not thread-safe.
  */
 final class ReplicaCut {
   private final Quorum quorum;

@@ -146,7 +146,8 @@ final class ReplicaLoad {
       throw new IOException(
           "the log failed before the simulated power loss: " + e.getCause().getMessage(), e);
     } catch (TimeoutException e) {
-      throw new IOException("the log did not acknowledge lsn=" + cutLsn + ", at which the power loss was planned", e);
+      throw new IOException(
+          "the log did not acknowledge lsn=" + cutLsn + ", at which the power loss was planned", e);
     }
   }
 }

@@ -19,9 +19,13 @@ import org.ackmark.wal.segment.EntryCursor;
 import org.ackmark.wal.segment.Recovery;
 
 /**
- * Scans a log's segment files for missing records after a simulated crash. The scan is about twenty times faster than a full recovery, so the test uses it to select the crashes on which to run recovery.
+ * Scans a log's segment files for missing records after a simulated crash. The scan is about twenty
+ * times faster than a full recovery, so the test uses it to select the crashes on which to run
+ * recovery.
  *
- * <p>Each entry in a segment stores the log's durable LSN at the time of writing. Recovery assumes that all records up to that LSN are on disk. The scan returns the highest such LSN, so that the test can verify this assumption. Immutable.
+ * <p>Each entry in a segment stores the log's durable LSN at the time of writing. Recovery assumes
+ * that all records up to that LSN are on disk. The scan returns the highest such LSN, so that the
+ * test can verify this assumption. Immutable.
  */
 final class SegmentEntries {
   private final Set<Long> records = new HashSet<>();

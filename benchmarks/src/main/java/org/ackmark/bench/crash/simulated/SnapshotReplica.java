@@ -11,8 +11,10 @@ import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.SnapshotCopies;
 
 /**
- * Crash-tests the transfer of a snapshot to a replica. A replica that lags behind receives the key-value store's newest snapshot instead of the log records that it missed. A completely received snapshot must survive any crash, because
- * the sender then deletes the records that the snapshot replaces. Not thread-safe; single use.
+ * Crash-tests the transfer of a snapshot to a replica. A replica that lags behind receives the
+ * key-value store's newest snapshot instead of the log records that it missed. A completely
+ * received snapshot must survive any crash, because the sender then deletes the records that the
+ * snapshot replaces. Not thread-safe; single use.
  *
  * @param script the records of the store
  * @param random the source of random choices; guarded by this object's lock

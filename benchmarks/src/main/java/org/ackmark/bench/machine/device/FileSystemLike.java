@@ -12,7 +12,8 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 
 /**
- * The mkfs and mount options for the small file system on which a crash test runs. The options mimic the file system of a given directory, so that the test matches the user's setup.
+ * The mkfs and mount options for the small file system on which a crash test runs. The options
+ * mimic the file system of a given directory, so that the test matches the user's setup.
  *
  * @param makeOptions the options to pass to {@link FileSystemType#make}
  * @param mountOptions the options to pass to {@link MountedFileSystem#mount}

@@ -11,9 +11,12 @@ import java.nio.file.Path;
  *   file system → /dev/loopN → image file → /dev/fuse → this process → BlockImage
  * </pre>
  *
- * <p>Open one instance per process. Thread-safe. 
+ * <p>Open one instance per process. Thread-safe.
  *
- * <p>This JVM must not access files on these devices, because it could deadlock. A thread that takes a page fault on such a file waits for the FUSE server threads. Those threads run in the same JVM, and may be stopped at a safepoint until the faulting thread continues. Other processes can access the files safely.
+ * <p>This JVM must not access files on these devices, because it could deadlock. A thread that
+ * takes a page fault on such a file waits for the FUSE server threads. Those threads run in the
+ * same JVM, and may be stopped at a safepoint until the faulting thread continues. Other processes
+ * can access the files safely.
  */
 public final class FuseBlockDevices implements AutoCloseable {
   private final String owner = MountOwner.self().text();

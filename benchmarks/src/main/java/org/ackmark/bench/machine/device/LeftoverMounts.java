@@ -13,7 +13,9 @@ import org.ackmark.bench.machine.Mount;
 /**
  * Cleans up the mounts and loop devices left behind by terminated Ackmark processes.
  *
- * <p>The name of each backing file and FUSE image directory identifies the process that created it (see {@link MountOwner}). A mount is left alone if no process is named, or if the named process may still be running.
+ * <p>The name of each backing file and FUSE image directory identifies the process that created it
+ * (see {@link MountOwner}). A mount is left alone if no process is named, or if the named process
+ * may still be running.
  */
 final class LeftoverMounts {
   private static final int MNT_FORCE = 1;

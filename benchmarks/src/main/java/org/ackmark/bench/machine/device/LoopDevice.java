@@ -12,10 +12,12 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.Mount;
 
 /**
- * A loop device (loop(4)) owned by this process. This process keeps the device open, because the kernel detaches the device once it is neither open nor mounted. An unmounted device is therefore detached when the process exits.
+ * A loop device (loop(4)) owned by this process. This process keeps the device open, because the
+ * kernel detaches the device once it is neither open nor mounted. An unmounted device is therefore
+ * detached when the process exits.
  *
- * <p>Because the device stays open, its cached pages survive from one mount to the next. Call {@link #dropCache} after
- * changing the backing file.
+ * <p>Because the device stays open, its cached pages survive from one mount to the next. Call
+ * {@link #dropCache} after changing the backing file.
  */
 record LoopDevice(Path path, int fd) implements AutoCloseable {
   /** The flag that passes writes to the backing file unchanged, without the page cache. */
@@ -79,7 +81,8 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
         }
       }
       throw new IOException(
-          "could not attach a loop device because other processes kept claiming the free devices: tries="
+          "could not attach a loop device because other processes kept claiming the free devices:"
+              + " tries="
               + TRIES);
     } finally {
       SystemCalls.close(control);

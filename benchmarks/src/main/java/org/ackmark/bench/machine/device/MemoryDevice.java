@@ -12,8 +12,9 @@ import java.util.BitSet;
 /**
  * A RAM-backed block device, used to mount thousands of post-crash disk images quickly.
  *
- * <p>Unlike a {@link FuseBlockDevices.Device}, this device does not use FUSE. It is far faster, and this process can access files on it without the risk of a deadlock. The device neither records nor drops writes. Not
- * thread-safe.
+ * <p>Unlike a {@link FuseBlockDevices.Device}, this device does not use FUSE. It is far faster, and
+ * this process can access files on it without the risk of a deadlock. The device neither records
+ * nor drops writes. Not thread-safe.
  */
 public final class MemoryDevice implements AutoCloseable {
   private static final int PAGE_BYTES = PagedImage.PAGE_BYTES;

@@ -71,7 +71,8 @@ public final class MountedFileSystem implements AutoCloseable {
             SystemCalls.mount(
                 device.toString(), folder.toString(), type, options.flags(), options.data()));
     if (result == -SystemCalls.EBUSY) {
-      throw new FileSystemException(device.toString(), null, "the device is in use by another process");
+      throw new FileSystemException(
+          device.toString(), null, "the device is in use by another process");
     }
     SystemCalls.checked(result, "mount " + device + " with " + type + " at " + folder);
   }

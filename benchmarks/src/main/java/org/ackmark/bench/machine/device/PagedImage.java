@@ -8,9 +8,11 @@ import java.util.BitSet;
  * A sparse in-memory disk image, stored as an array of pages. Pages that were never written use no
  * memory.
  *
- * <p>A copy shares its unmodified pages with the original, so a crash test can hold many similar images in little memory.
+ * <p>A copy shares its unmodified pages with the original, so a crash test can hold many similar
+ * images in little memory.
  *
- * <p>An image can back a {@link FuseBlockDevices} device, which then never loses writes. An image of a crashed disk can also be loaded into a {@link MemoryDevice}. Thread-safe.
+ * <p>An image can back a {@link FuseBlockDevices} device, which then never loses writes. An image
+ * of a crashed disk can also be loaded into a {@link MemoryDevice}. Thread-safe.
  */
 public final class PagedImage implements BlockImage {
   /** The kernel's page, and a file system's usual block. */

@@ -73,7 +73,8 @@ final class DeviceChecks {
       return Symptom.warning(
           WRITE_CACHE + ": unknown",
           "no queue/write_cache",
-          "ask the vendor whether the device has a volatile cache, and whether the cache survives a power loss");
+          "ask the vendor whether the device has a volatile cache, and whether the cache survives a"
+              + " power loss");
     }
     String evidence =
         s.disks().stream()
@@ -92,7 +93,8 @@ final class DeviceChecks {
         : Symptom.warning(
             "the kernel sends no flushes to the device because write_cache is set to write through",
             evidence,
-            "check whether queue/write_cache was set by hand; if so, make sure that the cache survives a power loss");
+            "check whether queue/write_cache was set by hand; if so, make sure that the cache"
+                + " survives a power loss");
   }
 
   private static Symptom scheduler(ExaminedMachine s) {

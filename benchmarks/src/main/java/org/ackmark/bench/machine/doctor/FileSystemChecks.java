@@ -73,7 +73,8 @@ final class FileSystemChecks {
         : Symptom.warning(
             "ext4 has no journal",
             "journal_task=<none>",
-            "unmount the file system and add a journal with tune2fs -j, unless your production servers also run without a journal");
+            "unmount the file system and add a journal with tune2fs -j, unless your production"
+                + " servers also run without a journal");
   }
 
   private static Symptom dataJournal(ExaminedMachine s) {
@@ -124,7 +125,8 @@ final class FileSystemChecks {
     String evidence = "file system type " + s.directory().fileSystem();
     return s.directory().mount().map(Mount::copiesOnWrite).orElse(false)
         ? Symptom.note(
-            "the file system is copy-on-write, so zero-filling log files in advance only wastes time",
+            "the file system is copy-on-write, so zero-filling log files in advance only wastes"
+                + " time",
             evidence,
             "Ackmark preallocates log files instead; expect each sync to write block metadata too")
         : Symptom.fine("log files can be zero-filled in advance", evidence);

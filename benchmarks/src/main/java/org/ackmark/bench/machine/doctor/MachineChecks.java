@@ -90,7 +90,8 @@ final class MachineChecks {
         .map(on ->
             on.equals(true)
                 ? Symptom.note(
-                    "turbo boost is on: the CPU frequency varies with temperature and the load on other cores",
+                    "turbo boost is on: the CPU frequency varies with temperature and the load on"
+                        + " other cores",
                     "intel_pstate/no_turbo or cpufreq/boost",
                     "disable turbo boost to detect differences of a few per cent")
                 : Symptom.fine("turbo boost is off", "intel_pstate/no_turbo or cpufreq/boost"))
@@ -121,7 +122,8 @@ final class MachineChecks {
         ? Symptom.warning(
             "the machine stalls under load, which can dominate p99 commit latency",
             evidence,
-            "check for a CPU quota on the container or host; syncing less often may avoid throttling")
+            "check for a CPU quota on the container or host; syncing less often may avoid"
+                + " throttling")
         : Symptom.fine("the machine does not stall under load", evidence);
   }
 

@@ -14,7 +14,9 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 
 /**
- * Detects other running Ackmark or JMH benchmarks by their file locks. Reads {@code /proc/locks} instead of opening the lock files. This process may hold one of the locks itself, and a POSIX lock is released when its owner closes any descriptor of the file.
+ * Detects other running Ackmark or JMH benchmarks by their file locks. Reads {@code /proc/locks}
+ * instead of opening the lock files. This process may hold one of the locks itself, and a POSIX
+ * lock is released when its owner closes any descriptor of the file.
  */
 final class OtherRuns {
   private static final Pattern LOCK = // process, device and inode

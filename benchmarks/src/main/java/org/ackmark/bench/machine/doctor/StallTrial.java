@@ -9,7 +9,9 @@ import org.ackmark.bench.machine.limit.MachineWatch;
 import org.ackmark.wal.io.Joining;
 
 /**
- * Tests whether the machine stalls under load. The test imitates a busy write-ahead log by using the CPU and issuing syncs. An idle test would miss the stalls caused by a CPU quota, because a virtual machine or container is throttled only while it is busy.
+ * Tests whether the machine stalls under load. The test imitates a busy write-ahead log by using
+ * the CPU and issuing syncs. An idle test would miss the stalls caused by a CPU quota, because a
+ * virtual machine or container is throttled only while it is busy.
  */
 final class StallTrial {
   /** A large machine may have other work, which the trial must leave room for. */

@@ -17,7 +17,9 @@ import java.util.stream.Stream;
  * sync was in progress. Time spent waiting for the disk during a segment switch counts as part of
  * the switch.
  *
- * <p>If no such cause accounts for half of the latency, two more causes are considered: the load generator sent the commit late, or the commit was queued behind other records. If neither explains the delay, the cause is reported as unknown.
+ * <p>If no such cause accounts for half of the latency, two more causes are considered: the load
+ * generator sent the commit late, or the commit was queued behind other records. If neither
+ * explains the delay, the cause is reported as unknown.
  */
 final class Attribution {
   /** A commit that spans many more calls than this waited for the records in front of it. */

@@ -6,7 +6,8 @@ import java.util.Map;
 
 /**
  * Detects process pauses by sleeping repeatedly and measuring how late each wake-up is (G. Tene,
- * jHiccup). Garbage collection and scheduler counters identify the cause. The meter runs on one CPU at a time, so it may miss a pause that affects only other CPUs. Not thread-safe.
+ * jHiccup). Garbage collection and scheduler counters identify the cause. The meter runs on one CPU
+ * at a time, so it may miss a pause that affects only other CPUs. Not thread-safe.
  */
 final class PauseMeter {
   /** Shorter delays are normal scheduling. */

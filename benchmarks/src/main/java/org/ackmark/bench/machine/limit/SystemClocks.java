@@ -11,7 +11,10 @@ import java.util.function.LongSupplier;
 import org.ackmark.bench.machine.LostCpu;
 
 /**
- * Provides the readings that {@link PauseMeter} needs to detect and explain process pauses. These are the current time and the time lost to garbage collection, waiting for a CPU and CPU throttling. The meter's frequent readings allocate no memory, so they trigger no garbage collections themselves. Only the thread that created an instance may use it.
+ * Provides the readings that {@link PauseMeter} needs to detect and explain process pauses. These
+ * are the current time and the time lost to garbage collection, waiting for a CPU and CPU
+ * throttling. The meter's frequent readings allocate no memory, so they trigger no garbage
+ * collections themselves. Only the thread that created an instance may use it.
  */
 final class SystemClocks implements PauseMeter.Clocks, AutoCloseable {
   /** Time on a CPU, time in the run queue, slices: Documentation/scheduler/sched-stats.rst. */

@@ -10,7 +10,8 @@ import org.ackmark.wal.io.LogFile;
 /**
  * Measures a disk's raw write-and-sync latency, called the device floor F(b): the mean time to
  * write b bytes and sync them. The writes cyclically overwrite a file that was zero-filled and
- * synced in advance. The measurement is split into short periods (slices), so that it can alternate with a log benchmark.
+ * synced in advance. The measurement is split into short periods (slices), so that it can alternate
+ * with a log benchmark.
  *
  * <p>Every write of a slice is durable when the slice ends (on a device that honours flush). Calls
  * block while they write. Not thread-safe.

@@ -13,9 +13,13 @@ import org.ackmark.bench.machine.TimerSlack;
 import org.ackmark.wal.io.Joining;
 
 /**
- * Runs the concurrent write streams of a simulated database workload ({@link MixedProbe}) for one measurement period. Not thread-safe; single use.
+ * Runs the concurrent write streams of a simulated database workload ({@link MixedProbe}) for one
+ * measurement period. Not thread-safe; single use.
  *
- * <p>Each batch of writes has a scheduled time. In paced mode, a thread waits until that time before it writes the batch. In unpaced mode, each thread writes one second of its schedule as fast as possible, and then waits for the other threads. This wait preserves the ratio between the streams' write rates.
+ * <p>Each batch of writes has a scheduled time. In paced mode, a thread waits until that time
+ * before it writes the batch. In unpaced mode, each thread writes one second of its schedule as
+ * fast as possible, and then waits for the other threads. This wait preserves the ratio between the
+ * streams' write rates.
  */
 final class MixedSlice {
   private static final double SECOND_NS = 1e9;

@@ -12,7 +12,9 @@ import org.ackmark.wal.io.LogFile;
  * Generates the data that the disk probe writes. The data is incompressible and every 4 KiB block
  * is unique, so neither compression nor deduplication can reduce the I/O. Not thread-safe.
  *
- * <p>Writes cycle through a private buffer filled from {@link RandomBytes}. To make the blocks unique, a few bytes of each block are changed before each write. The buffer is not refilled, because the time to do so would inflate the measured disk latency.
+ * <p>Writes cycle through a private buffer filled from {@link RandomBytes}. To make the blocks
+ * unique, a few bytes of each block are changed before each write. The buffer is not refilled,
+ * because the time to do so would inflate the measured disk latency.
  */
 final class Payload {
   /** Twice what btrfs, and by default ZFS, compress at a time. */

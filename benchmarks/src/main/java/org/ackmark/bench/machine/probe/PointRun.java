@@ -12,7 +12,8 @@ import org.ackmark.wal.io.InvalidArgumentException;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * Measures one disk probe configuration (I/O method, write size and queue depth). The configuration is measured in several short periods, whose results are combined. Not thread-safe.
+ * Measures one disk probe configuration (I/O method, write size and queue depth). The configuration
+ * is measured in several short periods, whose results are combined. Not thread-safe.
  */
 final class PointRun {
   private final Setting setting;

@@ -12,8 +12,9 @@ import org.ackmark.wal.io.LogFile;
 
 /**
  * Manages the disk probe's test files. Overwrite tests share one zero-filled file. Tests that
- * append or write to preallocated space get a new file for each measurement period. No file is deleted
- * until the probe ends, because deletion causes disk I/O that would disturb the measurement.
+ * append or write to preallocated space get a new file for each measurement period. No file is
+ * deleted until the probe ends, because deletion causes disk I/O that would disturb the
+ * measurement.
  */
 final class ProbeFiles implements AutoCloseable {
   private static final String PREFIX = "probe-";

@@ -5,8 +5,9 @@ import java.util.List;
 import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
 
 /**
- * Specifies which configurations the disk probe measures, and for how long. The probe runs in rounds, and each round measures every configuration for a short period (a slice). Every second round runs in reverse order, so that a gradual change in
- * disk speed favours no I/O method.
+ * Specifies which configurations the disk probe measures, and for how long. The probe runs in
+ * rounds, and each round measures every configuration for a short period (a slice). Every second
+ * round runs in reverse order, so that a gradual change in disk speed favours no I/O method.
  *
  * @param fileBytes length of the zero-filled file that is overwritten cyclically
  * @param sliceBytes number of bytes after which a slice ends early
@@ -32,7 +33,8 @@ public record ProbePlan(
     for (Setting setting : settings) {
       if (setting.sizeBytes() > Math.min(fileBytes, sliceBytes)) {
         throw new IllegalArgumentException(
-            "the write size must not exceed fileBytes or sliceBytes: sizeBytes=" + setting.sizeBytes());
+            "the write size must not exceed fileBytes or sliceBytes: sizeBytes="
+                + setting.sizeBytes());
       }
     }
   }

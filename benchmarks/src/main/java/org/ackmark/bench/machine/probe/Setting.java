@@ -11,7 +11,10 @@ public record Setting(ProbeMethod method, int sizeBytes, int queueDepth) {
   public Setting {
     if (sizeBytes < 1 || queueDepth < 1) {
       throw new IllegalArgumentException(
-          "write size and queue depth must be at least 1: sizeBytes=" + sizeBytes + " queueDepth=" + queueDepth);
+          "write size and queue depth must be at least 1: sizeBytes="
+              + sizeBytes
+              + " queueDepth="
+              + queueDepth);
     }
   }
 }

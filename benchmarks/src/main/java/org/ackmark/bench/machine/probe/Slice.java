@@ -1,8 +1,8 @@
 package org.ackmark.bench.machine.probe;
 
 /**
- * The result of one short measurement period of the disk probe: the number of completed writes and the elapsed time. The
- * writes may be sequential or concurrent.
+ * The result of one short measurement period of the disk probe: the number of completed writes and
+ * the elapsed time. The writes may be sequential or concurrent.
  */
 public record Slice(long operations, long elapsedNs) {
 

@@ -9,7 +9,9 @@ import org.ackmark.wal.io.InvalidArgumentException;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * Performs the writes and syncs for one thread of a {@link WriteStream}. When the file is full, the writer opens a new file or, in overwrite mode, returns to the start of the same file. Not thread-safe.
+ * Performs the writes and syncs for one thread of a {@link WriteStream}. When the file is full, the
+ * writer opens a new file or, in overwrite mode, returns to the start of the same file. Not
+ * thread-safe.
  */
 final class StreamWriter implements Closeable {
   private static final int MAX_WRITE_BYTES = 16 << 20;

@@ -12,8 +12,10 @@ import org.ackmark.wal.io.PosixDisk;
 
 /**
  * Runs the disk probe repeatedly for a given duration, with no limit on bytes written, and records
- * the results as a time series. Repeating the probe needs no additional disk space. The time series has at most {@value #MAX_INTERVALS} entries of a few kB each. The caller is blocked while the probe runs.
- * The test files are deleted afterwards, even if the probe fails. Not thread-safe; single use.
+ * the results as a time series. Repeating the probe needs no additional disk space. The time series
+ * has at most {@value #MAX_INTERVALS} entries of a few kB each. The caller is blocked while the
+ * probe runs. The test files are deleted afterwards, even if the probe fails. Not thread-safe;
+ * single use.
  */
 final class SustainedProbe {
   /** One for each minute of a day. */

@@ -4,7 +4,8 @@ import java.util.Set;
 
 /**
  * A traced system call on a file, with the file descriptor resolved to a path. The written data is
- * never included. When a crash test saves a disk image, the calls are saved with it as JSON. Immutable.
+ * never included. When a crash test saves a disk image, the calls are saved with it as JSON.
+ * Immutable.
  *
  * @param name name of the system call, such as {@code pwrite64}
  * @param path the file's path at the time of the call, or its last path if the file had been

@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Converts paths to and from their form in kernel trace events. In an event, each byte of a path appears as one Latin-1 character, and a truncated path ends with three dots. The kernel replaces control characters with dots. Some bytes of multi-byte UTF-8 characters are control characters in Latin-1, so they also become dots.
+ * Converts paths to and from their form in kernel trace events. In an event, each byte of a path
+ * appears as one Latin-1 character, and a truncated path ends with three dots. The kernel replaces
+ * control characters with dots. Some bytes of multi-byte UTF-8 characters are control characters in
+ * Latin-1, so they also become dots.
  */
 final class KernelPaths {
   /** The longest path that the kernel copies whole. */

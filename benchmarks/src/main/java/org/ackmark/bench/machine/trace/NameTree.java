@@ -8,7 +8,10 @@ import java.util.Set;
 import org.ackmark.bench.machine.trace.Name.Place;
 
 /**
- * An in-memory directory tree of the paths that traced programs have used. Paths in trace events are resolved against this tree, because the real file system may have changed by the time an event is read. An optional {@link Examiner} looks up a name in the real file system, but only when the name first appears. Not thread-safe.
+ * An in-memory directory tree of the paths that traced programs have used. Paths in trace events
+ * are resolved against this tree, because the real file system may have changed by the time an
+ * event is read. An optional {@link Examiner} looks up a name in the real file system, but only
+ * when the name first appears. Not thread-safe.
  */
 final class NameTree {
   /** The number of names that take about 50 MiB. */

@@ -17,8 +17,10 @@ import java.util.stream.Stream;
  * file descriptor in {@code /proc}. Events contain no paths before Linux 6.19, and later kernels
  * truncate long paths.
  *
- * <p>The lookup returns the wrong path if the program has already closed and reused the descriptor. Only later events reveal such reuse, so each batch of events is held back until the next batch has been read. The path of a file that was open only briefly stays unknown, but a wrong path is never reported. Not
- * thread-safe.
+ * <p>The lookup returns the wrong path if the program has already closed and reused the descriptor.
+ * Only later events reveal such reuse, so each batch of events is held back until the next batch
+ * has been read. The path of a file that was open only briefly stays unknown, but a wrong path is
+ * never reported. Not thread-safe.
  */
 final class OpenedPaths {
   private static final Set<String> OPENS = Set.of("open", "openat", "openat2", "creat");

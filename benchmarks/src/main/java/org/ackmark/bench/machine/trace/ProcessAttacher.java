@@ -11,7 +11,9 @@ import org.ackmark.bench.machine.trace.RunningProcess.Target;
 
 /**
  * Registers an already running process with a {@link CallResolver}, by reading its open files and
- * memory mappings from {@code /proc}. The resolver may later receive trace events that are older than this snapshot of {@code /proc}. Replaying them is harmless, because they only repeat changes that the snapshot already contains.
+ * memory mappings from {@code /proc}. The resolver may later receive trace events that are older
+ * than this snapshot of {@code /proc}. Replaying them is harmless, because they only repeat changes
+ * that the snapshot already contains.
  *
  * @param listener receives the process's deleted files, writable mappings and asynchronous I/O
  *     queues

@@ -3,7 +3,8 @@ package org.ackmark.bench.machine.trace;
 import java.util.List;
 
 /**
- * The system calls traced in one directory tree, or the reason why tracing was unavailable. When a crash test saves a disk image, the calls are saved with it as JSON. Immutable.
+ * The system calls traced in one directory tree, or the reason why tracing was unavailable. When a
+ * crash test saves a disk image, the calls are saved with it as JSON. Immutable.
  *
  * @param list the calls in the order in which they returned, including failed writes and syncs.
  *     Paths are relative to the traced directory, which itself appears as {@code .}. If a rename or

@@ -17,7 +17,9 @@ import org.ackmark.wal.WalCounters;
 /**
  * The options that all replicas of one Apache Ratis group must share. Immutable.
  *
- * <p>Two settings are fixed. First, the replicas always use gRPC over loopback, because Ratis has no in-process transport. Second, Ratis does not write its commit index to the log, because the extra log entries would cost syncs without making writes safer.
+ * <p>Two settings are fixed. First, the replicas always use gRPC over loopback, because Ratis has
+ * no in-process transport. Second, Ratis does not write its commit index to the log, because the
+ * extra log entries would cost syncs without making writes safer.
  *
  * @param addresses the addresses of all replicas as host:port, ordered by replica number
  */

@@ -9,9 +9,11 @@ import java.net.ServerSocket;
 import java.net.Socket;
 
 /**
- * Reserves a local TCP port for a replica node, even while the node is down. This class binds a socket to the port without listening, so that the operating system does not assign the port to another program. On Linux,
- * the node can still listen on the port with {@code SO_REUSEADDR}. On other operating systems, this
- * class chooses a free port but does not reserve it. Connections are refused while no node listens.
+ * Reserves a local TCP port for a replica node, even while the node is down. This class binds a
+ * socket to the port without listening, so that the operating system does not assign the port to
+ * another program. On Linux, the node can still listen on the port with {@code SO_REUSEADDR}. On
+ * other operating systems, this class chooses a free port but does not reserve it. Connections are
+ * refused while no node listens.
  */
 public final class ReservedPort implements Closeable {
   private static final InetAddress HERE = InetAddress.ofLiteral("127.0.0.1");

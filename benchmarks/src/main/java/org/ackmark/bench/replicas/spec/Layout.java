@@ -11,7 +11,8 @@ import org.ackmark.results.Zoning;
 
 /**
  * The placement of replicas in availability zones for one measurement, including the leader's zone
- * and any failed zone. A layout is passed to a child JVM on the command line, which can corrupt some zone names. The layout therefore identifies zones by index. Immutable.
+ * and any failed zone. A layout is passed to a child JVM on the command line, which can corrupt
+ * some zone names. The layout therefore identifies zones by index. Immutable.
  *
  * @param zones the names of the zones
  * @param seats the location of each replica, ordered by replica number, starting with the leader

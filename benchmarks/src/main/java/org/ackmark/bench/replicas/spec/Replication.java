@@ -18,8 +18,8 @@ import org.ackmark.wal.Variant;
 
 /**
  * The replication settings of a measured log or store: protocol, quorum, placement, network
- * conditions and injected fault. The type of log that each replica uses (the log variant) also affects the results, but is specified separately.
- * Immutable.
+ * conditions and injected fault. The type of log that each replica uses (the log variant) also
+ * affects the results, but is specified separately. Immutable.
  *
  * @param quorum the replica count N, the read quorum R, the write quorum W, and whether a replica
  *     acknowledges a write once it is received, written or synced
@@ -62,7 +62,9 @@ public record Replication(
     }
     if (link.bandwidthBytesPerSecond() > 0 && placement != Placement.NAMESPACES) {
       throw new IllegalArgumentException(
-          "a bandwidth limit, which requires placement 'namespaces', not '" + placement.label() + "'");
+          "a bandwidth limit, which requires placement 'namespaces', not '"
+              + placement.label()
+              + "'");
     }
     boolean own = placement == Placement.PROCESSES || placement == Placement.NAMESPACES;
     if (fault != Fault.NONE && !(own && quorum.n() > 1)) {
@@ -114,7 +116,8 @@ public record Replication(
     }
     if (link.emulated() || fault != Fault.NONE) {
       throw new IllegalArgumentException(
-          "network delay, message loss or an injected fault, which protocol 'etcd' does not support");
+          "network delay, message loss or an injected fault, which protocol 'etcd' does not"
+              + " support");
     }
   }
 
@@ -162,7 +165,8 @@ public record Replication(
     }
     if (link.delayNs() > 0 || link.bandwidthBytesPerSecond() > 0 || fault != Fault.NONE) {
       throw new IllegalArgumentException(
-          "zones together with a delay, bandwidth or fault setting: remove that setting, because zones define their own network links and failures");
+          "zones together with a delay, bandwidth or fault setting: remove that setting, because"
+              + " zones define their own network links and failures");
     }
     boolean emulated = link.layout().emulated();
     if (placement == Placement.ONE_PROCESS || emulated == (placement == Placement.HOSTS)) {
@@ -260,7 +264,8 @@ public record Replication(
       throw new IllegalArgumentException(
           "is "
               + label
-              + ", must be like log-3-2-2-synced (PROTOCOL-N-R-W-LEVEL); you can append a placement (log-3-2-2-synced-processes) or a Ratis sync mode (ratis-3-2-2-synced-forced)");
+              + ", must be like log-3-2-2-synced (PROTOCOL-N-R-W-LEVEL); you can append a placement"
+              + " (log-3-2-2-synced-processes) or a Ratis sync mode (ratis-3-2-2-synced-forced)");
     }
     Protocol protocol = constant(Protocol.values(), matcher.group(1));
     Level level = constant(Level.values(), matcher.group(5));

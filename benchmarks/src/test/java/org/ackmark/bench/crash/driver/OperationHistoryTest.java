@@ -125,7 +125,8 @@ class OperationHistoryTest {
     StateVerdict emptied = history.judge(content(), START_NS + 9, process);
     assertEquals(ContentFault.HOLE, emptied.found().fault());
     assertEquals(
-        "key host is missing: it held db before the run, and no operation touched it; 1 more key is missing",
+        "key host is missing: it held db before the run, and no operation touched it; 1 more key is"
+            + " missing",
         emptied.text());
     assertEquals(
         "key a is missing: it held 0 before the run, and no operation deleted it",

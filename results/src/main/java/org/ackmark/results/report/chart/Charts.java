@@ -53,7 +53,7 @@ public final class Charts {
   private static <P> boolean canLead(Chart<P> chart, RunView run) {
     List<P> panels = chart.shown(chart.panels(run));
     // A comparison leads even without a drawing, because its heading is the verdict.
- return !panels.isEmpty() && (chart instanceof ForestChart || chart.drawable(panels));
+    return !panels.isEmpty() && (chart instanceof ForestChart || chart.drawable(panels));
   }
 
   /** Returns the series names of the runs, so that each series looks the same in every chart. */

@@ -18,7 +18,8 @@ import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.text.Columns;
 
 /**
- * Plots the throughput and measured data loss of each quorum configuration. Configurations that tolerate the same failures are grouped together.
+ * Plots the throughput and measured data loss of each quorum configuration. Configurations that
+ * tolerate the same failures are grouped together.
  */
 final class SurvivalChart extends Chart<SurvivalChart.Panel> {
   private static final double INSET = 16;
@@ -63,7 +64,13 @@ final class SurvivalChart extends Chart<SurvivalChart.Panel> {
     super(
         "survival",
         "Throughput and fault tolerance",
-        "Higher rows tolerate more failures, and further right is faster. Each line spans the slowest to the fastest measurement; where lines overlap, the difference may be noise. Surviving a machine failure means that no acknowledged write is lost and writes continue. If the leader fails, writes wait until you start another leader. 'Lost' gives two numbers from simulations: the most records lost when one replica lost power, and the most lost when all replicas did. Hollow markers are unreliable measurements.");
+        "Higher rows tolerate more failures, and further right is faster. Each line spans the"
+            + " slowest to the fastest measurement; where lines overlap, the difference may be"
+            + " noise. Surviving a machine failure means that no acknowledged write is lost and"
+            + " writes continue. If the leader fails, writes wait until you start another leader."
+            + " 'Lost' gives two numbers from simulations: the most records lost when one replica"
+            + " lost power, and the most lost when all replicas did. Hollow markers are unreliable"
+            + " measurements.");
   }
 
   @Override

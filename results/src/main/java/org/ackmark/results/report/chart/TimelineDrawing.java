@@ -20,11 +20,14 @@ import org.ackmark.results.report.svg.SvgPath;
 
 /**
  * Draws a timeline of the I/O events before a crash, with one row per file. Events are evenly
- * spaced rather than drawn to scale. Data loss depends on the order of the events, and on a true time axis, events that are microseconds apart would overlap. Immutable.
+ * spaced rather than drawn to scale. Data loss depends on the order of the events, and on a true
+ * time axis, events that are microseconds apart would overlap. Immutable.
  */
 public final class TimelineDrawing {
   public static final String READING =
-      "Each row is one file. Bars are writes, diamonds are directory entry changes, green bars are syncs and dots are acknowledgements. Orange events were lost in the crash. Events are evenly spaced, not to scale.";
+      "Each row is one file. Bars are writes, diamonds are directory entry changes, green bars are"
+          + " syncs and dots are acknowledgements. Orange events were lost in the crash. Events are"
+          + " evenly spaced, not to scale.";
 
   private static final double LANE = 52;
   private static final double HEAD = 20;

@@ -19,7 +19,8 @@ import org.ackmark.results.tune.TunedSetting;
 import org.ackmark.results.tune.TunedSetting.Place;
 
 /**
- * Plots the log settings that {@code ackmark tune} tested. The axes are p99 response time and the data that a crash could lose. An outline marks the region that meets the user's requirement.
+ * Plots the log settings that {@code ackmark tune} tested. The axes are p99 response time and the
+ * data that a crash could lose. An outline marks the region that meets the user's requirement.
  */
 final class TuneChart extends Chart<TuneResult> {
   private static final double INSET = 16;
@@ -32,7 +33,10 @@ final class TuneChart extends Chart<TuneResult> {
     super(
         "tune",
         "Response time and possible data loss",
-        "Settings further left are faster, and settings higher up can lose less data. Settings above and to the left of the line meet the requirement. Bars show the 90 % confidence interval of the p99. Hollow markers were measured only in short trials.");
+        "Settings further left are faster, and settings higher up can lose less data. Settings"
+            + " above and to the left of the line meet the requirement. Bars show the 90 %"
+            + " confidence interval of the p99. Hollow markers were measured only in short"
+            + " trials.");
   }
 
   @Override

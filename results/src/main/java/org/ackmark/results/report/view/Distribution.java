@@ -9,7 +9,8 @@ import org.ackmark.results.latency.Quantile;
 
 /**
  * The latency distribution of one benchmark configuration, as a list of quantiles. The list starts
- * at the median and extends into the tail. A quantile is included only if at least {@link Quantile#MIN_EXCEEDANCES} samples lie above it. Immutable.
+ * at the median and extends into the tail. A quantile is included only if at least {@link
+ * Quantile#MIN_EXCEEDANCES} samples lie above it. Immutable.
  *
  * @param steps the quantiles, from the lowest latency to the highest
  */

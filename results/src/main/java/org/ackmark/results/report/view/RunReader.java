@@ -100,7 +100,9 @@ public final class RunReader {
     if (costs.isEmpty()) {
       throw new ResultsException(
           directory.path(),
-          "contains crash test results but no performance measurements. Use 'ackmark run', whose report includes earlier crash test results, or add --cost when you crash-test a driver");
+          "contains crash test results but no performance measurements. Use 'ackmark run', whose"
+              + " report includes earlier crash test results, or add --cost when you crash-test a"
+              + " driver");
     }
     return new RunDirectory.Observations(costs, false);
   }
