@@ -33,8 +33,7 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Parses the YAML list of settings that {@code ackmark systems} measures. If an entry does not
- * specify its allowed data loss, the value comes from {@code systems.yaml}.
+ * Parses {@code settings.yaml}, which lists the database configurations that {@code ackmark systems} measures. A configuration may omit its documented data loss, which is then looked up in the catalogue of systems, {@code systems.yaml}.
  */
 final class SettingList {
   private static final String NOUN = "settings file";

@@ -26,7 +26,7 @@ record StallNotes(VerifiedSetting setting) {
     List<LoadTestResult> leftOut = misses(setting.leftOut());
     if (!leftOut.isEmpty()) {
       notes.add(
-          "The setting missed the objective in %s under unusual disk or CPU conditions: %s."
+          "The setting missed the objective in %s under unusual disk or CPU conditions: %s. Such tests can make the verdict inconclusive, but can't fail the setting."
               .formatted(Quantities.count(leftOut.size(), "load test"), worst(leftOut)));
     }
     if (!setting.sharedStalls().isEmpty()) {
@@ -42,8 +42,7 @@ record StallNotes(VerifiedSetting setting) {
     return interference()
         .or(() ->
             Optional.of(
-                    "A stall has already occurred, so more load tests could not confirm the"
-                        + " objective. Try again when the machine is idle.")
+                    "A stall has already occurred, so more load tests could not confirm the objective. Try again when the machine is idle.")
                 .filter(_ -> setting.isBroken()))
         .map(why -> why + " " + confirmed());
   }
