@@ -37,7 +37,7 @@ public final class ComparisonOptions {
 
   @Option(
       names = "--arm",
-      description = "The build (arm) to compare with the base build (default: every candidate).")
+      description = "The build to compare with the base build (default: every candidate).")
   String arm;
 
   @Option(

@@ -44,7 +44,7 @@ record Comparisons(String margin, Path calibration) {
     if (chosen.isEmpty()) {
       List<String> names = arms.stream().map(Arm::name).toList();
       throw new UsageException(
-          "run %s has no build (arm) '%s', only %s"
+          "run %s has no build '%s', only %s"
               .formatted(run.run().id(), arm, String.join(", ", names)));
     }
     return PairedComparison.of(run, chosen, margins(run));

@@ -74,9 +74,7 @@ final class ExportCommand extends AckmarkCommand {
           "Write to this file or directory (default: standard output; gha needs a directory).")
   private Path out;
 
-  @Option(
-      names = "--arm",
-      description = "Export this build (arm) of a run that compared several builds.")
+  @Option(names = "--arm", description = "Export this build of a run that compared several builds.")
   private String arm;
 
   @Option(
@@ -157,7 +155,7 @@ final class ExportCommand extends AckmarkCommand {
     }
     if (!arms.contains(arm)) {
       throw new UsageException(
-          "--arm: " + run + " has no build (arm) '" + arm + "'; " + NearestName.hint(arm, arms));
+          "--arm: " + run + " has no build '" + arm + "'; " + NearestName.hint(arm, arms));
     }
     return arm;
   }

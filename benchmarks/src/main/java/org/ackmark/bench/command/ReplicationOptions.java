@@ -29,7 +29,8 @@ public final class ReplicationOptions {
       paramLabel = "N/R/W",
       split = ",",
       description =
-          "Replicate the logs and stores: N replicas with read quorum R and write quorum W, such as 3/2/2; repeatable.")
+          "Replicate the logs and stores: N replicas with read quorum R and write quorum W, such as"
+              + " 3/2/2; repeatable.")
   private List<String> quorums = new ArrayList<>();
 
   @Option(
@@ -37,14 +38,16 @@ public final class ReplicationOptions {
       paramLabel = "LEVEL",
       split = ",",
       description =
-          "Durability level at which a replica acknowledges a write (received, written or synced); repeatable.")
+          "Durability level at which a replica acknowledges a write (received, written or synced);"
+              + " repeatable.")
   private List<String> levels = new ArrayList<>();
 
   @Option(
       names = "--protocol",
       split = ",",
       description =
-          "Replication protocol: log or, for key-value stores, also abd, lww, ratis or etcd; repeatable.")
+          "Replication protocol: log or, for key-value stores, also abd, lww, ratis or etcd;"
+              + " repeatable.")
   private List<String> protocols = new ArrayList<>();
 
   @Mixin private EngineOption engine;
@@ -55,21 +58,25 @@ public final class ReplicationOptions {
       names = "--failures",
       paramLabel = "WHICH",
       description =
-          "Outages to measure: zone or none. 'zone' adds measurements during the worst single-zone outage (default: zone in the profile quorum-zones, else none).")
+          "Outages to measure: zone or none. 'zone' adds measurements during the worst single-zone"
+              + " outage (default: zone in the profile quorum-zones, else none).")
   private String failures;
 
   @Option(
       names = "--sync",
       split = ",",
       description =
-          "When Apache Ratis syncs its log: forced, async-flush, unsafe-flush or in-memory; repeatable.")
+          "When Apache Ratis syncs its log: forced, async-flush, unsafe-flush or in-memory;"
+              + " repeatable.")
   private List<String> syncs = new ArrayList<>();
 
   @Option(
       names = "--reads",
       split = ",",
       description =
-          "How Apache Ratis reads: linearizable (the leader first confirms with a majority) or default (no confirmation); repeatable. Applies to the store-get and store-mix benchmarks.")
+          "How Apache Ratis reads: linearizable (the leader first confirms with a majority) or"
+              + " default (no confirmation); repeatable. Applies to the store-get and store-mix"
+              + " benchmarks.")
   private List<String> reads = new ArrayList<>();
 
   @Option(
@@ -77,7 +84,9 @@ public final class ReplicationOptions {
       paramLabel = "WHEN",
       split = ",",
       description =
-          "How soon an abd or lww read queries replicas beyond its read quorum: immediately (off), after a delay such as 2ms, or after a percentile of recent response times such as p95; repeatable (see profile quorum-hedging).")
+          "How soon an abd or lww read queries replicas beyond its read quorum: immediately (off),"
+              + " after a delay such as 2ms, or after a percentile of recent response times such as"
+              + " p95; repeatable (see profile quorum-hedging).")
   private List<String> hedgings = new ArrayList<>();
 
   @Option(
@@ -90,7 +99,8 @@ public final class ReplicationOptions {
       names = "--fault",
       split = ",",
       description =
-          "State of the last replica during the measurement: slow, down or back (restarted); repeatable.")
+          "State of the last replica during the measurement: slow, down or back (restarted);"
+              + " repeatable.")
   private List<String> faults = new ArrayList<>();
 
   /**

@@ -9,8 +9,8 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 
 /**
- * One step of an {@code ackmark crash} run: a crash test method ({@link Lab}) and the logs or
- * programs to which the method is applied.
+ * One step of an {@code ackmark crash} run: one crash-testing technique ({@link Lab}) and the logs
+ * or programs to test with it.
  *
  * @param classes the kinds of crash for which each log or program gets a row in the results; may be
  *     empty

@@ -33,7 +33,9 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Parses {@code settings.yaml}, which lists the database configurations that {@code ackmark systems} measures. A configuration may omit its documented data loss, which is then looked up in the catalogue of systems, {@code systems.yaml}.
+ * Parses {@code settings.yaml}, which lists the database configurations that {@code ackmark
+ * systems} measures. A configuration may omit its documented data loss, which is then looked up in
+ * the catalogue of systems, {@code systems.yaml}.
  */
 final class SettingList {
   private static final String NOUN = "settings file";

@@ -42,7 +42,8 @@ record StallNotes(VerifiedSetting setting) {
     return interference()
         .or(() ->
             Optional.of(
-                    "A stall has already occurred, so more load tests could not confirm the objective. Try again when the machine is idle.")
+                    "A stall has already occurred, so more load tests could not confirm the"
+                        + " objective. Try again when the machine is idle.")
                 .filter(_ -> setting.isBroken()))
         .map(why -> why + " " + confirmed());
   }

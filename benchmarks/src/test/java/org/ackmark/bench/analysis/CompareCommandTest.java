@@ -168,7 +168,7 @@ class CompareCommandTest {
     Path empty = Files.createDirectory(folder.resolve("empty"));
     assertFault("no run", "compare", empty.toString(), run.toString());
     assertFault("no such directory", "compare", folder.resolve("x").toString(), run.toString());
-    assertFault("no build (arm) 'candidat'", "compare", run.toString(), "--arm", "candidat");
+    assertFault("no build 'candidat'", "compare", run.toString(), "--arm", "candidat");
     assertFault("not a percentage", "compare", run.toString(), "--margin", "five");
     assertFault("measured only one build", "compare", single("s", Duration.ZERO, 1e5).toString());
     assertFault("environment", "compare", "--across", "disk", run.toString(), run.toString());

@@ -14,7 +14,8 @@ import org.ackmark.results.crash.ReplicaLoss.Fate;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * The results of simulated power failures for the replicated logs of a benchmark run. The results are stored in {@value #FILE}. The file is written only if the simulation passed its control test,
+ * The results of simulated power failures for the replicated logs of a benchmark run. The results
+ * are stored in {@value #FILE}. The file is written only if the simulation passed its control test,
  * whose correct result is known in advance. Immutable.
  *
  * @param rows one row for each combination of log, failed replicas, and whether those replicas

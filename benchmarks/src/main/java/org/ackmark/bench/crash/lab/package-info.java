@@ -1,7 +1,7 @@
 /**
- * Classes shared by all crash test methods ("labs"). A lab writes a generated sequence of records
- * (the script) to a log and crashes the log. The lab then compares the recovered log with the
- * written and the acknowledged records.
+ * Classes shared by all crash-testing techniques ("labs"). A lab writes a generated sequence of
+ * records (the script) to a log and crashes the log. The lab then compares the recovered log with
+ * the written and the acknowledged records.
  *
  * <pre>
  * RecordScript ── records ──▶ ScriptedLog (a built-in variant, or a third-party log) ── acks ──┐

@@ -114,7 +114,7 @@ final class BackgroundSyncer implements AutoCloseable {
       ended.join();
     } catch (CompletionException e) {
       throw new IOException(
-          "the background process on the test file system could not sync its file: "
+          "Ackmark's background writer could not sync a file on the test disk: "
               + e.getCause().getMessage(),
           e);
     }

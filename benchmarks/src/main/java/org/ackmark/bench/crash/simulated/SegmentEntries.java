@@ -24,8 +24,8 @@ import org.ackmark.wal.segment.Recovery;
  * recovery.
  *
  * <p>Each entry in a segment stores the log's durable LSN at the time of writing. Recovery assumes
- * that all records up to that LSN are on disk. The scan also returns the highest durable LSN that it finds, so that the
- * test can verify this assumption. Immutable.
+ * that all records up to that LSN are on disk. The scan also returns the highest durable LSN that
+ * it finds, so that the test can verify this assumption. Immutable.
  */
 final class SegmentEntries {
   private final Set<Long> records = new HashSet<>();

@@ -116,7 +116,8 @@ public record Replication(
     }
     if (link.emulated() || fault != Fault.NONE) {
       throw new IllegalArgumentException(
-          "network delay, message loss or an injected fault, which protocol 'etcd' does not support");
+          "network delay, message loss or an injected fault, which protocol 'etcd' does not"
+              + " support");
     }
   }
 
@@ -164,7 +165,8 @@ public record Replication(
     }
     if (link.delayNs() > 0 || link.bandwidthBytesPerSecond() > 0 || fault != Fault.NONE) {
       throw new IllegalArgumentException(
-          "zones together with a delay, bandwidth or fault setting: remove that setting, because zones define their own network links and failures");
+          "zones together with a delay, bandwidth or fault setting: remove that setting, because"
+              + " zones define their own network links and failures");
     }
     boolean emulated = link.layout().emulated();
     if (placement == Placement.ONE_PROCESS || emulated == (placement == Placement.HOSTS)) {
@@ -262,7 +264,8 @@ public record Replication(
       throw new IllegalArgumentException(
           "is "
               + label
-              + ", must be like log-3-2-2-synced (PROTOCOL-N-R-W-LEVEL); you can append a placement (log-3-2-2-synced-processes) or a Ratis sync mode (ratis-3-2-2-synced-forced)");
+              + ", must be like log-3-2-2-synced (PROTOCOL-N-R-W-LEVEL); you can append a placement"
+              + " (log-3-2-2-synced-processes) or a Ratis sync mode (ratis-3-2-2-synced-forced)");
     }
     Protocol protocol = constant(Protocol.values(), matcher.group(1));
     Level level = constant(Level.values(), matcher.group(5));
