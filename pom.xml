@@ -390,6 +390,11 @@
           <configuration>
             <argLine>${ackmark.test-jvm}</argLine>
             <groups>${ackmark.unit-tests}</groups>
+            <!-- With a broken log, many tests would each wait until their timeout. -->
+            <skipAfterFailureCount>10</skipAfterFailureCount>
+            <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>5m</junit.jupiter.execution.timeout.default>
+            </systemPropertyVariables>
             <forkCount>2</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <excludedEnvironmentVariables>${ackmark.hidden-from-tests}</excludedEnvironmentVariables>
