@@ -347,6 +347,10 @@
             <runOrder>reversealphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
             <excludedEnvironmentVariables>${ackmark.hidden-from-tests}</excludedEnvironmentVariables>
+            <!-- Without a UTF-8 locale the program prints only ASCII. -->
+            <environmentVariables>
+              <LC_ALL>C.UTF-8</LC_ALL>
+            </environmentVariables>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <!-- Not the jar: its manifest would put every library on the class path a second time. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
@@ -398,6 +402,10 @@
             <forkCount>2</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <excludedEnvironmentVariables>${ackmark.hidden-from-tests}</excludedEnvironmentVariables>
+            <!-- Without a UTF-8 locale the program prints only ASCII. -->
+            <environmentVariables>
+              <LC_ALL>C.UTF-8</LC_ALL>
+            </environmentVariables>
             <!-- A class that -Dtest names is in one module only. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           </configuration>
