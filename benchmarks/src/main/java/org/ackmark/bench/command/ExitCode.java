@@ -2,6 +2,7 @@ package org.ackmark.bench.command;
 
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.verdict.Verdict;
 
 public enum ExitCode {
   OK(0),
@@ -27,6 +28,15 @@ public enum ExitCode {
 
   public int code() {
     return code;
+  }
+
+  /** Returns the code of a verdict, given the code with which its command reports a failure. */
+  public static ExitCode of(Verdict verdict, ExitCode failed) {
+    return switch (verdict) {
+      case Verdict.Passed _ -> OK;
+      case Verdict.Failed _ -> failed;
+      case Verdict.NotJudged _ -> INCONCLUSIVE;
+    };
   }
 
   public static ExitCode of(RunStatus status) {

@@ -1,0 +1,26 @@
+package org.ackmark.results.verdict;
+
+import java.util.Optional;
+import org.ackmark.results.Checks;
+
+/**
+ * Evidence that is missing. Immutable.
+ *
+ * @param reason what could not be observed, as a clause without a full stop
+ * @param remedy what the user can do about it, as an imperative clause without a full stop
+ */
+public record Gap(String reason, String remedy) {
+  public Gap {
+    Checks.text("reason", reason);
+    Checks.text("remedy", remedy);
+  }
+
+  /** Returns a gap unless the evidence is present. */
+  public static Optional<Gap> unless(boolean present, String reason, String remedy) {
+    return present ? Optional.empty() : Optional.of(new Gap(reason, remedy));
+  }
+
+  public String text() {
+    return reason + "; " + remedy;
+  }
+}
