@@ -63,6 +63,7 @@ public class ArchitectureTest {
           "crash.driver.DriverProcess",
           "crash.killed.VictimProcess",
           "crash.power.BackgroundSyncer",
+          "machine.pause.CallGate",
           "measure.Worker",
           "replicas.etcd.EtcdMember",
           "replicas.node.NodeProcess",

@@ -11,6 +11,7 @@ import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.pause.CallGate;
 
 /**
  * Crash-tests the shell command given with {@code --run}. The command counts as a single operation,
@@ -68,7 +69,7 @@ record CommandProtocol(Driver driver) implements Protocol {
   public void rehearse(Driver.Copies copies) throws IOException, InterruptedException {
     copies.lend(directory -> {
       OperationHistory history = new OperationHistory(Map.of());
-      driver.run(directory, history, lengthBeforePowerCut(), () -> {});
+      driver.run(directory, history, lengthBeforePowerCut(), CallGate.OPEN, () -> {});
       if (history.acknowledged() > 0) { // otherwise the kill was a crash
         requirePassing("--check fails even when --run completes without a crash", directory, true);
       }

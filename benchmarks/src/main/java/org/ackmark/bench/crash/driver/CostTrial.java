@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Observation;
@@ -37,7 +38,8 @@ record CostTrial(Driver driver, Path folder, long timeNs) {
         new OperationHistory(driver.prepare(Files.createDirectories(folder)).held());
     MeasuredDirectory.of(folder).settle(List.of(folder));
     Instant startedAt = Instant.now();
-    driver.run(folder, history, new RunLength(Integer.MAX_VALUE, timeNs, timeNs), () -> {});
+    driver.run(
+        folder, history, new RunLength(Integer.MAX_VALUE, timeNs, timeNs), CallGate.OPEN, () -> {});
     Point point =
         new Point(
             "commit",

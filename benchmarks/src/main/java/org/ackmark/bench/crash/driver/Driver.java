@@ -9,6 +9,7 @@ import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
@@ -218,9 +219,10 @@ public record Driver(
    *
    * @throws UsageException if the driver fails or breaks the protocol
    */
-  public void runUntilPowerCut(Path directory, OperationHistory history, Runnable cutPower)
+  public void runUntilPowerCut(
+      Path directory, OperationHistory history, CallGate gate, Runnable cutPower)
       throws IOException, InterruptedException {
-    run(directory, history, protocol().lengthBeforePowerCut(), cutPower);
+    run(directory, history, protocol().lengthBeforePowerCut(), gate, cutPower);
   }
 
   /**
@@ -229,9 +231,9 @@ public record Driver(
    * @param end called just before the kill
    * @throws UsageException if the driver fails or breaks the protocol
    */
-  void run(Path directory, OperationHistory history, RunLength length, Runnable end)
+  void run(Path directory, OperationHistory history, RunLength length, CallGate gate, Runnable end)
       throws IOException, InterruptedException {
-    try (RunningDriver running = new RunningDriver(this, directory, history)) {
+    try (RunningDriver running = new RunningDriver(this, directory, history, gate)) {
       running.await(length);
       running.stop(end);
       running.requireSuccess();

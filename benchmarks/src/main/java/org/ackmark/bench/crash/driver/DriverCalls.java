@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.pause.CallGate;
 
 /**
  * Invokes a crash test driver on one directory, as the configured user and in separate Linux
@@ -36,13 +37,14 @@ record DriverCalls(Driver driver, Path directory) {
   }
 
   /** Starts a call. The listener receives the lines of its standard output. */
-  DriverProcess start(List<String> call, ObjLongConsumer<String> listener) throws IOException {
+  DriverProcess start(List<String> call, CallGate gate, ObjLongConsumer<String> listener)
+      throws IOException {
     List<String> words = new ArrayList<>();
     if (!driver.user().isEmpty()) {
       words.addAll(List.of("sh", "-c", AS_USER, driver.user()));
     }
     words.addAll(call);
-    return DriverProcess.start(words, driver.isolation(), listener);
+    return DriverProcess.start(words, driver.isolation(), gate, listener);
   }
 
   /**
@@ -79,7 +81,7 @@ record DriverCalls(Driver driver, Path directory) {
       throws IOException, InterruptedException {
     List<String> lines = new ArrayList<>();
     long startNs = System.nanoTime();
-    try (DriverProcess process = start(call, (line, ns) -> lines.add(line))) {
+    try (DriverProcess process = start(call, CallGate.OPEN, (line, ns) -> lines.add(line))) {
       boolean ended = process.await(limitNs);
       long tookNs = ended ? System.nanoTime() - startNs : limitNs;
       String saidInTime = process.said(directory); // the kill makes unshare and shells complain

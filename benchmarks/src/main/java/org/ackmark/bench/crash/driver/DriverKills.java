@@ -11,6 +11,7 @@ import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.StateVerdict;
+import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
@@ -91,7 +92,7 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
       OperationHistory history = new OperationHistory(files.held());
       RunLength length =
           new RunLength(random.nextInt(1, MAX_OPERATIONS), 0, random.nextLong(MAX_NS));
-      driver.run(folder, history, length, () -> {});
+      driver.run(folder, history, length, CallGate.OPEN, () -> {});
       long killedNs = System.nanoTime();
       CheckedContent content = new KeyProtocol(driver).check(folder);
       StateVerdict verdict = history.judge(content, killedNs, driver.promise());
@@ -115,7 +116,8 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
     public StateVerdict next(SplittableRandom random) throws IOException, InterruptedException {
       OperationHistory history = new OperationHistory(begin(driver).held());
       long startNs = System.nanoTime();
-      driver.run(folder, history, RunLength.ofCommand(random.nextLong(spanNs)), () -> {});
+      driver.run(
+          folder, history, RunLength.ofCommand(random.nextLong(spanNs)), CallGate.OPEN, () -> {});
       // The span follows the command, and grows while it is too short to reach its end.
       long wantedNs =
           history.acknowledged() > 0

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ObjLongConsumer;
+import org.ackmark.bench.machine.pause.CallGate;
 
 /**
  * An operating system process that executes one action of a crash test driver. Terminating the
@@ -37,11 +38,11 @@ final class DriverProcess implements AutoCloseable {
    * @param listener receives the lines of its standard output; an exception from it ends the call
    */
   static DriverProcess start(
-      List<String> command, Isolation isolation, ObjLongConsumer<String> listener)
+      List<String> command, Isolation isolation, CallGate gate, ObjLongConsumer<String> listener)
       throws IOException {
     List<String> words = new ArrayList<>(isolation.prefix());
     words.addAll(command);
-    return new DriverProcess(new ProcessBuilder(words).start(), listener);
+    return new DriverProcess(gate.start(new ProcessBuilder(words)), listener);
   }
 
   private static Thread reader(String name, Runnable task) {

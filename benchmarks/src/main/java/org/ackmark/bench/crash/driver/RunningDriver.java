@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.pause.CallGate;
 
 /**
  * A crash test driver that is executing its workload, from process start until it is killed. Not
@@ -22,11 +23,13 @@ final class RunningDriver implements AutoCloseable {
   private String saidBeforeKill = ""; // the kill makes unshare and shells complain
 
   /** Starts a run, whose operations are added to the history. */
-  RunningDriver(Driver driver, Path directory, OperationHistory history) throws IOException {
+  RunningDriver(Driver driver, Path directory, OperationHistory history, CallGate gate)
+      throws IOException {
     this.protocol = driver.protocol();
     this.directory = directory;
     this.history = history;
-    this.process = new DriverCalls(driver, directory).start(protocol.run(directory), history::add);
+    this.process =
+        new DriverCalls(driver, directory).start(protocol.run(directory), gate, history::add);
     this.startNs = System.nanoTime();
   }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.ackmark.bench.crash.lab.RunningProgram;
+import org.ackmark.bench.machine.pause.CallGate;
 
 /**
  * A crash test driver that runs its workload during disk fault injection, and is therefore allowed
@@ -19,12 +20,14 @@ public final class WatchedDriver implements RunningProgram, AutoCloseable {
   private String saidAtKill; // null unless it was killed; its wrappers then complain
 
   /** Starts a run, whose operations are added to the history. */
-  public WatchedDriver(Driver driver, Path directory, OperationHistory history) throws IOException {
+  public WatchedDriver(Driver driver, Path directory, OperationHistory history, CallGate gate)
+      throws IOException {
     Protocol protocol = driver.protocol();
     this.directory = directory;
     this.history = history;
     this.length = protocol.lengthBeforePowerCut();
-    this.process = new DriverCalls(driver, directory).start(protocol.run(directory), history::add);
+    this.process =
+        new DriverCalls(driver, directory).start(protocol.run(directory), gate, history::add);
   }
 
   @Override

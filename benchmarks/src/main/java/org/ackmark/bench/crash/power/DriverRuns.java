@@ -11,6 +11,7 @@ import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.OperationHistory;
 import org.ackmark.bench.crash.driver.WatchedDriver;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.machine.trace.CallTracer;
 import org.ackmark.bench.machine.trace.DirectoryListing;
 import org.ackmark.bench.machine.trace.RecordedCalls;
@@ -112,7 +113,8 @@ record DriverRuns(
                         neighbour.finish();
                         recording.cut();
                       };
-                  CallTracer.Work run = () -> driver.runUntilPowerCut(directory, history, cutPower);
+                  CallTracer.Work run =
+                      gate -> driver.runUntilPowerCut(directory, history, gate, cutPower);
                   explained(
                       directory, () -> calls.set(tracer.record(directory, preparedFiles, run)));
                 }
@@ -137,7 +139,7 @@ record DriverRuns(
               prepared,
               (directory, recording) -> {
                 course.arm(directory, recording);
-                CallTracer.Work run = () -> accompany(course, directory, history);
+                CallTracer.Work run = gate -> accompany(course, directory, history, gate);
                 calls.set(tracer.record(directory, preparedFiles, run));
               });
       course.traced(calls.get().list());
@@ -145,9 +147,10 @@ record DriverRuns(
     }
   }
 
-  private void accompany(FaultInjection course, Path directory, OperationHistory history)
+  private void accompany(
+      FaultInjection course, Path directory, OperationHistory history, CallGate gate)
       throws IOException, InterruptedException {
-    try (WatchedDriver running = new WatchedDriver(driver, directory, history)) {
+    try (WatchedDriver running = new WatchedDriver(driver, directory, history, gate)) {
       course.accompany(running);
       running.kill();
       course.ended(running);

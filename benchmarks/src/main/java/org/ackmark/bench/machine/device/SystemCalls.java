@@ -18,30 +18,32 @@ import java.util.List;
 import org.ackmark.wal.io.NoSpaceException;
 
 /**
- * Native bindings for the Linux system calls that create block devices and mount file systems.
+ * Native bindings for the Linux system calls that create block devices, mount file systems and
+ * pause programs.
  *
  * <p>Each method returns the call's result or a negated errno, which {@link #checked} converts to
  * an exception. Calls that perform I/O block. See section 2 of the man pages for their semantics.
  * Thread-safe.
  */
 @SuppressWarnings("restricted") // links native code
-final class SystemCalls {
+public final class SystemCalls {
   static final int O_RDONLY = 0;
   static final int O_RDWR = 2;
   static final int SEEK_DATA = 3;
   static final int SEEK_HOLE = 4;
 
   static final int EPERM = 1;
-  static final int ENOENT = 2;
-  static final int EINTR = 4;
+  public static final int ENOENT = 2;
+  public static final int EINTR = 4;
   static final int EIO = 5;
   static final int EAGAIN = 11;
+  public static final int EACCES = 13;
   static final int EBUSY = 16;
   static final int ENODEV = 19;
-  static final int EINVAL = 22;
+  public static final int EINVAL = 22;
   static final int ENOTTY = 25;
   static final int ENOSPC = 28;
-  static final int ENOSYS = 38;
+  public static final int ENOSYS = 38;
   static final int EOPNOTSUPP = 95;
 
   private static final int O_CLOEXEC = 0x80000;
@@ -51,6 +53,9 @@ final class SystemCalls {
   private static final int PUNCH_HOLE = 3;
 
   private static final int PR_SET_IO_FLUSHER = 57;
+  private static final int PR_SET_NO_NEW_PRIVS = 38;
+  private static final int POLLIN = 1;
+  private static final int POLLERR = 8;
 
   private static final StructLayout STATE = Linker.Option.captureStateLayout();
   private static final VarHandle ERRNO =
@@ -83,6 +88,13 @@ final class SystemCalls {
           "prctl",
           1,
           FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG));
+  private static final MethodHandle SYSCALL =
+      link(
+          "syscall",
+          1,
+          FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG));
+  private static final MethodHandle POLL =
+      link("poll", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT));
   private static final MethodHandle STRERROR =
       Linker.nativeLinker()
           .downcallHandle(symbol("strerror"), FunctionDescriptor.of(ADDRESS, JAVA_INT));
@@ -93,7 +105,7 @@ final class SystemCalls {
    * Returns {@code result}. If it is an error, throws an exception that names the operation {@code
    * what}.
    */
-  static long checked(long result, String what) throws IOException {
+  public static long checked(long result, String what) throws IOException {
     if (result >= 0) {
       return result;
     }
@@ -120,7 +132,7 @@ final class SystemCalls {
     return (int) call(OPEN, path, flags | O_CLOEXEC, 0);
   }
 
-  static int close(int fd) {
+  public static int close(int fd) {
     return (int) call(CLOSE, fd);
   }
 
@@ -133,7 +145,7 @@ final class SystemCalls {
   }
 
   /** {@code argument} is a number, or the address of native memory. */
-  static int ioctl(int fd, long request, long argument) {
+  public static int ioctl(int fd, long request, long argument) {
     return (int) call(IOCTL, fd, request, argument);
   }
 
@@ -165,6 +177,30 @@ final class SystemCalls {
    */
   static int markAsFlusher() {
     return (int) call(PRCTL, PR_SET_IO_FLUSHER, 1L, 0L, 0L, 0L);
+  }
+
+  /** Keeps this thread and its descendants from gaining privileges through setuid programs. */
+  public static int renouncePrivileges() {
+    return (int) call(PRCTL, PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L);
+  }
+
+  /** Makes a call for which the C library has no function. */
+  public static long syscall(long number, long first, long second, long third) {
+    return call(SYSCALL, number, first, second, third);
+  }
+
+  /** Blocks until a seccomp listener has input. Returns false if none can come any more. */
+  public static boolean awaitInput(int fd) {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment polled = arena.allocateFrom(JAVA_INT, fd, POLLIN); // struct pollfd
+      while (true) {
+        long result = call(POLL, polled, 1L, -1);
+        int events = polled.getAtIndex(JAVA_INT, 1) >>> Short.SIZE;
+        if (result != -EINTR && events != POLLERR) { // a listener reports a signal as POLLERR
+          return (events & POLLIN) != 0;
+        }
+      }
+    }
   }
 
   private static String describe(int errno) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.Mount;
+import org.ackmark.bench.machine.pause.CallGate;
 
 /**
  * Records the system calls that child processes make on the files in a directory. The first
@@ -14,10 +15,10 @@ public final class CallTracer implements AutoCloseable {
   private final CallStream stream = new CallStream();
   private String unavailable = ""; // why an earlier recording could not start
 
-  /** Starts processes on the calling thread, and waits for their end. */
+  /** Starts processes through the gate, on the calling thread, and waits for their end. */
   @FunctionalInterface
   public interface Work {
-    void run() throws IOException, InterruptedException;
+    void run(CallGate gate) throws IOException, InterruptedException;
   }
 
   /**
@@ -35,12 +36,12 @@ public final class CallTracer implements AutoCloseable {
             Mount.all(KernelFiles.live()),
             CallCollector.MAX_CALLS);
     if (!start(names, collector)) {
-      work.run();
+      work.run(CallGate.OPEN);
       return RecordedCalls.none(unavailable);
     }
     RecordedCalls calls;
     try {
-      work.run();
+      work.run(CallGate.OPEN);
     } finally {
       calls = stop(names, collector);
     }

@@ -15,6 +15,7 @@ import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.results.crash.CrashClass;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -71,7 +72,7 @@ class CommandsIT {
     String check = "test ! -e damaged && { test $ACKMARK_DONE = 0 || test -e \"$ACKMARK_DIR/f\"; }";
     Driver driver = commands("", "echo ack 7; touch f", check, MINUTE_NS);
     OperationHistory history = new OperationHistory(Map.of());
-    driver.runUntilPowerCut(folder, history, () -> {});
+    driver.runUntilPowerCut(folder, history, CallGate.OPEN, () -> {});
     long endNs = history.acknowledgements().getFirst().atNs();
     assertTrue(driver.judge(folder, history, endNs).isIntact());
 

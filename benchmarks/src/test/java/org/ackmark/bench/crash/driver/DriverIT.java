@@ -15,6 +15,7 @@ import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashRow;
@@ -37,7 +38,7 @@ class DriverIT {
 
   private OperationHistory run(Driver driver, int operations) throws Exception {
     OperationHistory history = new OperationHistory(Map.of());
-    driver.run(folder, history, new RunLength(operations, 0, MINUTE_NS), () -> {});
+    driver.run(folder, history, new RunLength(operations, 0, MINUTE_NS), CallGate.OPEN, () -> {});
     return history;
   }
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import org.ackmark.bench.machine.Compression;
+import org.ackmark.bench.machine.pause.CallGate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +29,7 @@ class DriverValuesIT {
   @Test
   void shouldNotStoreValuesThatCompress() throws IOException, InterruptedException {
     RunLength length = new RunLength(50, 0, Driver.RECOVERY_NS);
-    driver.run(folder, new OperationHistory(Map.of()), length, () -> {});
+    driver.run(folder, new OperationHistory(Map.of()), length, CallGate.OPEN, () -> {});
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     for (int key = 0; key < 50; key++) {
       Files.copy(folder.resolve("k" + key), all);

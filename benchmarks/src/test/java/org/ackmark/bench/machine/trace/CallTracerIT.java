@@ -65,7 +65,7 @@ class CallTracerIT {
     List<Path> before = ownInstances();
     try (CallTracer tracer = new CallTracer()) {
       long startNs = System.nanoTime();
-      RecordedCalls first = tracer.record(log, DirectoryListing.of(log), () -> sh(log, script));
+      RecordedCalls first = tracer.record(log, DirectoryListing.of(log), _ -> sh(log, script));
       long endNs = System.nanoTime();
       assertEquals(
           List.of(
@@ -86,7 +86,7 @@ class CallTracerIT {
           tracer.record(
               log,
               DirectoryListing.of(log),
-              () -> sh(log, "echo >> a; : > %s; : > %sx".formatted(longest, longest)));
+              _ -> sh(log, "echo >> a; : > %s; : > %sx".formatted(longest, longest)));
       assertEquals(
           List.of("WRITE a", "CREATE " + longest, "TRUNCATE " + longest + "..."), texts(second));
       assertEquals(Files.size(log.resolve("a")) - 1, second.list().getFirst().offset());
