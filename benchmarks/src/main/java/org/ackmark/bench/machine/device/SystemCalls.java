@@ -92,7 +92,8 @@ public final class SystemCalls {
       link(
           "syscall",
           1,
-          FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG));
+          FunctionDescriptor.of(
+              JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG));
   private static final MethodHandle POLL =
       link("poll", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT));
   private static final MethodHandle STRERROR =
@@ -184,9 +185,9 @@ public final class SystemCalls {
     return (int) call(PRCTL, PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L);
   }
 
-  /** Makes a call for which the C library has no function. */
+  /** Makes a call for which the C library has no function. Further arguments are 0. */
   public static long syscall(long number, long first, long second, long third) {
-    return call(SYSCALL, number, first, second, third);
+    return call(SYSCALL, number, first, second, third, 0L, 0L);
   }
 
   /** Blocks until a seccomp listener has input. Returns false if none can come any more. */

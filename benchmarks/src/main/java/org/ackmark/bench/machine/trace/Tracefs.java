@@ -12,7 +12,7 @@ import org.ackmark.bench.machine.Mount;
 import org.ackmark.bench.machine.device.MountOwner;
 
 /**
- * Provides access to the kernel's mounted tracing file system (tracefs). Only its {@code instances}
+ * Provides access to the kernel's tracing file system (tracefs). Only its {@code instances}
  * directory is ever modified.
  *
  * @param architecture the kernel's CPU architecture
@@ -21,37 +21,57 @@ record Tracefs(Path root, Architecture architecture) {
   private static final String OPEN = "syscalls/sys_enter_openat";
   private static final AtomicInteger INSTANCES = new AtomicInteger();
 
+  /** Mounts tracefs, and returns its root directory. */
+  interface Mounter {
+    Path mount() throws IOException;
+  }
+
   /**
-   * Returns the tracefs of this machine.
+   * Returns a mounted tracefs that this process can write to, or else a private one.
    *
    * @throws NoTraceException if it can't show the calls of a program
    */
   static Tracefs find() throws IOException {
-    return among(Mount.all(KernelFiles.live()), System.getProperty("os.arch"));
+    if (!System.getProperty("os.name").equals("Linux")) {
+      throw new NoTraceException("system call tracing is supported only on Linux");
+    }
+    return among(
+        Mount.all(KernelFiles.live()), System.getProperty("os.arch"), PrivateTracefs::root);
   }
 
-  static Tracefs among(List<Mount> mounts, String processor) throws IOException {
+  static Tracefs among(List<Mount> mounts, String processor, Mounter fallback) throws IOException {
     Optional<Architecture> architecture = Architecture.named(processor);
     if (architecture.isEmpty()) {
       throw new NoTraceException(
           "system call tracing is supported only on x86-64 and ARM64, not on " + processor);
     }
-    Optional<Path> root =
-        mounts.stream().filter(m -> m.type().equals("tracefs")).map(Mount::point).findFirst();
-    if (root.isEmpty()) {
-      throw new NoTraceException(
-          "tracefs is not mounted; run `mount -t tracefs none /sys/kernel/tracing`");
-    }
-    Tracefs tracefs = new Tracefs(root.get(), architecture.get());
-    if (!Files.isWritable(tracefs.instances())) {
-      throw new NoTraceException(
-          "tracing system calls needs root, or write access to " + tracefs.instances());
-    }
+    Tracefs tracefs = new Tracefs(writableRoot(mounts, fallback), architecture.get());
     if (tracefs.format(OPEN).isEmpty()) {
       throw new NoTraceException(
           "this kernel can't trace system calls: it lacks CONFIG_FTRACE_SYSCALLS");
     }
     return tracefs;
+  }
+
+  private static Path writableRoot(List<Mount> mounts, Mounter fallback) throws NoTraceException {
+    for (Mount mount : mounts) {
+      if (mount.type().equals("tracefs") && Files.isWritable(mount.point().resolve("instances"))) {
+        return mount.point();
+      }
+    }
+    Path root;
+    try {
+      root = fallback.mount();
+    } catch (IOException e) {
+      throw new NoTraceException(
+          "tracing system calls needs root with the right to mount tracefs, or write access to a"
+              + " mounted tracefs; "
+              + e.getMessage());
+    }
+    if (!Files.isWritable(root.resolve("instances"))) {
+      throw new NoTraceException("this kernel allows no tracing, possibly because of lockdown");
+    }
+    return root;
   }
 
   /** Throws a {@link NoTraceException} unless events show the paths that a program passes. */

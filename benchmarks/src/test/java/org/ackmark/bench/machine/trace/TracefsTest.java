@@ -22,7 +22,12 @@ class TracefsTest {
   @TempDir private Path root;
 
   private Tracefs find(String type, String processor) throws IOException {
-    return Tracefs.among(List.of(new Mount("0:1", "/", root, type, "none", List.of())), processor);
+    return Tracefs.among(
+        List.of(new Mount("0:1", "/", root, type, "none", List.of())),
+        processor,
+        () -> {
+          throw new IOException("not permitted");
+        });
   }
 
   private void assertRefused(String reason, String type, String processor) {
@@ -33,7 +38,7 @@ class TracefsTest {
   @Test
   void shouldSayWhatAMachineLacks() throws IOException {
     assertRefused("not on ppc64le", "tracefs", "ppc64le");
-    assertRefused("not mounted", "sysfs", "amd64");
+    assertRefused("not permitted", "sysfs", "amd64");
     assertRefused("write access to", "tracefs", "amd64");
     Files.createDirectory(root.resolve("instances"));
     assertRefused("CONFIG_FTRACE_SYSCALLS", "tracefs", "amd64");
@@ -48,6 +53,23 @@ class TracefsTest {
     Files.writeString(format, openat);
     tracefs.requirePaths();
     assertEquals(new Tracefs(root, Architecture.ARM64), find("tracefs", "aarch64"));
+  }
+
+  @Test
+  void shouldMountItsOwnOnlyIfNoMountedOneIsWritable(@TempDir Path own) throws IOException {
+    List<Mount> mounts = List.of(new Mount("0:1", "/", root, "tracefs", "none", List.of()));
+    assertThrows(NoTraceException.class, () -> Tracefs.among(mounts, "amd64", () -> own));
+    imitateTracefs(own);
+    assertEquals(own, Tracefs.among(List.of(), "amd64", () -> own).root());
+    assertEquals(own, Tracefs.among(mounts, "amd64", () -> own).root());
+    imitateTracefs(root);
+    assertEquals(root, Tracefs.among(mounts, "amd64", () -> own).root());
+  }
+
+  private static void imitateTracefs(Path directory) throws IOException {
+    Files.createDirectory(directory.resolve("instances"));
+    Path event = Files.createDirectories(directory.resolve("events/syscalls/sys_enter_openat"));
+    Files.writeString(event.resolve("format"), RecordedPage.formats());
   }
 
   @Test
