@@ -64,6 +64,7 @@ public class ArchitectureTest {
           "crash.killed.VictimProcess",
           "crash.power.BackgroundSyncer",
           "machine.pause.CallGate",
+          "machine.trace.InstanceRemover",
           "measure.Worker",
           "replicas.etcd.EtcdMember",
           "replicas.node.NodeProcess",

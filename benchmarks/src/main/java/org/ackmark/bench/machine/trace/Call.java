@@ -48,6 +48,10 @@ final class Call {
     this.listener = listener;
   }
 
+  boolean hasArgument(int index) {
+    return index < enter.arguments().size();
+  }
+
   long argument(int index) {
     return enter.arguments().get(index);
   }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.ackmark.bench.machine.Mount;
 import org.ackmark.bench.machine.trace.FileCall.Flag;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
@@ -17,6 +18,8 @@ final class CallCollector implements CallListener {
   /** The number of calls that take about 25 MiB. */
   static final int MAX_CALLS = 250_000;
 
+  private static final Set<Kind> NEED_A_PATH = Set.of(Kind.RENAME, Kind.UNLINK, Kind.RMDIR);
+
   private final String folder;
   private final List<Mount> mounts;
   private final int maxCalls;
@@ -25,6 +28,7 @@ final class CallCollector implements CallListener {
   private long omitted;
   private boolean cutNames;
   private boolean hiddenFlags;
+  private boolean garbledNames;
 
   /**
    * Creates a collector.
@@ -40,11 +44,15 @@ final class CallCollector implements CallListener {
 
   @Override
   public void returned(FileCall call, Inode file) {
+    if (call.path().isEmpty() && NEED_A_PATH.contains(call.kind())) {
+      return; // it may be anywhere, and is counted among the unnamed calls
+    }
     if (call.has(Flag.CUT_NAME)) {
       cutNames |= mayBeInFolder(call.path()) || mayBeInFolder(call.newPath());
     }
     if (call.path().isEmpty() || isIn(folder, call.path()) || isIn(folder, call.newPath())) {
       hiddenFlags |= call.has(Flag.HIDDEN_FLAGS);
+      garbledNames |= KernelPaths.isGarbled(call.path()) || KernelPaths.isGarbled(call.newPath());
       add(call, call.path());
     } else if (call.kind() == Kind.SYNC_ALL && device(call.path()).equals(device(folder))) {
       add(call, folder);
@@ -86,6 +94,11 @@ final class CallCollector implements CallListener {
         .max(Comparator.comparingInt(mount -> mount.point().getNameCount()))
         .map(Mount::device)
         .orElse("");
+  }
+
+  /** Returns whether events lacked something that {@link PausedPaths} can read. */
+  boolean lackedArguments() {
+    return cutNames || hiddenFlags || garbledNames;
   }
 
   /**

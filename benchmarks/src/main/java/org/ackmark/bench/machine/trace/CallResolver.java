@@ -1,6 +1,7 @@
 package org.ackmark.bench.machine.trace;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -17,7 +18,7 @@ final class CallResolver {
   private final Architecture architecture;
   private final CallListener listener;
   private final Map<Integer, Task> tasks = new HashMap<>();
-  private int starter = -1;
+  private final Set<Integer> starters = new HashSet<>();
   private Name directory;
   private long forkedProcesses;
 
@@ -29,12 +30,13 @@ final class CallResolver {
   }
 
   /**
-   * Follows the processes that a thread starts, but not its own calls.
+   * Follows the processes that a thread starts, also through new threads, but not the calls of
+   * these threads.
    *
    * @param directory its current directory
    */
   void followChildren(int starter, Name directory) {
-    this.starter = starter;
+    starters.add(starter);
     this.directory = directory;
   }
 
@@ -121,7 +123,9 @@ final class CallResolver {
     if (parent != null && !fork.isWorker()) {
       boolean fresh = tasks.put(fork.child(), parent.fork(fork.flags())) == null;
       forkedProcesses += fresh && (fork.flags() & Task.CLONE_THREAD) == 0 ? 1 : 0;
-    } else if (fork.thread() == starter && (fork.flags() & Task.CLONE_THREAD) == 0) {
+    } else if (starters.contains(fork.thread()) && (fork.flags() & Task.CLONE_THREAD) != 0) {
+      starters.add(fork.child());
+    } else if (starters.contains(fork.thread())) {
       Task first = new Task(directory);
       first.awaitsOutput = true;
       tasks.put(fork.child(), first);

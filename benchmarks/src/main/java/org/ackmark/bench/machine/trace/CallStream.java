@@ -2,6 +2,7 @@ package org.ackmark.bench.machine.trace;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -20,6 +21,8 @@ final class CallStream implements AutoCloseable {
   // All guarded by this.
   private TraceInstance instance; // null before the first start
   private CallResolver resolver; // null while nothing is traced
+  private Optional<PausedPaths> paths = Optional.empty();
+  private int starter;
   private long lostBefore;
   private Exception failure; // why the reader gave up; null if it did not
   private boolean closed;
@@ -30,9 +33,11 @@ final class CallStream implements AutoCloseable {
    *
    * @param names what is known of the files
    * @param listener receives each call soon after it returned, on one thread at a time
+   * @param paths if present, supplies all paths, and only programs behind its gate are traced
    * @throws NoTraceException if this machine can't trace them
    */
-  synchronized void start(NameTree names, CallListener listener) throws IOException {
+  synchronized void start(NameTree names, CallListener listener, Optional<PausedPaths> paths)
+      throws IOException {
     requireOpen();
     if (instance == null) {
       open();
@@ -40,14 +45,14 @@ final class CallStream implements AutoCloseable {
     Name directory = DirectoryListing.add(names, names.root(), Path.of("").toRealPath());
     lostBefore = instance.buffers().lostEvents();
     failure = null;
-    int starter = instance.start();
+    this.paths = paths;
+    starter = instance.start();
     resolver = new CallResolver(names, instance.architecture(), listener);
     resolver.followChildren(starter, directory);
   }
 
   private void open() throws IOException {
     Tracefs tracefs = Tracefs.find();
-    tracefs.requirePaths();
     try {
       Runtime.getRuntime().addShutdownHook(atExit);
     } catch (IllegalStateException e) {
@@ -66,14 +71,30 @@ final class CallStream implements AutoCloseable {
     }
   }
 
-  private synchronized void poll() {
+  /** Passes on the calls that have returned so far. */
+  synchronized void poll() {
     if (resolver != null && failure == null) {
       try {
-        instance.buffers().takeBefore(System.nanoTime()).forEach(resolver::accept);
+        instance.buffers().takeBefore(System.nanoTime()).forEach(this::accept);
       } catch (IOException | RuntimeException e) {
         failure = e;
       }
     }
+  }
+
+  private void accept(TraceEvent event) {
+    if (paths.isPresent() && resolver.follows(event.thread())) {
+      resolver.accept(paths.get().complete(event));
+    } else if (paths.isEmpty() || !startsWithoutGate(event)) {
+      resolver.accept(event);
+    }
+  }
+
+  /** Recognizes the start of a tool, since a gate starts the program from another thread. */
+  private boolean startsWithoutGate(TraceEvent event) {
+    return event instanceof TraceEvent.Fork fork
+        && fork.thread() == starter
+        && (fork.flags() & Task.CLONE_THREAD) == 0;
   }
 
   /**

@@ -32,6 +32,7 @@ final class DescriptorRules {
   private static final int CLOSE_RANGE_UNSHARE = 2;
   private static final int CLOSE_RANGE_CLOEXEC = 4;
   private static final int STANDARD_OUTPUT = 1;
+  private static final int PAUSED_FLAGS = 4; // the argument that PausedPaths adds to openat2
 
   private DescriptorRules() {}
 
@@ -39,7 +40,7 @@ final class DescriptorRules {
     rules.put("open", c -> c.onSuccess(fd -> open(c, NO_FOLDER, c.intArgument(1), fd)));
     rules.put("creat", c -> c.onSuccess(fd -> open(c, NO_FOLDER, O_CREAT | O_TRUNC, fd)));
     rules.put("openat", c -> c.onSuccess(fd -> open(c, 0, c.intArgument(2), fd)));
-    rules.put("openat2", c -> c.onSuccess(fd -> openWithHiddenFlags(c, fd)));
+    rules.put("openat2", c -> c.onSuccess(fd -> openat2(c, fd)));
     // Another thread may get the number before close returns.
     rules.put("close", c -> c.task.descriptors.put(c.intArgument(0), null, false));
     rules.put("close_range", c -> c.onSuccess(_ -> closeRange(c)));
@@ -85,7 +86,11 @@ final class DescriptorRules {
   }
 
   /** Follows openat2, whose event has only the address of its flags. */
-  private static void openWithHiddenFlags(Call call, long descriptor) {
+  private static void openat2(Call call, long descriptor) {
+    if (call.hasArgument(PAUSED_FLAGS)) {
+      open(call, 0, call.intArgument(PAUSED_FLAGS), descriptor);
+      return;
+    }
     call.flag(Flag.HIDDEN_FLAGS, true);
     open(call, 0, O_CREAT | O_CLOEXEC, descriptor); // if the file was absent, it was created
     OpenFile file = call.task.descriptors.get(descriptor);

@@ -60,8 +60,7 @@ public final class DirectoryListing {
     for (Path above = absolute.getParent(); above != null; above = above.getParent()) {
       if (Files.isSymbolicLink(above)) { // programs may use either path
         Path link = above.getParent().toRealPath().resolve(above.getFileName());
-        add(tree, tree.root(), link).inode.target =
-            KernelPaths.shown(above.toRealPath().toString());
+        add(tree, tree.root(), link).inode.target = tree.shown(above.toRealPath().toString());
       }
     }
     Path real = absolute.getParent().toRealPath().resolve(absolute.getFileName()).normalize();
@@ -75,7 +74,7 @@ public final class DirectoryListing {
       name.inode.folder = entry.attributes().isDirectory();
       name.inode.complete = complete;
       name.inode.sizeBytes = entry.attributes().size();
-      name.inode.target = entry.target() == null ? null : KernelPaths.shown(entry.target());
+      name.inode.target = entry.target() == null ? null : tree.shown(entry.target());
     }
     return top;
   }
@@ -84,7 +83,7 @@ public final class DirectoryListing {
   static Name add(NameTree tree, Name start, Path path) {
     Name name = start;
     for (Path part : path) {
-      name = tree.keep(tree.child(name, KernelPaths.shown(part.toString()), part.toString()));
+      name = tree.keep(tree.child(name, tree.shown(part.toString()), part.toString()));
       name.text = part.toString();
     }
     return name;

@@ -16,6 +16,8 @@ final class KernelPaths {
   /** The end of a path that was cut off. */
   static final String CUT = "...";
 
+  private static final int REPLACEMENT_CHARACTER = 0xFFFD;
+
   private KernelPaths() {}
 
   /** Returns a path as an event would show it if it were short enough. */
@@ -29,12 +31,22 @@ final class KernelPaths {
     return new String(bytes, ISO_8859_1);
   }
 
+  /** Returns a path with one character for each byte, none of which is replaced. */
+  static String whole(String path) {
+    return new String(path.getBytes(UTF_8), ISO_8859_1);
+  }
+
+  /** Returns whether the text of a path lacks a character, because a byte of it became a dot. */
+  static boolean isGarbled(String text) {
+    return text.indexOf(REPLACEMENT_CHARACTER) >= 0;
+  }
+
   /** Returns the text of a path from an event, as far as it can be restored. */
   static String text(String shown) {
     return new String(shown.getBytes(ISO_8859_1), UTF_8);
   }
 
   static boolean isCut(String shown) {
-    return shown.length() > MAX_BYTES;
+    return shown.length() == MAX_BYTES + CUT.length() && shown.endsWith(CUT);
   }
 }

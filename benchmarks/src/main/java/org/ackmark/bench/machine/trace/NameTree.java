@@ -35,6 +35,7 @@ final class NameTree {
   private long lastNumber = 1;
   private long forgotten;
   private long moves;
+  private boolean wholePaths;
   private int linksLeft; // in the current lookup
 
   /** Creates a tree that evicts the least recently used names beyond {@code maxNames}. */
@@ -52,6 +53,18 @@ final class NameTree {
     if (examiner != null) {
       examiner.examine(root);
     }
+  }
+
+  /** Returns a tree for events whose paths come from {@link PausedPaths}. */
+  static NameTree ofWholePaths(int maxNames) {
+    NameTree tree = new NameTree(maxNames);
+    tree.wholePaths = true;
+    return tree;
+  }
+
+  /** Returns a path as the events for this tree show it. */
+  String shown(String path) {
+    return wholePaths ? KernelPaths.whole(path) : KernelPaths.shown(path);
   }
 
   Name root() {

@@ -19,7 +19,6 @@ public final class ProgramTrace implements AutoCloseable {
   public static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   private static final Path PROC = Path.of("/proc");
-  private static final String HOST_PIDS = "pid:[4026531836]"; // PROC_PID_INIT_INO is fixed
   private static final int MAX_NAMES = 50_000;
 
   /** A busy parent starts children for ever, but the kernel adds those by itself. */
@@ -53,7 +52,7 @@ public final class ProgramTrace implements AutoCloseable {
   /** Throws a {@link NoTraceException} if this process can't trace any other. Changes nothing. */
   public static void requirePossible() throws IOException {
     Tracefs.find();
-    if (!Files.readSymbolicLink(PROC.resolve("self/ns/pid")).toString().equals(HOST_PIDS)) {
+    if (!Tracefs.showsOwnThreadIds()) {
       throw new NoTraceException(
           "can't trace inside a container, because the kernel trace uses host process IDs; run this"
               + " command on the host");
@@ -136,7 +135,7 @@ public final class ProgramTrace implements AutoCloseable {
   private List<RunningProcess> tree() {
     return ProcessHandle.of(first.pid()).stream()
         .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
-        .filter(process -> !process.equals(ProcessHandle.current()))
+        .filter(process -> !process.equals(ProcessHandle.current()) && !instance.owns(process))
         .map(process -> first.beside((int) process.pid()))
         .toList();
   }

@@ -17,6 +17,11 @@ public record RecordedCalls(List<FileCall> list, String missing, String gaps) {
     list = List.copyOf(list);
   }
 
+  /** Returns the same calls with one more reason why others may be absent. */
+  RecordedCalls withGap(String gap) {
+    return new RecordedCalls(list, missing, gaps.isEmpty() ? gap : gaps + "; " + gap);
+  }
+
   /** Returns the result of a run that had no trace. */
   public static RecordedCalls none(String why) {
     return new RecordedCalls(List.of(), why, "");

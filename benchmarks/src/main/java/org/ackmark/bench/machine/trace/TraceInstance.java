@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -33,9 +34,6 @@ final class TraceInstance implements AutoCloseable {
           "sched/sched_process_exec",
           "sched/sched_process_exit");
 
-  private static final int ALL_BUFFERS_KIB = 32 << 10;
-  private static final int MIN_BUFFER_KIB = 1 << 10;
-  private static final int MAX_BUFFER_KIB = 8 << 10; // about 100,000 calls
   private static final int MAX_HELD_EVENTS = 1_000_000; // take about 150 MiB
   private static final int THREADS_PER_WRITE = 400; // the kernel must get each number in one piece
   private static final long CLOCK_TOLERANCE_NS = 100_000;
@@ -43,6 +41,7 @@ final class TraceInstance implements AutoCloseable {
   private final Architecture architecture;
   private final Map<String, EventFormat> events = new LinkedHashMap<>();
   private final Path folder;
+  private final Optional<InstanceRemover> remover;
   private final List<Path> cpus = new ArrayList<>();
   private final CpuBuffers buffers;
   private OutputStream lifeline; // null until the instance is configured
@@ -63,6 +62,7 @@ final class TraceInstance implements AutoCloseable {
     }
     PageDecoder decoder = new PageDecoder(events.values(), architecture);
     folder = tracefs.newInstance();
+    remover = InstanceRemover.start(folder);
     Path perCpu = folder.resolve("per_cpu");
     KernelFiles.names(perCpu).forEach(name -> cpus.add(perCpu.resolve(name)));
     buffers = new CpuBuffers(cpus, decoder, MAX_HELD_EVENTS);
@@ -81,6 +81,11 @@ final class TraceInstance implements AutoCloseable {
 
   Architecture architecture() {
     return architecture;
+  }
+
+  /** Returns whether a process is part of this trace, and thus of no traced program. */
+  boolean owns(ProcessHandle process) {
+    return remover.isPresent() && remover.get().shell().pid() == process.pid();
   }
 
   CpuBuffers buffers() {
@@ -150,8 +155,8 @@ final class TraceInstance implements AutoCloseable {
   private void configure() throws IOException {
     stop();
     set("trace_clock", "mono");
-    int share = ALL_BUFFERS_KIB / Math.max(1, cpus.size());
-    set("buffer_size_kb", Math.clamp(share, MIN_BUFFER_KIB, MAX_BUFFER_KIB));
+    List<String> names = cpus.stream().map(cpu -> cpu.getFileName().toString()).toList();
+    set("buffer_size_kb", BufferSize.kibPerCpu(KernelFiles.live(), names));
     set("options/overwrite", 0); // so the number of entries falls only when they are read
     set("options/event-fork", 1);
     set("options/markers", 1);
@@ -214,5 +219,6 @@ final class TraceInstance implements AutoCloseable {
       lifeline.close();
     }
     Files.deleteIfExists(folder);
+    remover.ifPresent(InstanceRemover::dismiss);
   }
 }

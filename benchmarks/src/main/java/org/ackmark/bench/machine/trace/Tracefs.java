@@ -19,6 +19,7 @@ import org.ackmark.bench.machine.device.MountOwner;
  */
 record Tracefs(Path root, Architecture architecture) {
   private static final String OPEN = "syscalls/sys_enter_openat";
+  private static final String HOST_PIDS = "pid:[4026531836]"; // PROC_PID_INIT_INO is fixed
   private static final AtomicInteger INSTANCES = new AtomicInteger();
 
   /** Mounts tracefs, and returns its root directory. */
@@ -74,13 +75,14 @@ record Tracefs(Path root, Architecture architecture) {
     return root;
   }
 
-  /** Throws a {@link NoTraceException} unless events show the paths that a program passes. */
-  void requirePaths() throws IOException {
-    if (!format(OPEN).orElseThrow().hasStrings()) {
-      throw new NoTraceException(
-          "this kernel's system call trace contains no file paths; Linux 6.19 or later is"
-              + " required");
-    }
+  /** Returns whether events show the paths that a program passes, as from Linux 6.19 on. */
+  boolean showsPaths() throws IOException {
+    return format(OPEN).orElseThrow().hasStrings();
+  }
+
+  /** Returns whether events number threads as this process does: outside all PID namespaces. */
+  static boolean showsOwnThreadIds() throws IOException {
+    return Files.readSymbolicLink(Path.of("/proc/self/ns/pid")).toString().equals(HOST_PIDS);
   }
 
   /** Returns the format of an event, which is named as {@code group/name}; empty if it has none. */

@@ -1,6 +1,6 @@
 /**
  * Traces the file system calls of a process, including its threads and children, using a private
- * tracefs instance. Tracing needs root, and never pauses or modifies the process.
+ * tracefs instance. Tracing needs root, and never modifies the process.
  *
  * <pre>
  *   TraceInstance ─▶ CpuBuffers ─▶ PageDecoder ─▶ CallResolver ─────────▶ listener
@@ -14,10 +14,10 @@
  * DescriptorRules}, {@link NameRules}, {@link DataRules} and {@link MappingRules}.
  *
  * <p>There are two entry points. {@link CallTracer} traces newly started processes and records
- * their calls within one directory tree. It needs Linux 6.19 or later, where trace events include
- * paths. {@link ProgramTrace} attaches to a running process and stores no calls. It reads missing
- * state from {@code /proc}: {@link ProcessAttacher} finds the files that are already open, and
- * {@link OpenedPaths} finds the paths that events lack.
+ * their calls within one directory tree. Where events lack paths, {@link PausedPaths} pauses calls
+ * to read them. {@link ProgramTrace} attaches to a running process, never pauses it, and stores no
+ * calls. It reads missing state from {@code /proc}: {@link ProcessAttacher} finds the files that
+ * are already open, and {@link OpenedPaths} finds the paths that events lack.
  *
  * <p>Written data never enters the trace. The kernel's own events for {@code write} and {@code
  * pwrite64} would copy the data, so these two calls are traced through {@code raw_syscalls}, whose

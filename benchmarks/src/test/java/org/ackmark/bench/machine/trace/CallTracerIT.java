@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.device.MountOwner;
+import org.ackmark.bench.machine.pause.CallGate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,14 +31,19 @@ class CallTracerIT {
   void needTracefs() throws IOException {
     try {
       tracefs = Tracefs.find();
-      tracefs.requirePaths();
     } catch (NoTraceException e) {
       abort("SKIPPED: " + e.getMessage());
     }
   }
 
   private static void sh(Path directory, String script) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder("sh", "-ec", script).directory(directory.toFile()).start();
+    sh(CallGate.OPEN, directory, script);
+  }
+
+  private static void sh(CallGate gate, Path directory, String script)
+      throws IOException, InterruptedException {
+    Process process =
+        gate.start(new ProcessBuilder("sh", "-ec", script).directory(directory.toFile()));
     assertEquals(0, process.waitFor(), script);
   }
 
@@ -57,6 +64,7 @@ class CallTracerIT {
 
   @Test
   void shouldRecordEachRunFromItsFirstCallAndLeaveNoInstance() throws Exception {
+    assumeTrue(tracefs.showsPaths(), "SKIPPED: events have no paths before Linux 6.19");
     Path real = Files.createDirectories(folder.resolve("real/log"));
     Path log = Files.createSymbolicLink(folder.resolve("link"), real.getParent()).resolve("log");
     String script =
@@ -91,9 +99,74 @@ class CallTracerIT {
           List.of("WRITE a", "CREATE " + longest, "TRUNCATE " + longest + "..."), texts(second));
       assertEquals(Files.size(log.resolve("a")) - 1, second.list().getFirst().offset());
       assertTrue(second.gaps().contains("truncated traced paths"), second.gaps());
+      if (CallGate.obstacle().isEmpty()) {
+        assertEquals(
+            List.of("CREATE " + longest + "y"), texts(recordWhole(tracer, ": > " + longest + "y")));
+      }
       assertEquals(before.size() + 1, ownInstances().size());
     }
     assertEquals(before, ownInstances());
+  }
+
+  private RecordedCalls recordWhole(CallTracer tracer, String script)
+      throws IOException, InterruptedException {
+    CallGate.obstacle().ifPresent(why -> abort("SKIPPED: " + why));
+    RecordedCalls calls =
+        tracer.record(folder, DirectoryListing.of(folder), gate -> sh(gate, folder, script));
+    assertEquals("", calls.missing() + calls.gaps());
+    return calls;
+  }
+
+  @Test
+  void shouldReadWholePathsFromPausedCalls() throws Exception {
+    Files.writeString(folder.resolve("р"), "old"); // events show this letter and the next alike
+    String deep = "d".repeat(200);
+    String script =
+        ": >р; : >с; mkdir %s; ln -s d* l; mv с 'l/a\nb'; cd l; rm a*; echo ack".formatted(deep);
+    try (CallTracer tracer = new CallTracer(true)) {
+      assertEquals(
+          List.of(
+              "TRUNCATE р",
+              "CREATE с",
+              "MKDIR " + deep,
+              "SYMLINK l",
+              "RENAME с " + deep + "/a\nb",
+              "UNLINK " + deep + "/a\nb",
+              "OUTPUT"),
+          texts(recordWhole(tracer, script)));
+
+      // Forked shells keep different names at one address. Each writes its file's name into it.
+      String forks =
+          "for f in a bb ccc; do (for i in $(seq 50); do printf $f >>$f; done) & done; wait";
+      List<FileCall> writes =
+          recordWhole(tracer, forks).list().stream()
+              .filter(c -> c.kind() == FileCall.Kind.WRITE)
+              .toList();
+      assertEquals(150, writes.size());
+      writes.forEach(write -> assertEquals(write.length(), write.path().length()));
+    }
+  }
+
+  @Test
+  void shouldReadTheFlagsOfAPausedOpenat2() throws Exception {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/perl")), "SKIPPED: perl is not installed");
+    Files.writeString(folder.resolve("f"), "old");
+    String script =
+        "perl -e 'syscall 437, -100, $f = q(f), $how = pack(q(Q3), $_), 24 for 1, 01001'";
+    try (CallTracer tracer = new CallTracer(true)) {
+      assertEquals(List.of("TRUNCATE f"), texts(recordWhole(tracer, script)));
+    }
+  }
+
+  @Test
+  void shouldRemoveAnInstanceWhenItsOwnerIsGone() throws Exception {
+    Path instance = tracefs.newInstance();
+    InstanceRemover.start(instance).orElseThrow().dismiss();
+    Process shell = InstanceRemover.start(instance).orElseThrow().shell();
+    assertTrue(Files.exists(instance));
+    shell.getOutputStream().close(); // as the kernel does for a killed process
+    shell.waitFor();
+    assertFalse(Files.exists(instance));
   }
 
   @Test
@@ -105,7 +178,8 @@ class CallTracerIT {
       sh(folder, "printf %s > visible-name".formatted(SECRET));
       instance.stop();
       String text = Files.readString(own.resolve("trace"), ISO_8859_1);
-      assertTrue(text.contains("visible-name") && text.contains("sys_write"), text);
+      assertTrue(text.contains("sys_write"), text);
+      assertEquals(tracefs.showsPaths(), text.contains("visible-name"), text);
       assertFalse(text.contains(SECRET) || text.contains("73:33:63:72"), text); // or in hex
       assertEquals(0, instance.buffers().lostEvents());
 

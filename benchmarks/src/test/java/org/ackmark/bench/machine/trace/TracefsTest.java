@@ -48,10 +48,9 @@ class TracefsTest {
     String openat = RecordedPage.formats().substring(0, RecordedPage.formats().indexOf("\nname: "));
     Files.writeString(format, openat.replaceAll(".*__data_loc.*\n", ""));
     Tracefs tracefs = find("tracefs", "amd64");
-    String why = assertThrows(NoTraceException.class, tracefs::requirePaths).getMessage();
-    assertTrue(why.contains("contains no file paths"), why);
+    assertFalse(tracefs.showsPaths());
     Files.writeString(format, openat);
-    tracefs.requirePaths();
+    assertTrue(tracefs.showsPaths());
     assertEquals(new Tracefs(root, Architecture.ARM64), find("tracefs", "aarch64"));
   }
 
