@@ -26,9 +26,13 @@ final class Seccomp {
   // Classic BPF
   private static final int LOAD = 0x20;
   private static final int JUMP_IF_EQUAL = 0x15;
+  private static final int JUMP_IF_SET = 0x45;
+  private static final int JUMP = 0x05;
   private static final int RETURN = 0x06;
   private static final int NUMBER_OFFSET = 0;
   private static final int ARCHITECTURE_OFFSET = 4;
+  private static final int MMAP_FLAGS_OFFSET = 40;
+  private static final int MAP_SHARED = 1;
   private static final int ALLOW = 0x7fff0000;
   private static final int USER_NOTIF = 0x7fc00000;
 
@@ -73,6 +77,13 @@ final class Seccomp {
     filter.add(instruction(LOAD, 0, ARCHITECTURE_OFFSET));
     filter.add(instruction(JUMP_IF_EQUAL, 1, NATIVE));
     filter.add(instruction(RETURN, 0, calls.contains(SystemCall.FOREIGN) ? USER_NOTIF : ALLOW));
+    filter.add(instruction(LOAD, 0, NUMBER_OFFSET));
+    // The JVM maps private memory while it holds locks that the supervisor's threads need.
+    filter.add(instruction(JUMP_IF_EQUAL, 1, SystemCall.MMAP.number()));
+    filter.add(instruction(JUMP, 0, 4));
+    filter.add(instruction(LOAD, 0, MMAP_FLAGS_OFFSET));
+    filter.add(instruction(JUMP_IF_SET, 1, MAP_SHARED));
+    filter.add(instruction(RETURN, 0, ALLOW));
     filter.add(instruction(LOAD, 0, NUMBER_OFFSET));
     int[] numbers = calls.stream().mapToInt(SystemCall::number).filter(n -> n >= 0).toArray();
     for (int i = 0; i < numbers.length; i++) {

@@ -60,6 +60,7 @@ public enum SystemCall {
   SYNCFS(306, 267, 0),
   SYNC(162, 81, -1),
   MSYNC(26, 227, -1),
+  /** Is paused only with {@code MAP_SHARED}. */
   MMAP(9, 222, 4),
   IO_SUBMIT(209, 2, -1),
   IO_URING_SETUP(425, 425, -1),

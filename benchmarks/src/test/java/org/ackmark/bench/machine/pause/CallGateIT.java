@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -51,6 +53,17 @@ class CallGateIT {
     assertEquals(1, sh(CallGate.OPEN.and(MKDIR, this::note).and(MKDIR, _ -> false), "mkdir a"));
     assertEquals(List.of(), KernelFiles.names(directory));
     assertEquals(List.of(), seen);
+  }
+
+  @Test
+  void shouldPauseOnlySharedMappingsBecauseOthersCanDeadlockTheJvm() throws Exception {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/perl")), "SKIPPED: perl is not installed");
+    CallGate gate =
+        CallGate.OPEN.and(
+            Set.of(SystemCall.MMAP), call -> seen.add(Long.toHexString(call.arguments().get(3))));
+    String script = "LC_ALL=C perl -e 'syscall %s, 0, 4096, 3, $_, -1, 0 for 0x21, 0x22'";
+    assertEquals(0, sh(gate, script.formatted(SystemCall.MMAP.number())));
+    assertEquals(List.of("21"), seen); // MAP_ANONYMOUS | MAP_SHARED
   }
 
   @Test
