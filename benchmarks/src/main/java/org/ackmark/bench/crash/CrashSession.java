@@ -16,6 +16,7 @@ import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.session.RunConsole;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.files.RunDirectory;
@@ -24,7 +25,6 @@ import org.ackmark.results.files.RunDirectory;
  * Runs the selected crash tests in sequence and stores their results. Not thread-safe; single use.
  */
 final class CrashSession implements Experiment {
-  private static final int METHOD_VERSION = 2;
   private static final String FAILED = "failed";
 
   /** The file that lists interrupted rows, which a resumed run repeats. */
@@ -74,7 +74,7 @@ final class CrashSession implements Experiment {
   @Override
   public Identity identity() {
     return new Identity(
-        METHOD_VERSION,
+        CrashOutcome.METHOD_VERSION,
         "crash",
         Map.of(
             "extent", options.extent().label(),

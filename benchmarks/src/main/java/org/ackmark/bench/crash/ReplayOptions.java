@@ -99,6 +99,12 @@ final class ReplayOptions {
       }
       RecoveryFinding now = stored.again(folder.resolve("state"));
       ExitCode code = report(stored.note().found(), now, terminal);
+      if (now.valid() && stored.isUndecided(folder.resolve("state"))) {
+        terminal
+            .out()
+            .println("Not judged: Ackmark was delayed in this recording. Repeat the crash test.");
+        return ExitCode.INCONCLUSIVE;
+      }
       if (stored.isOfDriver() && !now.valid() && now.fault() != RecoveryFinding.ContentFault.LATE) {
         stored
             .explained(folder.resolve("state"))

@@ -22,6 +22,7 @@ import org.ackmark.bench.process.Checkout;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashControl;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.CrashVerdict;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.RunLoss;
@@ -194,12 +195,20 @@ final class LossRuns implements PowerLab.Schedule {
       losses.remove(running);
       return;
     }
+    List<CrashRow> ofRun = all.subList(rows, all.size());
+    Optional<CrashRow> undecided =
+        ofRun.stream().filter(row -> row.verdict() == CrashVerdict.NOT_JUDGED).findFirst();
+    if (undecided.isPresent() && ofRun.stream().noneMatch(CrashRow::broken)) {
+      uncounted.put(running, undecided.get().reason());
+      losses.remove(running);
+      return;
+    }
     SettingLoss before = losses.get(running);
     SettingLoss after =
         before.with(
             ackmark,
             notes.controls(),
-            RunLoss.of(Instant.now(), all.subList(rows, all.size())),
+            RunLoss.of(Instant.now(), ofRun),
             notes.failures().stream()
                 .filter(each -> each.variant().equals(subjects.get(running).label()))
                 .filter(each -> !before.failures().contains(each))

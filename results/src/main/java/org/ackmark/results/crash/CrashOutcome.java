@@ -33,6 +33,8 @@ import org.ackmark.results.Checks;
  * @param runsLostWhole the number of runs in which a crash lost nearly all records, so that the
  *     amount lost reflects only the length of the run. Absent in older results, and if the test
  *     rather than the log decided when to sync
+ * @param methodVersion version of the method that timed the losses. Absent in older results, which
+ *     subtracted a delay from each time span
  */
 public record CrashOutcome(
     int independentRuns,
@@ -51,7 +53,11 @@ public record CrashOutcome(
     Long lateStarts,
     Long tornTails,
     Spread recoveryNs,
-    Integer runsLostWhole) {
+    Integer runsLostWhole,
+    Integer methodVersion) {
+  /** The version of the method by which {@code crash} and {@code systems} measure losses. */
+  public static final int METHOD_VERSION = 3;
+
   /** With no event in n independent trials its probability is below 3/n, with 95 % confidence. */
   private static final double RULE_OF_THREE = 3;
 
@@ -88,6 +94,46 @@ public record CrashOutcome(
       throw new IllegalArgumentException(
           "statesLosing=" + statesLosing + " with lostRecords.max=" + lostRecords.max());
     }
+  }
+
+  /** Creates a result of the current method. */
+  public CrashOutcome(
+      int independentRuns,
+      long statesTried,
+      long statesDistinct,
+      Spread acknowledgedRecords,
+      long statesLosing,
+      Spread lostRecords,
+      Spread lostBytes,
+      Spread lossWindowNs,
+      Spread lossAgeNs,
+      long holes,
+      long phantoms,
+      long wrongBytes,
+      long refusedStarts,
+      Long lateStarts,
+      Long tornTails,
+      Spread recoveryNs,
+      Integer runsLostWhole) {
+    this(
+        independentRuns,
+        statesTried,
+        statesDistinct,
+        acknowledgedRecords,
+        statesLosing,
+        lostRecords,
+        lostBytes,
+        lossWindowNs,
+        lossAgeNs,
+        holes,
+        phantoms,
+        wrongBytes,
+        refusedStarts,
+        lateStarts,
+        tornTails,
+        recoveryNs,
+        runsLostWhole,
+        METHOD_VERSION);
   }
 
   public boolean lostNothing() {

@@ -122,8 +122,13 @@ public final class LossLabels {
     }
     boolean timed = outcome.lossWindowNs() != null && outcome.lossWindowNs().max() > 0;
     return timed
-        ? Quantities.time(outcome.lossWindowNs().max())
+        ? timeSpan(outcome.lossWindowNs().max(), outcome.methodVersion() == null)
         : Quantities.size(outcome.lostBytes().max());
+  }
+
+  /** Formats the time span of a loss, as a lower bound if an older method understated it. */
+  public static String timeSpan(long ns, boolean understated) {
+    return (understated ? ">" : "") + Quantities.time(ns);
   }
 
   /** Returns the loss that the log's guarantee allows in a power failure. */

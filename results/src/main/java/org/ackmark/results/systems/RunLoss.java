@@ -21,6 +21,8 @@ import org.ackmark.results.crash.CrashRow;
  * @param lostNs the longest time from the oldest lost commit to the newest
  * @param lostWhole whether any state lost nearly all commits of the run. Absent in older results,
  *     and if the test rather than the log decided when to sync
+ * @param methodVersion version of the method that timed the losses. Absent in older results, which
+ *     subtracted a delay from each time span
  */
 public record RunLoss(
     Instant endedAt,
@@ -32,7 +34,8 @@ public record RunLoss(
     Long torn,
     long lostCommits,
     long lostNs,
-    Boolean lostWhole) {
+    Boolean lostWhole,
+    Integer methodVersion) {
   public RunLoss {
     Checks.present("endedAt", endedAt);
     Checks.atLeast(1, "states", states);
@@ -49,6 +52,32 @@ public record RunLoss(
     if ((losing == 0) != (lostCommits == 0)) {
       throw new IllegalArgumentException("losing=" + losing + " lostCommits=" + lostCommits);
     }
+  }
+
+  /** Creates a result of the current method. */
+  public RunLoss(
+      Instant endedAt,
+      long states,
+      long losing,
+      long damaged,
+      Long refused,
+      Long late,
+      Long torn,
+      long lostCommits,
+      long lostNs,
+      Boolean lostWhole) {
+    this(
+        endedAt,
+        states,
+        losing,
+        damaged,
+        refused,
+        late,
+        torn,
+        lostCommits,
+        lostNs,
+        lostWhole,
+        CrashOutcome.METHOD_VERSION);
   }
 
   /** Sums the rows of one run, one for each kind of crash. At least one must have an outcome. */

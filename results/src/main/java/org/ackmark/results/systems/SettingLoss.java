@@ -210,7 +210,9 @@ public record SettingLoss(
       return UNBOUNDED;
     }
     return isTimed()
-        ? Quantities.time(max(RunLoss::lostNs))
+        ? LossLabels.timeSpan(
+            max(RunLoss::lostNs),
+            runs.stream().anyMatch(run -> run.losing() > 0 && run.methodVersion() == null))
         : Quantities.count(max(RunLoss::lostCommits), "commit");
   }
 

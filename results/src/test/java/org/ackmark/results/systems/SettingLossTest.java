@@ -34,6 +34,18 @@ class SettingLossTest {
     assertEquals("unbounded", unlimited(null));
   }
 
+  @Test
+  void shouldShowATimeOfAnOlderMethodAsALowerBound() {
+    assertEquals("32.0 ms", timed(3));
+    assertEquals(">32.0 ms", timed(null));
+  }
+
+  private static String timed(Integer method) {
+    DocumentedLoss second = new DocumentedLoss("1 s", null, 1_000_000_000L, false, "manual");
+    RunLoss run = new RunLoss(Instant.EPOCH, 3, 2, 0, 0L, 0L, 0L, 339, 32_000_000, false, method);
+    return SystemsSamples.loss("a = b", second, List.of(run)).words();
+  }
+
   private static String unlimited(Boolean lostWhole) {
     DocumentedLoss late = new DocumentedLoss("writeback", null, null, false, "manual");
     RunLoss run = new RunLoss(Instant.EPOCH, 3, 2, 0, 0L, 0L, 0L, 339, 32_000_000, lostWhole);

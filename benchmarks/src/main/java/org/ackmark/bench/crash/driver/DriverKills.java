@@ -8,13 +8,17 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.CrashTally;
+import org.ackmark.bench.crash.lab.DelayedRuns;
+import org.ackmark.bench.crash.lab.Delays;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.StateVerdict;
+import org.ackmark.bench.crash.lab.WakeUpDelay;
 import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.FailingState;
 
 /**
@@ -37,12 +41,15 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
     for (Driver driver : drivers) {
       CrashTally tally = new CrashTally();
       List<FailingState> failures = new ArrayList<>();
+      DelayedRuns delayed = new DelayedRuns();
       try {
-        kill(driver, tally, failures, notes);
+        kill(driver, tally, delayed, failures, notes);
       } finally { // an interrupted run keeps its findings
         DirectoryTrees.delete(folder);
         if (tally.tried() > 0) {
-          notes.add(CrashRow.of(driver.log(), CrashClass.KILL, fileSystem, tally.outcome(true)));
+          notes.add(
+              delayed.qualify(
+                  CrashRow.of(driver.log(), CrashClass.KILL, fileSystem, tally.outcome(true))));
         }
         failures.forEach(notes::add);
       }
@@ -54,21 +61,32 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
     StateVerdict next(SplittableRandom random) throws IOException, InterruptedException;
   }
 
-  private void kill(Driver driver, CrashTally tally, List<FailingState> failures, CrashNotes notes)
+  private void kill(
+      Driver driver,
+      CrashTally tally,
+      DelayedRuns delayed,
+      List<FailingState> failures,
+      CrashNotes notes)
       throws IOException, InterruptedException {
     SplittableRandom random = new SplittableRandom(seed);
     DirectoryTrees.delete(folder);
     Kills kills = driver.commands() == null ? new OfKeys(driver) : new OfCommand(driver);
     long startNs = System.nanoTime();
+    CrashedLog log = driver.log();
+    boolean repeat;
     do {
       notes.progress("killed processes: " + tally.tried());
       StateVerdict verdict = kills.next(random);
       tally.addRun();
       tally.add(random.nextLong(), verdict);
-      if (!verdict.isIntact()) {
+      delayed.add(verdict, log, CrashClass.KILL);
+      repeat = delayed.endRun(tally);
+      if (verdict.breaks(log, CrashClass.KILL)) {
         failures.add(failing(driver, verdict));
       }
-    } while (!budget.spent(tally, startNs) && failures.size() < MAX_FAILURES);
+    } while ((repeat || !budget.spent(tally, startNs))
+        && !delayed.hasGivenUp()
+        && failures.size() < MAX_FAILURES);
   }
 
   private Driver.Prepared begin(Driver driver) throws IOException, InterruptedException {
@@ -92,12 +110,16 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
       OperationHistory history = new OperationHistory(files.held());
       RunLength length =
           new RunLength(random.nextInt(1, MAX_OPERATIONS), 0, random.nextLong(MAX_NS));
-      driver.run(folder, history, length, CallGate.OPEN, () -> {});
+      Delays delays;
+      try (WakeUpDelay late = new WakeUpDelay()) {
+        driver.run(folder, history, length, CallGate.OPEN, () -> {});
+        delays = late.delays();
+      }
       long killedNs = System.nanoTime();
       CheckedContent content = new KeyProtocol(driver).check(folder);
       StateVerdict verdict = history.judge(content, killedNs, driver.promise());
       files = verdict.isIntact() ? new Driver.Prepared(driver, content.values()) : null;
-      return verdict;
+      return delays.qualify(verdict, history.acknowledgements(), killedNs);
     }
   }
 

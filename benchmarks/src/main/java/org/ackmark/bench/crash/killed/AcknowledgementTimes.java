@@ -1,9 +1,12 @@
 package org.ackmark.bench.crash.killed;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.crash.lab.AcknowledgedRecords;
+import org.ackmark.bench.crash.lab.Delays;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
@@ -14,9 +17,6 @@ import org.ackmark.bench.crash.lab.StateVerdict;
  * incarnation. Thread-safe.
  */
 public final class AcknowledgementTimes implements VictimListener {
-  /** Threads wake up this late even on an idle machine. */
-  private static final long USUAL_NS = 1_000_000;
-
   private record Incarnation(long fromNs, long foundLsn, AcknowledgedRecords acks) {}
 
   private final boolean keepsShown;
@@ -24,7 +24,8 @@ public final class AcknowledgementTimes implements VictimListener {
       new ArrayList<>(); // guarded by this, as is all below
   private RecordScript script;
   private String failure;
-  private long lateNs;
+  private Delays delays = Delays.NONE;
+  private final Map<Long, Long> commitNs = new HashMap<>(); // by the time of the acknowledgement
 
   /**
    * Creates the state before the first process.
@@ -61,13 +62,17 @@ public final class AcknowledgementTimes implements VictimListener {
   }
 
   @Override
+  public synchronized void commitTook(long tookNs, long ackedNs) {
+    commitNs.merge(ackedNs, tookNs, Math::max);
+  }
+
+  @Override
   public synchronized void failed(String why) {
     failure = why;
   }
 
-  /** Sets how late callers may have received an acknowledgement on a busy machine. */
-  public synchronized void setWakeUpDelay(long ns) {
-    lateNs = ns < USUAL_NS ? 0 : ns;
+  public synchronized void setDelays(Delays delays) {
+    this.delays = delays;
   }
 
   synchronized int count() {
@@ -102,12 +107,17 @@ public final class AcknowledgementTimes implements VictimListener {
   }
 
   /**
-   * Compares a recovery with the acknowledgements before a crash at {@code atNs}. The loss window
-   * excludes the delay with which callers receive acknowledgements on a busy machine.
+   * Compares a recovery with the acknowledgements before a crash at {@code atNs}. The writer times
+   * them itself, so a pause of this process hides none. But the writer alone may be delayed: the
+   * log may have acknowledged the newest lost record at any time during its commit.
    */
   public synchronized StateVerdict verdict(RecoveryFinding found, long atNs) {
     AcknowledgedRecords acks = at(atNs).acks();
-    return acks.verdict(found, acks.ackedLsn(atNs), atNs).withoutDelay(lateNs);
+    StateVerdict verdict = acks.verdict(found, acks.ackedLsn(atNs), atNs);
+    StateVerdict.LostRecords loss = verdict.loss();
+    long newestNs = atNs - loss.ageNs() + loss.windowNs();
+    long addedNs = Math.max(delays.overlapNs(loss, atNs), commitNs.getOrDefault(newestNs, 0L));
+    return verdict.with(new StateVerdict.Uncertainty(addedNs, 0));
   }
 
   private Incarnation at(long atNs) {

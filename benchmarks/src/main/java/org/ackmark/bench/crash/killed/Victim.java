@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.crash.lab.CrashWorkload;
 import org.ackmark.bench.crash.lab.RecordScript;
@@ -130,6 +131,14 @@ final class Victim {
 
     private CrashWorkload.Ledger ledger(RecordScript script) {
       return new CrashWorkload.Ledger() {
+        // A ring by LSN, with more slots than records are ever in flight.
+        private final AtomicLongArray begunNs = new AtomicLongArray(1 << 12);
+
+        @Override
+        public void writing(long lsn) {
+          begunNs.set(Math.floorMod(lsn, begunNs.length()), System.nanoTime());
+        }
+
         @Override
         public RecordScript script() {
           return script;
@@ -137,7 +146,9 @@ final class Victim {
 
         @Override
         public void acknowledged(RecordScript written, long lsn, Level level) {
-          pipe.acknowledged(index, lsn, System.nanoTime());
+          long fromNs = begunNs.get(Math.floorMod(lsn, begunNs.length()));
+          long nowNs = System.nanoTime();
+          pipe.acknowledged(index, lsn, nowNs, nowNs - fromNs);
         }
       };
     }

@@ -22,6 +22,9 @@ interface VictimListener {
    */
   void acknowledged(long lsn, long ackedNs);
 
+  /** Receives the time from the start of a write to the acknowledgement that is reported next. */
+  default void commitTook(long tookNs, long ackedNs) {}
+
   /** Called when the log has stopped at the trap of its task. */
   default void trapped() {}
 

@@ -37,13 +37,14 @@ final class VictimPipe {
     void write(DataOutputStream out) throws IOException;
   }
 
-  void acknowledged(int log, long lsn, long ackedNs) {
+  void acknowledged(int log, long lsn, long ackedNs, long tookNs) {
     send(
         Kind.ACKNOWLEDGED,
         log,
         out -> {
           out.writeLong(lsn);
           out.writeLong(ackedNs);
+          out.writeLong(tookNs);
         });
   }
 
@@ -102,7 +103,12 @@ final class VictimPipe {
   private static void dispatch(Kind kind, VictimListener log, DataInputStream pipe)
       throws IOException {
     switch (kind) {
-      case ACKNOWLEDGED -> log.acknowledged(pipe.readLong(), pipe.readLong());
+      case ACKNOWLEDGED -> {
+        long lsn = pipe.readLong();
+        long ackedNs = pipe.readLong();
+        log.commitTook(pipe.readLong(), ackedNs);
+        log.acknowledged(lsn, ackedNs);
+      }
       case FOUND -> log.found(RecordCodec.read(RecoveryFinding.class, pipe));
       case TRAPPED -> log.trapped();
       case FAILED -> log.failed(pipe.readUTF());

@@ -33,6 +33,9 @@ public final class CrashTally {
   private long tried;
   private int runsLostWhole; // excludes the newest run
   private int firstOfRun; // index of the newest run's first state
+  private final List<Long> hashesOfRun = new ArrayList<>(); // those that the newest run added
+  private int runsBeforeRun;
+  private long triedBeforeRun;
   private boolean forcedSyncs;
 
   private record State(long acknowledgedLsn, LostRecords loss, long recoveryNs) {}
@@ -47,6 +50,17 @@ public final class CrashTally {
   public synchronized void addUncountedRun() {
     runsLostWhole = runsLostWhole();
     firstOfRun = states.size();
+    hashesOfRun.clear();
+    runsBeforeRun = runs;
+    triedBeforeRun = tried;
+  }
+
+  /** Forgets the newest run, in which no state may have had a fault. */
+  synchronized void discardRun() {
+    states.subList(firstOfRun, states.size()).clear();
+    hashesOfRun.forEach(hashes::remove);
+    runs = runsBeforeRun;
+    tried = triedBeforeRun;
   }
 
   /**
@@ -72,7 +86,9 @@ public final class CrashTally {
    */
   public synchronized void add(long hash, StateVerdict verdict) {
     tried++;
-    if (!hashes.add(hash) && verdict.isIntact()) {
+    if (hashes.add(hash)) {
+      hashesOfRun.add(hash);
+    } else if (verdict.isIntact()) {
       return;
     }
     keep(verdict);

@@ -39,6 +39,9 @@ public final class CrashWorkload {
     /** Returns the script for the next record. It changes only by {@link #cut}. */
     RecordScript script();
 
+    /** Called before a record is written. */
+    default void writing(long lsn) {}
+
     /**
      * Called when the log has reported that a record and all before it have reached a level.
      *
@@ -289,6 +292,7 @@ public final class CrashWorkload {
   private synchronized Written write(Semaphore taken) throws IOException {
     keepPace();
     RecordScript script = ledger.script();
+    ledger.writing(log.lastLsn() + 1);
     log.write(
         script,
         taken == null

@@ -2,6 +2,7 @@ package org.ackmark.bench.crash.lab;
 
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.crash.LossBound;
 
 /**
  * The result of a recovery, compared with what had been acknowledged before the crash. When a
@@ -12,9 +13,14 @@ import org.ackmark.results.crash.CrashedLog;
  * @param loss the acknowledged records that are missing
  * @param oldestLost the acknowledgement of the oldest operation that a user's program lost; null if
  *     a log was tested, or if no operation is known to be lost
+ * @param uncertainty how far delays may have changed the time span of the loss
  */
 public record StateVerdict(
-    RecoveryFinding found, long ackedLsn, LostRecords loss, Acknowledgement oldestLost) {
+    RecoveryFinding found,
+    long ackedLsn,
+    LostRecords loss,
+    Acknowledgement oldestLost,
+    Uncertainty uncertainty) {
   /**
    * The acknowledged records that a crash destroyed.
    *
@@ -23,6 +29,22 @@ public record StateVerdict(
    */
   public record LostRecords(long records, long bytes, long windowNs, long ageNs) {
     public static final LostRecords NONE = new LostRecords(0, 0, 0, 0);
+  }
+
+  /**
+   * The possible effect of {@link Delays} on the measured time span of a loss.
+   *
+   * @param addedNs how much shorter it may have been without them
+   * @param hiddenNs how much longer it may really have been
+   */
+  public record Uncertainty(long addedNs, long hiddenNs) {
+    static final Uncertainty NONE = new Uncertainty(0, 0);
+  }
+
+  /** Creates a verdict that no delay has affected. */
+  public StateVerdict(
+      RecoveryFinding found, long ackedLsn, LostRecords loss, Acknowledgement oldestLost) {
+    this(found, ackedLsn, loss, oldestLost, Uncertainty.NONE);
   }
 
   /** Creates a verdict that names no acknowledgement. */
@@ -35,14 +57,8 @@ public record StateVerdict(
     this(found, ackedLsn, LostRecords.NONE);
   }
 
-  /** Returns a copy whose loss window excludes a delay that the machine caused, not the log. */
-  public StateVerdict withoutDelay(long delayNs) {
-    long windowNs = Math.max(0, loss.windowNs - delayNs);
-    return new StateVerdict(
-        found,
-        ackedLsn,
-        new LostRecords(loss.records, loss.bytes, windowNs, loss.ageNs),
-        oldestLost);
+  public StateVerdict with(Uncertainty other) {
+    return new StateVerdict(found, ackedLsn, loss, oldestLost, other);
   }
 
   /** Returns whether the log has no fault and holds every acknowledged record. */
@@ -51,10 +67,20 @@ public record StateVerdict(
   }
 
   /**
-   * Returns whether the log has a fault, or lost more than it guarantees for this kind of crash.
+   * Returns whether the log has a fault, or lost more than it guarantees for this kind of crash,
+   * even without the delays that overlap the loss.
    */
   public boolean breaks(CrashedLog log, CrashClass crash) {
-    return !found.valid() || !log.mayLose(crash).allows(loss.records, loss.windowNs, loss.bytes);
+    long certainNs = Math.max(0, loss.windowNs - uncertainty.addedNs);
+    return !found.valid() || !log.mayLose(crash).allows(loss.records, certainNs, loss.bytes);
+  }
+
+  /** Returns whether it depends on a delay if the loss is within the time that the log allows. */
+  public boolean isUndecided(CrashedLog log, CrashClass crash) {
+    LossBound allowed = log.mayLose(crash);
+    return !allowed.isNothing()
+        && !breaks(log, crash)
+        && loss.windowNs + uncertainty.hiddenNs > allowed.ns();
   }
 
   /** Describes the fault or the loss. */

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.ackmark.bench.crash.lab.CrashTally;
+import org.ackmark.bench.crash.lab.DelayedRuns;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.UsageException;
@@ -32,6 +33,7 @@ final class DiskFaultTrial {
   private static final int[] OPERATIONS_AFTERWARDS = {1, 1, 3, 10, 40};
 
   private static final String NEVER_STRUCK = "the injected fault never triggered";
+  private static final String DELAYED = "a delay decided the verdict";
 
   /** A state of a run in which a fault triggered, and its verdict. */
   record Judged(CrashableRun run, CrashState state, StateVerdict verdict, String story) {
@@ -53,6 +55,7 @@ final class DiskFaultTrial {
   private final FaultTiming moments;
   private final SplittableRandom random;
   private final Map<String, Integer> uncounted = new TreeMap<>(); // runs by reason
+  private DelayedRuns delayed = new DelayedRuns(); // of the newest tally
   private int uncountedInARow;
   private String breach; // the first protocol violation; null if there was none
 
@@ -78,23 +81,32 @@ final class DiskFaultTrial {
     if (runs.forcesSyncs()) {
       tally.noteForcedSyncs();
     }
+    delayed = new DelayedRuns();
+    boolean repeat = false;
     int hangs = 0;
     while (uncountedInARow < MAX_UNCOUNTED
         && hangs < PowerTrial.MAX_HANGS
-        && !enough.getAsBoolean()) {
+        && !delayed.hasGivenUp()
+        && (repeat || !enough.getAsBoolean())) {
       List<Judged> states = next();
-      if (!states.isEmpty()) {
-        uncountedInARow = 0;
-        tally.addRun();
+      if (states.isEmpty()) {
+        continue;
       }
+      uncountedInARow = 0;
+      tally.addRun();
       for (Judged each : states) {
         tally.add(random.nextLong(), each.verdict);
+        delayed.add(each.verdict, runs.log(), fault);
         if (each.verdict.found().fault() == ContentFault.LATE) {
           hangs++;
         }
         if (each.isBroken()) {
           listener.broken(each, harness.lanes().first());
         }
+      }
+      repeat = delayed.endRun(tally);
+      if (repeat) {
+        uncounted.merge(DELAYED, 1, Integer::sum);
       }
     }
   }
@@ -158,13 +170,14 @@ final class DiskFaultTrial {
    * Returns whether runs were left out in which the fault triggered, so that a loss may be unseen.
    */
   boolean mayHaveMissedALoss() {
-    return uncounted.keySet().stream().anyMatch(why -> !why.equals(NEVER_STRUCK));
+    return uncounted.keySet().stream()
+        .anyMatch(why -> !why.equals(NEVER_STRUCK) && !why.equals(DELAYED));
   }
 
   CrashRow row(CrashTally tally) {
     String fileSystem = harness.testedFs().type().text();
     return tally.tried() == 0
         ? CrashRow.skipped(runs.log(), fault, fileSystem, uncounted().orElse("no test was run"))
-        : CrashRow.of(runs.log(), fault, fileSystem, tally.outcome(true));
+        : delayed.qualify(CrashRow.of(runs.log(), fault, fileSystem, tally.outcome(true)));
   }
 }

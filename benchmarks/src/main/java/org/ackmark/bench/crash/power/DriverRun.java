@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.ackmark.bench.crash.cause.CauseAnalysis;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.OperationHistory;
+import org.ackmark.bench.crash.lab.Delays;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.Quantity;
@@ -21,8 +22,7 @@ import org.ackmark.results.crash.Diagnosis;
  * @param testedFs the file system before the run, including the files from the driver's prepare
  *     step
  * @param held the keys and values that existed after the prepare step
- * @param lateNs the maximum delay with which the test may have read an acknowledgement on a busy
- *     machine
+ * @param delays when Ackmark was delayed during the run
  * @param calls the driver's system calls on files in the test directory, including calls made
  *     shortly after the simulated power loss
  */
@@ -31,7 +31,7 @@ record DriverRun(
     TestedFileSystem testedFs,
     Map<String, String> held,
     OperationHistory history,
-    long lateNs,
+    Delays delays,
     BlockTrace trace,
     RecordedCalls calls)
     implements CrashableRun {
@@ -57,7 +57,11 @@ record DriverRun(
       truncations.complete(state, directory);
       atNs = truncations.atNs(state);
     }
-    return driver.judge(directory, history, atNs).withoutDelay(lateNs);
+    return judgeAt(atNs, directory);
+  }
+
+  private StateVerdict judgeAt(long atNs, Path directory) throws IOException {
+    return delays.qualify(driver.judge(directory, history, atNs), history.acknowledgements(), atNs);
   }
 
   private Truncations truncations() {
@@ -87,13 +91,12 @@ record DriverRun(
     RecoveryFinding found = verdict.found();
     long usualNs = found.fault() == RecoveryFinding.ContentFault.LATE ? 0 : found.recoveryNs();
     Driver hasty = driver.recoveringWithin(PATIENCE_NS + 2 * usualNs);
-    DriverRun run = new DriverRun(hasty, testedFs, held, history, lateNs, trace, calls);
+    DriverRun run = new DriverRun(hasty, testedFs, held, history, delays, trace, calls);
     if (state.shape() == CrashState.Shape.TRUNCATED) {
       Truncations truncations = truncations();
       long atNs = truncations.atNs(state);
       boolean failsAnyway =
-          lane.visit(new TracePlayer(trace).image(state), at -> hasty.judge(at, history, atNs))
-              .withoutDelay(lateNs)
+          lane.visit(new TracePlayer(trace).image(state), at -> run.judgeAt(atNs, at))
               .breaks(log(), state.crashClass());
       if (!failsAnyway) {
         return truncations.diagnosis(state);
@@ -124,7 +127,8 @@ record DriverRun(
       return "%s --fs %s --size %s"
           .formatted(driver.again(state.crashClass()), testedFs.type().text(), size);
     }
-    Printed printed = new Printed(driver, held, history.lines(), lateNs, calls);
+    Printed printed =
+        new Printed(driver, held, history.lines(), delays.untimedNs(), delays.intervals(), calls);
     new Reproducer(
             new Reproducer.Note(
                 testedFs.type(), testedFs.mountOptions(), state, verdict.text(), printed),
@@ -136,6 +140,7 @@ record DriverRun(
   /**
    * A driver and its output, which a saved state stores as JSON beside the block trace.
    *
+   * @param lateNs the longest delay, which older versions stored instead of {@code delays}; else 0
    * @param calls absent from the states of older versions
    */
   record Printed(
@@ -143,8 +148,10 @@ record DriverRun(
       Map<String, String> held,
       List<OperationHistory.Line> lines,
       long lateNs,
+      List<Delays.Interval> delays,
       RecordedCalls calls) {
     Printed {
+      delays = delays == null ? List.of() : delays;
       calls =
           calls == null
               ? RecordedCalls.none("this crash state was saved without a system call trace")
@@ -153,11 +160,17 @@ record DriverRun(
 
     DriverRun on(TestedFileSystem testedFs, BlockTrace trace) {
       return new DriverRun(
-          driver, testedFs, held, OperationHistory.of(held, lines), lateNs, trace, calls);
+          driver,
+          testedFs,
+          held,
+          OperationHistory.of(held, lines),
+          new Delays(delays, lateNs),
+          trace,
+          calls);
     }
 
     Printed by(Driver other) {
-      return new Printed(other, held, lines, lateNs, calls);
+      return new Printed(other, held, lines, lateNs, delays, calls);
     }
   }
 }

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.OperationHistory;
 import org.ackmark.bench.crash.driver.WatchedDriver;
+import org.ackmark.bench.crash.lab.WakeUpDelay;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.machine.trace.CallTracer;
@@ -90,6 +91,11 @@ record DriverRuns(
     return driver.log();
   }
 
+  @Override
+  public void repeatKind() {
+    recorded.decrementAndGet();
+  }
+
   /** Returns whether no run has had a neighbour yet. */
   @Override
   public boolean hasUntriedKind() {
@@ -119,7 +125,7 @@ record DriverRuns(
                       directory, () -> calls.set(tracer.record(directory, preparedFiles, run)));
                 }
               });
-      return new DriverRun(driver, prepared, held, history, late.maxNs(), trace, calls.get());
+      return new DriverRun(driver, prepared, held, history, late.delays(), trace, calls.get());
     }
   }
 
@@ -143,7 +149,7 @@ record DriverRuns(
                 calls.set(tracer.record(directory, preparedFiles, run));
               });
       course.traced(calls.get().list());
-      return new DriverRun(driver, prepared, held, history, late.maxNs(), trace, calls.get());
+      return new DriverRun(driver, prepared, held, history, late.delays(), trace, calls.get());
     }
   }
 

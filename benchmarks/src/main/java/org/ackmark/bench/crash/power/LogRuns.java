@@ -60,6 +60,11 @@ final class LogRuns implements FaultedRuns {
   }
 
   @Override
+  public void repeatKind() {
+    runs--;
+  }
+
+  @Override
   public FaultTiming moments(long stallNs) throws IOException, InterruptedException {
     return FaultTiming.of(fresh().trace(), RECORDS, stallNs);
   }

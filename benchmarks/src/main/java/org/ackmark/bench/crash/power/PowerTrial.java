@@ -5,10 +5,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.ToIntFunction;
 import org.ackmark.bench.crash.killed.VictimRunner.LogFailedException;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.CrashTally;
+import org.ackmark.bench.crash.lab.DelayedRuns;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.StateVerdict;
@@ -34,6 +37,8 @@ final class PowerTrial {
   private final CrashTally power = new CrashTally();
   private final AtomicBoolean broken = new AtomicBoolean();
   private final AtomicInteger hangs = new AtomicInteger(); // states whose recovery timed out
+  private final DelayedRuns delayed = new DelayedRuns();
+  private final AtomicLong discardedNs = new AtomicLong(); // does not count against the budget
 
   /** Records one run of a subject after another, all on one file system. Not thread-safe. */
   interface Runs {
@@ -45,6 +50,9 @@ final class PowerTrial {
      * @throws LogFailedException if a log failed on a working device
      */
     CrashableRun next() throws IOException, InterruptedException;
+
+    /** Makes the next run of the same kind as the last one, which was no evidence. */
+    default void repeatKind() {}
 
     /** Returns whether a kind of run is still untried that may reveal other mistakes. */
     default boolean hasUntriedKind() {
@@ -73,8 +81,9 @@ final class PowerTrial {
     String where = runs.log().variant() + " on " + harness.testedFs().type().text();
     long startNs = System.nanoTime();
     int states = Math.clamp(budget.states() / RUNS, 1, MAX_OF_A_RUN);
-    BooleanSupplier hopeless = () -> hangs.get() >= MAX_HANGS;
-    BooleanSupplier enough = () -> hopeless.getAsBoolean() || budget.spent(power, startNs);
+    BooleanSupplier hopeless = () -> hangs.get() >= MAX_HANGS || delayed.hasGivenUp();
+    BooleanSupplier enough =
+        () -> hopeless.getAsBoolean() || budget.spent(power, startNs + discardedNs.get());
     run(
         runs,
         notes,
@@ -82,7 +91,7 @@ final class PowerTrial {
           do {
             String failed = broken.get() ? ", guarantee violated" : "";
             notes.progress(where + ": " + power.distinct() + " states" + failed);
-            judge(runs.next(), states, hopeless, enough);
+            judgeNext(runs, _ -> states, hopeless, enough, notes);
           } while (!enough.getAsBoolean()
               || !broken.get() && !hopeless.getAsBoolean() && runs.hasUntriedKind());
         });
@@ -97,14 +106,35 @@ final class PowerTrial {
         runs,
         notes,
         () -> {
+          // One state may repeat a suspicious one.
+          ToIntFunction<CrashableRun> spread =
+              each -> Math.max(states / 2, states - each.suspicious().size()) + 1;
           CrashableRun run;
           do {
-            run = runs.next();
-            int spread = Math.max(states / 2, states - run.suspicious().size());
-            // One state may repeat a suspicious one.
-            judge(run, spread + 1, () -> false, () -> false);
-          } while (!run.reachedTheDevice());
+            run = judgeNext(runs, spread, () -> false, () -> false, notes);
+          } while (!run.reachedTheDevice() && !delayed.hasGivenUp());
         });
+  }
+
+  /** Records and checks a run, and repeats that while a delay decides a verdict. */
+  private CrashableRun judgeNext(
+      Runs runs,
+      ToIntFunction<CrashableRun> states,
+      BooleanSupplier hopeless,
+      BooleanSupplier enough,
+      CrashNotes notes)
+      throws IOException, InterruptedException {
+    while (true) {
+      long startNs = System.nanoTime();
+      CrashableRun run = runs.next();
+      judge(run, states.applyAsInt(run), hopeless, enough);
+      if (!delayed.endRun(kernel, power)) {
+        return run;
+      }
+      runs.repeatKind();
+      discardedNs.addAndGet(System.nanoTime() - startNs);
+      notes.begin("  repeating a run of " + runs.log().variant() + ", because it was delayed");
+    }
   }
 
   private void run(Runs runs, CrashNotes notes, Work work)
@@ -117,7 +147,9 @@ final class PowerTrial {
       work.run();
     } catch (LogFailedException e) {
       power.addRun(); // the run ended without a crash
-      power.add(random.nextLong(), new StateVerdict(e.found(), 0));
+      StateVerdict failed = new StateVerdict(e.found(), 0);
+      power.add(random.nextLong(), failed);
+      delayed.add(failed, runs.log(), CrashClass.POWER);
       failures.add(harness.testedFs(), e);
     } finally { // an interrupted run keeps its findings
       notes.add(row(runs.log(), CrashClass.KERNEL, kernel));
@@ -182,6 +214,7 @@ final class PowerTrial {
               CrashClass crashClass = state.state().crashClass();
               CrashTally tally = crashClass == CrashClass.KERNEL ? kernel : power;
               tallying.add(tally, state, verdict);
+              delayed.add(verdict, run.log(), crashClass);
               if (verdict.found().fault() == ContentFault.LATE) {
                 hangs.incrementAndGet();
               }
@@ -197,6 +230,6 @@ final class PowerTrial {
     return tally.tried() == 0
         ? CrashRow.skipped(
             log, crashClass, fileSystem, "the sample was too small to include this kind of crash")
-        : CrashRow.of(log, crashClass, fileSystem, tally.outcome(true));
+        : delayed.qualify(CrashRow.of(log, crashClass, fileSystem, tally.outcome(true)));
   }
 }

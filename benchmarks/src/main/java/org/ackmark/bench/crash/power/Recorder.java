@@ -7,6 +7,7 @@ import org.ackmark.bench.crash.killed.VictimRunner;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.crash.lab.WakeUpDelay;
 import org.ackmark.bench.machine.device.FuseBlockDevices;
 import org.ackmark.bench.machine.device.MountedFileSystem;
 
@@ -73,7 +74,7 @@ final class Recorder implements AutoCloseable {
               try (WakeUpDelay late = new WakeUpDelay()) {
                 victims.run(
                     subject, directory, acks, load, mayFail, () -> end(recording, acks, defect));
-                acks.setWakeUpDelay(late.maxNs());
+                acks.setDelays(late.delays());
               }
             });
     return new RecordedRun(subject, testedFs, acks, trace);
@@ -97,7 +98,7 @@ final class Recorder implements AutoCloseable {
               try (log;
                   WakeUpDelay late = new WakeUpDelay()) {
                 course.accompany(log);
-                acks.setWakeUpDelay(late.maxNs());
+                acks.setDelays(late.delays());
               }
               course.ended(log);
             });

@@ -204,6 +204,22 @@ public record Reproducer(Note note, BlockTrace trace) {
     }
   }
 
+  /**
+   * Returns whether a delay in a driver's recording decides the verdict. May mount the state at
+   * {@code folder}, which must not exist.
+   */
+  public boolean isUndecided(Path folder) throws IOException {
+    if (!isOfDriver() || driver().promise().windowNs() == 0) {
+      return false;
+    }
+    DriverRun run = note.printed().on(testedFs(), trace);
+    try (RecoveryLane lane = new RecoveryLane(testedFs(), folder)) {
+      return lane.judge(run, note.state(), image())
+          .filter(v -> v.isUndecided(run.log(), note.state().crashClass()))
+          .isPresent();
+    }
+  }
+
   private TestedFileSystem testedFs() {
     return new TestedFileSystem(note.type(), note.mountOptions(), trace.base());
   }

@@ -2,6 +2,8 @@ package org.ackmark.bench.crash.killed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
+import org.ackmark.bench.crash.lab.Delays;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
@@ -12,7 +14,7 @@ class AcknowledgementTimesTest {
   private static final long MS = 1_000_000;
 
   @Test
-  void shouldNotBlameALogForLateWakeUps() {
+  void shouldKeepTheMeasuredLossAndNoteTheDelaysWithinIt() {
     AcknowledgementTimes acks = new AcknowledgementTimes(new RecordScript(1, Long.BYTES), 0, true);
     acks.found(new RecoveryFinding(0, ContentFault.NONE, "", 0));
     long startNs = System.nanoTime();
@@ -20,8 +22,13 @@ class AcknowledgementTimesTest {
     acks.acknowledged(2, startNs + 25 * MS);
 
     assertEquals(25 * MS, loss(acks, 0, startNs + 30 * MS).windowNs());
-    acks.setWakeUpDelay(9 * MS);
-    assertEquals(16 * MS, loss(acks, 0, startNs + 30 * MS).windowNs());
+    RecoveryFinding empty = new RecoveryFinding(0, ContentFault.NONE, "", 0);
+    acks.setDelays(new Delays(List.of(new Delays.Interval(startNs - 90 * MS, startNs + MS)), 0));
+    acks.commitTook(50 * MS, startNs);
+    assertEquals(MS, acks.verdict(empty, startNs + 30 * MS).uncertainty().addedNs());
+    acks.commitTook(9 * MS, startNs + 25 * MS);
+    assertEquals(9 * MS, acks.verdict(empty, startNs + 30 * MS).uncertainty().addedNs());
+    assertEquals(25 * MS, loss(acks, 0, startNs + 30 * MS).windowNs());
     assertEquals(2, loss(acks, 0, startNs + 30 * MS).records());
   }
 

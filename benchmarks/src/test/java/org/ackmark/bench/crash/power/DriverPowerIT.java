@@ -271,7 +271,7 @@ class DriverPowerIT {
   void shouldNotPassSilentlyWithoutATrace() throws Exception {
     DriverRun run = (DriverRun) DriverRuns.of(command("true"), harness).next();
     DriverRun untraced =
-        new DriverRun.Printed(run.driver(), run.held(), run.history().lines(), run.lateNs(), null)
+        new DriverRun.Printed(run.driver(), run.held(), run.history().lines(), 0, null, null)
             .on(run.testedFs(), run.trace());
     assertTrue(
         untraced.warning(harness.lanes().first()).orElseThrow().contains("may go undetected"));

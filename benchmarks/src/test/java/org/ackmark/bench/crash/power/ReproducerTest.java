@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.ackmark.bench.crash.lab.Delays;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.power.CrashState.Shape;
@@ -80,6 +81,8 @@ class ReproducerTest {
             99,
             0);
     RecordedCalls calls = new RecordedCalls(List.of(rename), "", "a gap");
+    assertEquals(List.of(), printed.delays());
+    List<Delays.Interval> delays = List.of(new Delays.Interval(3, 8));
     Path file = folder.resolve("state.gz");
     new Reproducer(
             new Reproducer.Note(
@@ -87,10 +90,12 @@ class ReproducerTest {
                 "",
                 old.note().state(),
                 "",
-                new DriverRun.Printed(printed.driver(), printed.held(), printed.lines(), 0, calls)),
+                new DriverRun.Printed(
+                    printed.driver(), printed.held(), printed.lines(), 0, delays, calls)),
             old.trace())
         .save(file);
     assertEquals(calls, Reproducer.read(file).note().printed().calls());
+    assertEquals(delays, Reproducer.read(file).note().printed().delays());
   }
 
   @Test
