@@ -22,12 +22,12 @@ import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.process.Interruption;
 import org.ackmark.bench.session.Experiment;
 import org.ackmark.bench.subject.Logs;
-import org.ackmark.results.RunStatus;
+import org.ackmark.results.crash.CrashAnswer;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashResult;
-import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossTable;
 import org.ackmark.results.json.JsonText;
+import org.ackmark.results.verdict.Verdict;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import picocli.CommandLine.Command;
@@ -47,10 +47,10 @@ import picocli.CommandLine.Parameters;
           + " power loss on real file systems."
     },
     exitCodeList = {
-      "0:every log kept its guarantee",
-      "3:a control experiment failed, or an injected fault never triggered",
+      "0:passed; with --states below 30, nothing failed",
+      "3:not judged: evidence is missing, and the first sentence says which",
       "4:with --cost, the machine failed the checks of 'ackmark doctor'",
-      "6:a log lost acknowledged data that its guarantee covers",
+      "6:a guarantee was violated, or a check failed",
       "130:interrupted; partial results are saved"
     },
     footer = {
@@ -171,17 +171,17 @@ public final class CrashCommand extends RecordingCommand {
             .toList());
     try (Interruption interruption = new Interruption()) {
       return CrashSession.run(options, notes, terminal.console(), interruption)
-          .map(this::show)
+          .map(ended -> show(ended, options))
           .orElse(ExitCode.REFUSED);
     }
   }
 
-  private ExitCode show(CrashSession.Ended ended) {
+  private ExitCode show(CrashSession.Ended ended, CrashOptions options) {
     CrashResult result = ended.result();
     terminal.overwrite("");
     print(json ? JsonText.pretty(result) : LossTable.render(result, terminal.style()));
     printWhere(ended.results(), ended.status(), NAME);
-    ExitCode code = code(result, ended.status());
+    ExitCode code = code(options.answer(result, ended.status()), options.asksForFewStates());
     boolean worthAReport = !result.costs().isEmpty() || code == ExitCode.DATA_LOST;
     return worthAReport ? report(ended.results(), code) : code;
   }
@@ -202,18 +202,14 @@ public final class CrashCommand extends RecordingCommand {
     }
   }
 
-  static ExitCode code(CrashResult result, RunStatus status) {
-    if (!result.failures().isEmpty() || result.rows().stream().anyMatch(CrashRow::broken)) {
-      return ExitCode.DATA_LOST;
-    }
-    if (status == RunStatus.INTERRUPTED) {
+  static ExitCode code(CrashAnswer answer, boolean fewStatesAsked) {
+    Verdict verdict = answer.verdict();
+    if (!answer.complete() && !(verdict instanceof Verdict.Failed)) {
       return ExitCode.INTERRUPTED;
     }
-    boolean struck =
-        result.rows().stream().noneMatch(row -> row.crashClass().isFault() && !row.hasVerdict());
-    return struck && result.controls().stream().allMatch(c -> c.asIntended())
+    return fewStatesAsked && answer.lacksOnlyStates()
         ? ExitCode.OK
-        : ExitCode.INCONCLUSIVE;
+        : ExitCode.of(verdict, ExitCode.DATA_LOST);
   }
 
   private CrashOptions options() {

@@ -9,7 +9,11 @@ import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.results.RunStatus;
+import org.ackmark.results.crash.CrashAnswer;
 import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashOutcome;
+import org.ackmark.results.crash.CrashResult;
 
 /**
  * The options of an {@code ackmark crash} run. Immutable.
@@ -46,6 +50,15 @@ record CrashOptions(
     subjects = List.copyOf(subjects);
     classes = Set.copyOf(classes);
     fileSystems = List.copyOf(fileSystems);
+  }
+
+  CrashAnswer answer(CrashResult result, RunStatus status) {
+    return new CrashAnswer(result, classes, status == RunStatus.COMPLETE);
+  }
+
+  /** Returns whether the user asked for fewer states than a verdict needs. */
+  boolean asksForFewStates() {
+    return states.filter(count -> count < CrashOutcome.MIN_STATES).isPresent();
   }
 
   List<? extends Lab.Subject> anySubjects() {

@@ -140,7 +140,8 @@ final class CrashSession implements Experiment {
   }
 
   private CrashResult keep(Run run) {
-    CrashResult result = notes.result(run, recording.environment().kernel(), run.endedAt());
+    CrashResult found = notes.result(run, recording.environment().kernel(), run.endedAt());
+    CrashResult result = found.with(options.answer(found, run.status()).verdict());
     CrashResult.write(recording.results(), List.of(result));
     return result;
   }

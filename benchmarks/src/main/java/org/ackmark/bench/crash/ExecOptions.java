@@ -174,7 +174,12 @@ final class ExecOptions {
       throw new UsageException("--run needs a command");
     }
     return Driver.of(run, user, DriverGuarantee.POWER, recoverWithinNs)
-        .with(new Commands(prepare, check(), cutAfterNs));
+        .with(
+            new Commands(
+                prepare,
+                check(),
+                cutAfterNs,
+                command.commandLine().getParseResult().hasMatchedOption("--cut-after")));
   }
 
   private String check() {

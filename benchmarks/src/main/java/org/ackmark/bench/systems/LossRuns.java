@@ -21,6 +21,7 @@ import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashControl;
+import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashVerdict;
 import org.ackmark.results.json.Redactor;
@@ -222,6 +223,14 @@ final class LossRuns implements PowerLab.Schedule {
   public boolean needsFailures(Lab.Subject subject) {
     SettingLoss loss = losses.get(running);
     return !loss.documented().damages() && loss.failures().isEmpty();
+  }
+
+  /** Returns true for the run that can first lead to "none", if nothing is lost by then. */
+  @Override
+  public boolean needsSteps() {
+    List<RunLoss> runs = losses.get(running).runs();
+    return runs.size() == CrashOutcome.MIN_RUNS - 1
+        && runs.stream().allMatch(run -> run.losing() + run.damaged() == 0);
   }
 
   /** Returns a failed control, which prevents all measurements; empty if there is none. */

@@ -62,7 +62,7 @@ public class ArchitectureTest {
           "process.Tool",
           "crash.driver.DriverProcess",
           "crash.killed.VictimProcess",
-          "crash.power.BackgroundSyncer",
+          "crash.power.SyncProcess",
           "machine.pause.CallGate",
           "measure.Worker",
           "replicas.etcd.EtcdMember",

@@ -170,6 +170,16 @@ public record CrashOutcome(
     return holes + phantoms + wrongBytes + refusedStarts;
   }
 
+  /** Returns the number of states with a loss or a fault. */
+  long failing() {
+    return statesLosing + damaged();
+  }
+
+  /** Returns the states to show beside {@link #failing}, which also counts repeated states. */
+  long checked() {
+    return failing() == 0 ? statesDistinct : statesTried;
+  }
+
   /**
    * Returns the 95 % upper confidence bound on the probability that a run's crash loses data.
    *

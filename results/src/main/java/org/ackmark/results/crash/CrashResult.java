@@ -8,6 +8,8 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Run;
 import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.verdict.StoredVerdict;
+import org.ackmark.results.verdict.Verdict;
 
 /**
  * The result of one crash test run, stored as an element of {@code crash.json}. Crash test results
@@ -30,6 +32,8 @@ import org.ackmark.results.files.RunDirectory;
  *     measured
  * @param warnings risks that none of the tested crashes exposed, each as a sentence without a full
  *     stop
+ * @param answer the verdict on the whole test; absent in older results and in those of other
+ *     commands
  */
 public record CrashResult(
     String id,
@@ -45,7 +49,8 @@ public record CrashResult(
     List<CrashControl> controls,
     List<FailingState> failures,
     List<Observation> costs,
-    List<String> warnings) {
+    List<String> warnings,
+    StoredVerdict answer) {
   /**
    * The file in a run's directory. A crash run stores its one result there; a benchmark run stores
    * the results for the logs that it measured.
@@ -94,11 +99,21 @@ public record CrashResult(
         controls,
         failures,
         costs,
-        List.of());
+        List.of(),
+        null);
   }
 
   /** Returns a copy with these warnings. */
   public CrashResult with(List<String> sentences) {
+    return with(sentences, answer);
+  }
+
+  /** Returns a copy with the verdict on the whole test. */
+  public CrashResult with(Verdict verdict) {
+    return with(warnings, StoredVerdict.of(verdict));
+  }
+
+  private CrashResult with(List<String> sentences, StoredVerdict verdict) {
     return new CrashResult(
         id,
         toolVersion,
@@ -113,7 +128,13 @@ public record CrashResult(
         controls,
         failures,
         costs,
-        sentences);
+        sentences,
+        verdict);
+  }
+
+  /** Returns whether it tested a command with a check, and no log. */
+  public boolean hasCheck() {
+    return rows.stream().anyMatch(row -> row.log().hasCheck());
   }
 
   /** Replaces {@link #FILE} atomically, redacted and synced. */
@@ -146,7 +167,8 @@ public record CrashResult(
             .toList(),
         shown.stream().flatMap(this::failures).toList(),
         List.of(),
-        List.of());
+        List.of(),
+        null);
   }
 
   private Stream<FailingState> failures(Shown shown) {

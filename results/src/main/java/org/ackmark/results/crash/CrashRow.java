@@ -4,8 +4,12 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.ackmark.results.Checks;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.verdict.Evidence;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.Verdict;
 
 /**
  * The crash test result for one log, kind of crash and file system. The constructor rejects a
@@ -47,7 +51,7 @@ public record CrashRow(
               + (outcome == null ? " requires an outcome" : " must not have an outcome"));
     }
     if (outcome != null && verdict != CrashVerdict.NOT_JUDGED) {
-      CrashVerdict judged = judged(log, crashClass, outcome);
+      CrashVerdict judged = implied(log, crashClass, outcome);
       if (verdict != judged) {
         throw new IllegalArgumentException(
             "verdict=" + verdict + ", but the outcome implies " + judged);
@@ -69,7 +73,7 @@ public record CrashRow(
         log,
         crashClass,
         fileSystem,
-        judged(log, crashClass, outcome),
+        implied(log, crashClass, outcome),
         broken.isEmpty() ? null : String.join("; ", broken),
         outcome.lostNothing() ? outcome.lossProbabilityBound() : null,
         outcome);
@@ -87,6 +91,42 @@ public record CrashRow(
         : new CrashRow(log, crashClass, fileSystem, CrashVerdict.NOT_JUDGED, why, null, outcome);
   }
 
+  /** Returns a copy without a verdict if there is a gap. A loss that was found stands. */
+  public CrashRow lacking(Optional<Gap> gap) {
+    return gap.isEmpty() || broken() || !hasVerdict() ? this : notJudged(gap.get().text());
+  }
+
+  /** What a row needs to pass. */
+  private enum Needed implements Evidence {
+    /** The test ran, its controls lost what they should, and it left out no kind of state. */
+    VALID_TEST,
+    ENOUGH_STATES
+  }
+
+  /** Returns whether the log is shown to keep its guarantee in this kind of crash. */
+  public Verdict judged() {
+    if (broken()) {
+      return new Verdict.Failed(reason);
+    }
+    String states = Quantities.count(outcome == null ? 0 : outcome.statesDistinct(), "crash state");
+    return Verdict.passIf(
+        Needed.class,
+        needed ->
+            switch (needed) {
+              case VALID_TEST ->
+                  hasVerdict()
+                      ? Optional.empty()
+                      : Optional.of(Gap.parse(reason, "repeat the test"));
+              case ENOUGH_STATES ->
+                  Gap.unless(
+                      outcome.isConclusive(),
+                      "too few crashes were tested (%s of %s)"
+                          .formatted(states, Quantities.count(outcome.independentRuns(), "run")),
+                      "use --states %s or more".formatted(CrashOutcome.MIN_STATES));
+            },
+        "the guarantee held in " + states);
+  }
+
   CrashRow named(String name) {
     CrashedLog other =
         new CrashedLog(
@@ -95,7 +135,8 @@ public record CrashRow(
             log.knobs(),
             log.codeVersion(),
             log.statedWindowNs(),
-            log.statedWindowBytes());
+            log.statedWindowBytes(),
+            log.command());
     return new CrashRow(
         other, crashClass, fileSystem, verdict, reason, lossProbabilityBound, outcome);
   }
@@ -115,7 +156,7 @@ public record CrashRow(
     return verdict == CrashVerdict.BROKEN;
   }
 
-  private static CrashVerdict judged(CrashedLog log, CrashClass crashClass, CrashOutcome outcome) {
+  private static CrashVerdict implied(CrashedLog log, CrashClass crashClass, CrashOutcome outcome) {
     if (!broken(log, crashClass, outcome).isEmpty()) {
       return CrashVerdict.BROKEN;
     }
@@ -125,6 +166,11 @@ public record CrashRow(
   /** Returns a description of each violated guarantee. */
   private static List<String> broken(CrashedLog log, CrashClass crash, CrashOutcome outcome) {
     List<String> broken = new ArrayList<>();
+    if (log.hasCheck()) {
+      addStates(broken, outcome.failing() - outcome.lateStarts(), "the check failed");
+      addStates(broken, outcome.lateStarts(), "the check timed out");
+      return broken;
+    }
     LossBound allowed = log.mayLose(crash);
     if (!outcome.lostNothing() && allowed.isNothing()) {
       broken.add(

@@ -15,6 +15,7 @@ import org.ackmark.results.Parameters;
  * @param statedWindowNs the stated limit on lost acknowledged writes, as the time from the oldest
  *     to the newest; absent if none is stated
  * @param statedWindowBytes the stated limit in bytes; absent if none is stated
+ * @param command true for a command that is judged by a check; otherwise absent
  */
 public record CrashedLog(
     String variant,
@@ -22,7 +23,8 @@ public record CrashedLog(
     Parameters knobs,
     String codeVersion,
     Long statedWindowNs,
-    Long statedWindowBytes) {
+    Long statedWindowBytes,
+    Boolean command) {
   public CrashedLog {
     Checks.text("variant", variant);
     Checks.present("guarantee", guarantee);
@@ -30,6 +32,22 @@ public record CrashedLog(
     Checks.atLeast(1, "statedWindowNs", statedWindowNs);
     Checks.atLeast(1, "statedWindowBytes", statedWindowBytes);
     knobs = knobs == null ? Parameters.none() : knobs;
+  }
+
+  /** Creates a log that is no command. */
+  public CrashedLog(
+      String variant,
+      Guarantee guarantee,
+      Parameters knobs,
+      String codeVersion,
+      Long statedWindowNs,
+      Long statedWindowBytes) {
+    this(variant, guarantee, knobs, codeVersion, statedWindowNs, statedWindowBytes, null);
+  }
+
+  /** Returns whether it has a check in place of records and a recovery. */
+  public boolean hasCheck() {
+    return command != null && command;
   }
 
   /** Returns the stated limit on losses in crashes that the guarantee does not cover. */

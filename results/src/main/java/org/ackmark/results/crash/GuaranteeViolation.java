@@ -31,12 +31,14 @@ public record GuaranteeViolation(String title, Optional<FailingState> state, boo
           others.stream()
               .filter(state -> state.of(row))
               .min(Comparator.comparing(state -> firstCause(state).isEmpty()));
-      String title = title(row.log().variant(), row.crashClass(), row.fileSystem(), row.reason());
+      String title =
+          title(result, row.log().variant(), row.crashClass(), row.fileSystem(), row.reason());
       all.add(new GuaranteeViolation(title, best, best.filter(s -> repeats(s, seen)).isPresent()));
       others.removeIf(state -> state.of(row));
     }
     for (FailingState state : others) {
-      String title = title(state.variant(), state.crashClass(), state.fileSystem(), state.found());
+      String title =
+          title(result, state.variant(), state.crashClass(), state.fileSystem(), state.found());
       all.add(new GuaranteeViolation(title, Optional.of(state), repeats(state, seen)));
     }
     all.sort(
@@ -46,8 +48,10 @@ public record GuaranteeViolation(String title, Optional<FailingState> state, boo
     return all;
   }
 
-  private static String title(String variant, CrashClass crash, String fileSystem, String lost) {
-    return "%s, %s on %s: %s".formatted(variant, crash.happened(), fileSystem, lost);
+  private static String title(
+      CrashResult result, String variant, CrashClass crash, String fileSystem, String lost) {
+    return "%s%s on %s: %s"
+        .formatted(result.hasCheck() ? "" : variant + ", ", crash.happened(), fileSystem, lost);
   }
 
   private static boolean repeats(FailingState state, Set<List<String>> seen) {

@@ -41,14 +41,30 @@ public final class LossTable {
   }
 
   private String text() {
+    List<String> lines = new ArrayList<>();
+    if (result.answer() != null) {
+      style
+          .wrapped(style.printable(result.answer().text()), 0)
+          .forEach(line -> lines.add(style.strong(line)));
+      lines.add("");
+    }
+    lines.addAll(FailureText.lines(result, style));
+    if (result.hasCheck()) {
+      lines.addAll(CheckTable.lines(result, style));
+      addPart(lines, controls());
+    } else {
+      addLosses(lines);
+    }
+    return String.join("\n", lines) + "\n";
+  }
+
+  private void addLosses(List<String> lines) {
     Footnotes footnotes = new Footnotes();
-    List<String> lines = new ArrayList<>(FailureText.lines(result, style));
     lines.add(style.strong("acknowledged writes lost in a crash" + style.dot() + effort()));
     lines.addAll(new LossGrid(result, style, footnotes).lines());
     addPart(lines, footnotes.lines(style).stream().map(style::faint).toList());
     addPart(lines, controls());
     addPart(lines, legend().stream().map(style::faint).toList());
-    return String.join("\n", lines) + "\n";
   }
 
   private static void addPart(List<String> lines, List<String> part) {
@@ -69,14 +85,19 @@ public final class LossTable {
 
   private List<String> controls() {
     List<String> lines = new ArrayList<>();
-    if (result.controls().size() > 1
-        && result.controls().stream().allMatch(CrashControl::asIntended)
-        && result.rows().stream().anyMatch(CrashRow::broken)) { // they would push the cause away
+    // Their details would push a cause away, and say nothing about a command.
+    boolean brief =
+        result.hasCheck()
+            || (result.controls().size() > 1 && result.rows().stream().anyMatch(CrashRow::broken));
+    int count = result.controls().size();
+    if (brief && count > 0 && result.controls().stream().allMatch(CrashControl::asIntended)) {
       return List.of(
-          "%s All %s control tests had the expected result."
-              .formatted(style.tick(), result.controls().size()));
+          "%s %s had the expected result."
+              .formatted(
+                  style.tick(),
+                  count == 1 ? "The control test" : "All " + count + " control tests"));
     }
-    if (!result.controls().isEmpty()) {
+    if (count > 0) {
       lines.add("Control tests (cases with a known result):");
     }
     for (CrashControl control : result.controls()) {
@@ -311,7 +332,8 @@ public final class LossTable {
         CrashedLog log = logs.get(i);
         if (log.guarantee() != before) {
           lines.add(
-              style.faint("  " + style.rule("survives " + log.guarantee().label(), grid.length())));
+              style.faint(
+                  "  " + style.rule("must survive " + log.guarantee().label(), grid.length())));
           before = log.guarantee();
         }
         boolean broken = rows.stream().anyMatch(row -> row.log().equals(log) && row.broken());

@@ -19,6 +19,9 @@ record CrashPage(CrashResult result) {
     Element header =
         PageFrame.header("What was lost in a crash, and why")
             .add(Html.text("p", "subtitle", result.id()));
+    if (result.answer() != null) {
+      header.add(Html.text("p", result.answer().text()));
+    }
     return new PageFrame("Ackmark: " + result.id(), result.toolVersion())
         .render(header, sections, footer());
   }

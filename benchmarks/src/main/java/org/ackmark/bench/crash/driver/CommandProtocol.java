@@ -43,7 +43,7 @@ record CommandProtocol(Driver driver) implements Protocol {
             prepare.isEmpty() ? "" : "--prepare " + Words.quoted(prepare) + " ",
             Words.quoted(driver.command()),
             Words.quoted(commands().check()),
-            cutAfterNs == Commands.CUT_AFTER_NS ? "" : " --cut-after " + Quantity.ofNs(cutAfterNs));
+            !commands().cutChosen() ? "" : " --cut-after " + Quantity.ofNs(cutAfterNs));
   }
 
   private static List<String> call(String script, Path directory, String command, boolean done) {
@@ -66,9 +66,9 @@ record CommandProtocol(Driver driver) implements Protocol {
 
   /** Tries the check on copies, because it may create the very files that are to be crashed. */
   @Override
-  public void rehearse(Driver.Copies copies) throws IOException, InterruptedException {
+  public boolean rehearse(Driver.Copies copies) throws IOException, InterruptedException {
+    OperationHistory history = new OperationHistory(Map.of());
     copies.lend(directory -> {
-      OperationHistory history = new OperationHistory(Map.of());
       driver.run(directory, history, lengthBeforePowerCut(), CallGate.OPEN, () -> {});
       if (history.acknowledged() > 0) { // otherwise the kill was a crash
         requirePassing("--check fails even when --run completes without a crash", directory, true);
@@ -80,6 +80,7 @@ record CommandProtocol(Driver driver) implements Protocol {
                 + " (ACKMARK_DONE=0)",
             directory,
             false));
+    return history.acknowledged() > 0;
   }
 
   private void requirePassing(String rule, Path directory, boolean done) throws IOException {

@@ -9,12 +9,18 @@ package org.ackmark.bench.crash.driver;
  *     are valid
  * @param cutAfterNs the time after which the crash is triggered, even if the tested command is
  *     still running
+ * @param cutChosen whether the user chose that time, and so accepts that the command may not end;
+ *     if absent, whether it differs from the default
  */
-public record Commands(String prepare, String check, long cutAfterNs) {
+public record Commands(String prepare, String check, long cutAfterNs, Boolean cutChosen) {
   /** The default time until a running command is crashed; long enough for most servers to start. */
   public static final long CUT_AFTER_NS = 5_000_000_000L;
 
+  public Commands {
+    cutChosen = cutChosen == null ? cutAfterNs != CUT_AFTER_NS : cutChosen;
+  }
+
   public Commands withCheck(String other) {
-    return new Commands(prepare, other, cutAfterNs);
+    return new Commands(prepare, other, cutAfterNs, cutChosen);
   }
 }

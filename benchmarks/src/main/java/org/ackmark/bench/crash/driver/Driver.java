@@ -135,7 +135,8 @@ public record Driver(
         Parameters.none(),
         "unknown", // a driver can use any program
         promise.window().nsOrNull(),
-        null);
+        null,
+        commands == null ? null : true);
   }
 
   /** Returns the command that crashes the driver again, though never at the same moment. */
@@ -169,8 +170,8 @@ public record Driver(
    *
    * @throws UsageException if the driver fails
    */
-  public void rehearse(Copies copies) throws IOException, InterruptedException {
-    protocol().rehearse(copies);
+  public RehearsedDriver rehearse(Copies copies) throws IOException, InterruptedException {
+    return new RehearsedDriver(this, protocol().rehearse(copies));
   }
 
   /**
@@ -234,7 +235,7 @@ public record Driver(
   void run(Path directory, OperationHistory history, RunLength length, CallGate gate, Runnable end)
       throws IOException, InterruptedException {
     try (RunningDriver running = new RunningDriver(this, directory, history, gate)) {
-      running.await(length);
+      running.await(length, () -> 0, () -> false);
       running.stop(end);
       running.requireSuccess();
     }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.CrashTally;
@@ -18,12 +19,12 @@ import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.FailingState;
+import org.ackmark.results.verdict.Gap;
 
 /**
- * Tests whether a user's program survives process crashes. Repeatedly kills the program while it
- * writes to a real directory, and then checks the recovered data.
+ * Tests whether a user's program survives process crashes. Repeatedly kills the program in a real
+ * directory, at random times and between its system calls, and then checks the recovered data.
  *
  * @param folder the directory for the program's files, which this class creates and afterwards
  *     deletes
@@ -42,26 +43,37 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
       CrashTally tally = new CrashTally();
       List<FailingState> failures = new ArrayList<>();
       DelayedRuns delayed = new DelayedRuns();
+      Optional<Gap> gap = Optional.of(StateBudget.INTERRUPTED);
       try {
-        kill(driver, tally, delayed, failures, notes);
+        gap = kill(driver, tally, delayed, failures, notes);
       } finally { // an interrupted run keeps its findings
         DirectoryTrees.delete(folder);
         if (tally.tried() > 0) {
           notes.add(
-              delayed.qualify(
-                  CrashRow.of(driver.log(), CrashClass.KILL, fileSystem, tally.outcome(true))));
+              delayed
+                  .qualify(
+                      CrashRow.of(driver.log(), CrashClass.KILL, fileSystem, tally.outcome(true)))
+                  .lacking(gap));
         }
         failures.forEach(notes::add);
       }
     }
   }
 
-  /** Kills one run after another. Not thread-safe. */
-  private interface Kills {
-    StateVerdict next(SplittableRandom random) throws IOException, InterruptedException;
+  /** Runs a driver in the directory, and kills it. */
+  private interface Kill {
+    void run(OperationHistory history) throws IOException, InterruptedException;
   }
 
-  private void kill(
+  /** Provides the files for one run after another, and checks them. Not thread-safe. */
+  private interface Kills {
+    StateVerdict after(Kill kill) throws IOException, InterruptedException;
+
+    Kill atRandom(SplittableRandom random);
+  }
+
+  /** Returns why a loss may have been missed; empty if every chosen step was tested. */
+  private Optional<Gap> kill(
       Driver driver,
       CrashTally tally,
       DelayedRuns delayed,
@@ -70,23 +82,30 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
       throws IOException, InterruptedException {
     SplittableRandom random = new SplittableRandom(seed);
     DirectoryTrees.delete(folder);
+    KillsBetweenSteps steps =
+        new KillsBetweenSteps(
+            driver.rehearse(action -> driver.preparedFor(action, folder)), folder);
     Kills kills = driver.commands() == null ? new OfKeys(driver) : new OfCommand(driver);
     long startNs = System.nanoTime();
-    CrashedLog log = driver.log();
     boolean repeat;
     do {
       notes.progress("killed processes: " + tally.tried());
-      StateVerdict verdict = kills.next(random);
+      // The first run is never paused, so that it reports the mistakes of a driver.
+      boolean stepped = steps.hasNext() && (tally.tried() % 2 == 1 || budget.spent(tally, startNs));
+      StateVerdict verdict = kills.after(stepped ? steps::next : kills.atRandom(random));
       tally.addRun();
       tally.add(random.nextLong(), verdict);
-      delayed.add(verdict, log, CrashClass.KILL);
+      delayed.add(verdict, driver.log(), CrashClass.KILL);
       repeat = delayed.endRun(tally);
-      if (verdict.breaks(log, CrashClass.KILL)) {
-        failures.add(failing(driver, verdict));
+      if (verdict.breaks(driver.log(), CrashClass.KILL)) {
+        failures.add(failing(driver, verdict, stepped ? steps.position() : ""));
       }
-    } while ((repeat || !budget.spent(tally, startNs))
+    } while (failures.size() < MAX_FAILURES
         && !delayed.hasGivenUp()
-        && failures.size() < MAX_FAILURES);
+        && (repeat
+            || !budget.spent(tally, startNs)
+            || (steps.hasNext() && failures.isEmpty() && !budget.isOverdue(startNs))));
+    return steps.hasNext() ? Optional.of(StateBudget.OUT_OF_TIME) : steps.gap();
   }
 
   private Driver.Prepared begin(Driver driver) throws IOException, InterruptedException {
@@ -104,15 +123,13 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
     }
 
     @Override
-    public StateVerdict next(SplittableRandom random) throws IOException, InterruptedException {
+    public StateVerdict after(Kill kill) throws IOException, InterruptedException {
       files = files == null ? begin(named) : files;
       Driver driver = files.driver();
       OperationHistory history = new OperationHistory(files.held());
-      RunLength length =
-          new RunLength(random.nextInt(1, MAX_OPERATIONS), 0, random.nextLong(MAX_NS));
       Delays delays;
       try (WakeUpDelay late = new WakeUpDelay()) {
-        driver.run(folder, history, length, CallGate.OPEN, () -> {});
+        kill.run(history);
         delays = late.delays();
       }
       long killedNs = System.nanoTime();
@@ -121,6 +138,13 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
       files = verdict.isIntact() ? new Driver.Prepared(driver, content.values()) : null;
       return delays.qualify(verdict, history.acknowledgements(), killedNs);
     }
+
+    @Override
+    public Kill atRandom(SplittableRandom random) {
+      RunLength length =
+          new RunLength(random.nextInt(1, MAX_OPERATIONS), 0, random.nextLong(MAX_NS));
+      return history -> named.run(folder, history, length, CallGate.OPEN, () -> {});
+    }
   }
 
   /** Begins each run with new files, and kills it within the time that the command takes. */
@@ -128,34 +152,40 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
     private final Driver driver;
     private long spanNs;
 
-    OfCommand(Driver driver) throws IOException, InterruptedException {
+    OfCommand(Driver driver) {
       this.driver = driver;
       this.spanNs = driver.commands().cutAfterNs();
-      driver.rehearse(action -> driver.preparedFor(action, folder));
     }
 
     @Override
-    public StateVerdict next(SplittableRandom random) throws IOException, InterruptedException {
+    public StateVerdict after(Kill kill) throws IOException, InterruptedException {
       OperationHistory history = new OperationHistory(begin(driver).held());
-      long startNs = System.nanoTime();
-      driver.run(
-          folder, history, RunLength.ofCommand(random.nextLong(spanNs)), CallGate.OPEN, () -> {});
-      // The span follows the command, and grows while it is too short to reach its end.
-      long wantedNs =
-          history.acknowledged() > 0
-              ? history.acknowledgements().getFirst().atNs() - startNs
-              : spanNs + spanNs / GROWTH;
-      spanNs = Math.clamp(wantedNs, 1, driver.commands().cutAfterNs());
+      kill.run(history);
       return driver.judge(folder, history, System.nanoTime());
+    }
+
+    @Override
+    public Kill atRandom(SplittableRandom random) {
+      RunLength length = RunLength.ofCommand(random.nextLong(spanNs));
+      return history -> {
+        long startNs = System.nanoTime();
+        driver.run(folder, history, length, CallGate.OPEN, () -> {});
+        // The span follows the command, and grows while it is too short to reach its end.
+        long wantedNs =
+            history.acknowledged() > 0
+                ? history.acknowledgements().getFirst().atNs() - startNs
+                : spanNs + spanNs / GROWTH;
+        spanNs = Math.clamp(wantedNs, 1, driver.commands().cutAfterNs());
+      };
     }
   }
 
-  private FailingState failing(Driver driver, StateVerdict verdict) {
+  private FailingState failing(Driver driver, StateVerdict verdict, String position) {
     return new FailingState(
         driver.label(),
         CrashClass.KILL,
         fileSystem,
-        verdict.found().detail(),
+        verdict.found().detail() + (position.isEmpty() ? "" : "; it was killed " + position),
         verdict.found().lsn() + 1,
         "after %s acknowledged operations".formatted(verdict.ackedLsn()),
         null,

@@ -47,8 +47,9 @@ record KeyProtocol(Driver driver) implements Protocol {
   }
 
   @Override
-  public void rehearse(Driver.Copies copies) {
+  public boolean rehearse(Driver.Copies copies) {
     // The check was tried on the prepared files themselves, and a run never ends without a crash.
+    return false;
   }
 
   @Override

@@ -16,8 +16,8 @@ sealed interface Protocol permits KeyProtocol, CommandProtocol {
   /** Creates the files; see {@link Driver#prepare}. */
   Driver.Prepared prepare(Path directory) throws IOException, InterruptedException;
 
-  /** Tries the driver without a crash; see {@link Driver#rehearse}. */
-  void rehearse(Driver.Copies copies) throws IOException, InterruptedException;
+  /** Tries the driver without a crash, and returns whether its run ended by itself. */
+  boolean rehearse(Driver.Copies copies) throws IOException, InterruptedException;
 
   /** Returns the command line of a run, which prints the lines of an {@link OperationHistory}. */
   List<String> run(Path directory);

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.pause.CallGate;
 
@@ -35,17 +37,22 @@ final class RunningDriver implements AutoCloseable {
 
   /**
    * Blocks until the driver has acknowledged enough operations, has worked or been silent for long
-   * enough, or has ended by itself.
+   * enough, has ended by itself, or is held.
+   *
+   * @param pausedNs how long the test has paused the driver, which does not count
    */
-  void await(RunLength length) throws InterruptedException {
+  void await(RunLength length, LongSupplier pausedNs, BooleanSupplier held)
+      throws InterruptedException {
     long firstNs = startNs;
     while (process.works()
-        && !length.isReached(history.acknowledged(), System.nanoTime() - firstNs)) {
+        && !held.getAsBoolean()
+        && !length.isReached(
+            history.acknowledged(), System.nanoTime() - pausedNs.getAsLong() - firstNs)) {
       if (history.acknowledged() > 0) {
         process.await(POLL_INTERVAL_NS);
         continue;
       }
-      long leftNs = length.silentNs() - (System.nanoTime() - startNs);
+      long leftNs = length.silentNs() + pausedNs.getAsLong() - (System.nanoTime() - startNs);
       if (leftNs <= 0) {
         return;
       }
@@ -53,7 +60,7 @@ final class RunningDriver implements AutoCloseable {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      firstNs = System.nanoTime();
+      firstNs = System.nanoTime() - pausedNs.getAsLong();
     }
   }
 

@@ -9,7 +9,7 @@ import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
  * measured loss, but they limit what it proves. Immutable.
  *
  * @param intervals the delays, the oldest first
- * @param untimedNs a delay whose time is unknown, as in the saved states of older versions
+ * @param untimedNs a delay whose time is unknown, such as the pauses of a stepped run
  */
 public record Delays(List<Interval> intervals, long untimedNs) {
   public static final Delays NONE = new Delays(List.of(), 0);

@@ -1,5 +1,8 @@
 package org.ackmark.bench.crash.lab;
 
+import org.ackmark.results.crash.CrashOutcome;
+import org.ackmark.results.verdict.Gap;
+
 /**
  * Limits how long one log is crash-tested. Testing stops after a given number of distinct
  * post-crash disk states or after a given time, whichever comes first. On a busy machine, the time
@@ -9,7 +12,14 @@ package org.ackmark.bench.crash.lab;
  * @param byClock whether the time limit is strict and is never extended
  */
 public record StateBudget(long states, long timeNs, boolean byClock) {
-  private static final int MAX_TIMES = 4; // the time is extended at most by this factor
+  public static final Gap OUT_OF_TIME =
+      new Gap(
+          "the time ran out before the program was crashed between its system calls",
+          "increase --time");
+  public static final Gap INTERRUPTED =
+      new Gap("the test was interrupted", "continue it with --resume");
+
+  private static final int MAX_TIMES = 12; // the time is extended at most by this factor
 
   public StateBudget(long states, long timeNs) {
     this(states, timeNs, false);
@@ -31,13 +41,23 @@ public record StateBudget(long states, long timeNs, boolean byClock) {
     return new StateBudget(states, Long.MAX_VALUE);
   }
 
+  /** Returns the same budget with no more states than a verdict needs. */
+  public StateBudget forAVerdict() {
+    return new StateBudget(Math.min(states, CrashOutcome.MIN_STATES), timeNs, byClock);
+  }
+
+  /** Returns whether a strict time limit has passed, so that even required states are left out. */
+  public boolean isOverdue(long startNs) {
+    return byClock && System.nanoTime() - startNs >= timeNs;
+  }
+
   /** Returns whether the budget is spent, for a tally that began at {@code startNs}. */
   public boolean spent(CrashTally tally, long startNs) {
     return spentAfter(tally, System.nanoTime() - startNs);
   }
 
   public boolean spentAfter(CrashTally tally, long tookNs) {
-    return tally.distinct() >= states
+    return (tally.distinct() >= states && (states < CrashOutcome.MIN_STATES || tally.isTelling()))
         || tookNs >= timeNs && (byClock || tally.isTelling() || tookNs / MAX_TIMES >= timeNs);
   }
 }

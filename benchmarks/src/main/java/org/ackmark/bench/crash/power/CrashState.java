@@ -36,7 +36,7 @@ record CrashState(Shape shape, int from, int cut, List<Fragment> dropped) {
     TORN_BLOCKS,
     /** It keeps everything, and so did the kernel: only the process was killed. */
     UNMOUNTED,
-    /** It keeps everything, and the next truncation of a file: see {@link Truncations}. */
+    /** Occurs only in saved states: see {@link StoredTruncation}. */
     TRUNCATED
   }
 
@@ -67,6 +67,11 @@ record CrashState(Shape shape, int from, int cut, List<Fragment> dropped) {
         dropped.stream()
             .map(part -> new Fragment(part.event() - events, part.from(), part.to()))
             .toList());
+  }
+
+  /** Returns the power loss that leaves the same content as this kernel crash. */
+  CrashState asPowerLoss() {
+    return new CrashState(Shape.PREFIX, from, cut, dropped);
   }
 
   CrashState dropping(List<Fragment> parts) {

@@ -36,11 +36,6 @@ interface CrashableRun {
   /** Returns crashes that are likely to reveal a loss, in order; none if nothing is suspicious. */
   List<CrashState> suspicious();
 
-  /** Returns crashes that the run could have had, but that its device did not happen to see. */
-  default List<CrashState> unrecorded() {
-    return List.of();
-  }
-
   /** Returns why a state broke the guarantee. {@code lane} must be free meanwhile. */
   default Diagnosis diagnose(CrashState state, StateVerdict verdict, RecoveryLane lane)
       throws IOException {

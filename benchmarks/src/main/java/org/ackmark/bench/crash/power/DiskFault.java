@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.crash.lab.RunningProgram;
+import org.ackmark.bench.machine.pause.CallGate;
 
 /**
  * A disk fault (full disk, I/O error or stall) injected at one point of a test run. Not
@@ -28,6 +29,11 @@ interface DiskFault {
 
   /** Sets the fault up, before the program starts on the file system at {@code volume}. */
   void arm(Path volume, Recording device) throws IOException, InterruptedException;
+
+  /** Returns the gate through which a driver must start, once the fault is armed. */
+  default CallGate addTo(CallGate gate) {
+    return gate;
+  }
 
   /** Advances the fault while the program runs. Called about once a millisecond. */
   Phase advance(RunningProgram program) throws IOException, InterruptedException;

@@ -51,12 +51,14 @@ public record DiskFaultLab(
       throws IOException, InterruptedException {
     CrashTally tally = new CrashTally();
     long startNs = System.nanoTime();
+    trial.planSteps();
     try {
       trial.run(
           tally,
           () -> {
             notes.progress(where + ": " + tally.distinct() + " states");
-            return budget.spent(tally, startNs);
+            return budget.spent(tally, startNs)
+                && (!trial.hasPlanned() || budget.isOverdue(startNs));
           },
           new FaultFailures(failed, fault, notes));
     } finally { // an interrupted run keeps its findings

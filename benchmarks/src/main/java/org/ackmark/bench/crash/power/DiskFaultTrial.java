@@ -1,7 +1,9 @@
 package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,11 +14,13 @@ import java.util.stream.Collectors;
 import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.DelayedRuns;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
+import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.verdict.Gap;
 
 /**
  * Tests one log or program against one kind of disk fault on one file system. Each run injects one
@@ -56,6 +60,9 @@ final class DiskFaultTrial {
   private final SplittableRandom random;
   private final Map<String, Integer> uncounted = new TreeMap<>(); // runs by reason
   private DelayedRuns delayed = new DelayedRuns(); // of the newest tally
+  private final Deque<DiskFault> planned = new ArrayDeque<>();
+  private Optional<Gap> gap = Optional.empty(); // why planned faults may be missing
+  private boolean plannedTurn;
   private int uncountedInARow;
   private String breach; // the first protocol violation; null if there was none
 
@@ -72,6 +79,21 @@ final class DiskFaultTrial {
     this.random = random;
   }
 
+  /** Plans the faults that a program must meet between its steps, beside the random ones. */
+  void planSteps() throws IOException, InterruptedException {
+    Optional<DriverRuns> program = runs.steppable();
+    if (fault == CrashClass.FULL && program.isPresent()) {
+      FullAtStep.Plan plan = FullAtStep.plan(program.get());
+      planned.addAll(plan.faults());
+      gap = plan.gap();
+    }
+  }
+
+  /** Returns whether a planned fault is left that could change the verdict. */
+  boolean hasPlanned() {
+    return !planned.isEmpty();
+  }
+
   /**
    * Adds runs to a tally until there are enough, several recoveries have hung, or it is clear that
    * none counts.
@@ -84,11 +106,11 @@ final class DiskFaultTrial {
     delayed = new DelayedRuns();
     boolean repeat = false;
     int hangs = 0;
-    while (uncountedInARow < MAX_UNCOUNTED
+    while ((uncountedInARow < MAX_UNCOUNTED || hasPlanned())
         && hangs < PowerTrial.MAX_HANGS
         && !delayed.hasGivenUp()
         && (repeat || !enough.getAsBoolean())) {
-      List<Judged> states = next();
+      List<Judged> states = next(choose(tally));
       if (states.isEmpty()) {
         continue;
       }
@@ -101,6 +123,7 @@ final class DiskFaultTrial {
           hangs++;
         }
         if (each.isBroken()) {
+          planned.clear();
           listener.broken(each, harness.lanes().first());
         }
       }
@@ -111,9 +134,15 @@ final class DiskFaultTrial {
     }
   }
 
+  /** Alternates planned faults with random ones, as long as the tally needs more states. */
+  private DiskFault choose(CrashTally tally) {
+    plannedTurn =
+        hasPlanned() && (!plannedTurn || tally.isTelling() || uncountedInARow >= MAX_UNCOUNTED);
+    return plannedTurn ? planned.remove() : moments.any(fault, random);
+  }
+
   /** Returns the states of another run; none if it is no evidence. */
-  private List<Judged> next() throws IOException, InterruptedException {
-    DiskFault chosen = moments.any(fault, random);
+  private List<Judged> next(DiskFault chosen) throws IOException, InterruptedException {
     FaultInjection course =
         new FaultInjection(
             chosen, OPERATIONS_AFTERWARDS[random.nextInt(OPERATIONS_AFTERWARDS.length)]);
@@ -152,7 +181,7 @@ final class DiskFaultTrial {
 
   private List<Judged> uncounted(String why) {
     uncounted.merge(why, 1, Integer::sum);
-    uncountedInARow++;
+    uncountedInARow += plannedTurn ? 0 : 1;
     return List.of();
   }
 
@@ -178,6 +207,16 @@ final class DiskFaultTrial {
     String fileSystem = harness.testedFs().type().text();
     return tally.tried() == 0
         ? CrashRow.skipped(runs.log(), fault, fileSystem, uncounted().orElse("no test was run"))
-        : delayed.qualify(CrashRow.of(runs.log(), fault, fileSystem, tally.outcome(true)));
+        : delayed
+            .qualify(CrashRow.of(runs.log(), fault, fileSystem, tally.outcome(true)))
+            .lacking(gap());
+  }
+
+  private Optional<Gap> gap() {
+    return gap.or(() -> runs.steppable().flatMap(program -> program.rehearsed().unfinished()))
+        .or(() -> Optional.of(StateBudget.OUT_OF_TIME).filter(_ -> hasPlanned()))
+        .or(() ->
+            Optional.ofNullable(breach)
+                .map(why -> Gap.parse("after a fault, " + why, "correct the driver")));
   }
 }

@@ -43,6 +43,12 @@ record DriverRun(
     return driver.log();
   }
 
+  /** Returns a copy whose losses may be longer by the time for which the test paused the driver. */
+  DriverRun pausedFor(long ns) {
+    return new DriverRun(
+        driver, testedFs, held, history, new Delays(delays.intervals(), ns), trace, calls);
+  }
+
   @Override
   public boolean reachedTheDevice() {
     List<OperationHistory.Line> lines = history.lines();
@@ -51,26 +57,9 @@ record DriverRun(
 
   @Override
   public StateVerdict judge(CrashState state, Path directory) throws IOException {
-    long atNs = trace.atNs(state.cut());
-    if (state.shape() == CrashState.Shape.TRUNCATED) {
-      Truncations truncations = truncations();
-      truncations.complete(state, directory);
-      atNs = truncations.atNs(state);
-    }
-    return judgeAt(atNs, directory);
-  }
-
-  private StateVerdict judgeAt(long atNs, Path directory) throws IOException {
+    Optional<StoredTruncation> stored = StoredTruncation.of(state, trace, calls.list());
+    long atNs = stored.isPresent() ? stored.get().applyTo(directory) : trace.atNs(state.cut());
     return delays.qualify(driver.judge(directory, history, atNs), history.acknowledgements(), atNs);
-  }
-
-  private Truncations truncations() {
-    return new Truncations(trace, calls.gaps().isEmpty() ? calls.list() : List.of());
-  }
-
-  @Override
-  public List<CrashState> unrecorded() {
-    return truncations().states();
   }
 
   @Override
@@ -92,29 +81,23 @@ record DriverRun(
     long usualNs = found.fault() == RecoveryFinding.ContentFault.LATE ? 0 : found.recoveryNs();
     Driver hasty = driver.recoveringWithin(PATIENCE_NS + 2 * usualNs);
     DriverRun run = new DriverRun(hasty, testedFs, held, history, delays, trace, calls);
-    if (state.shape() == CrashState.Shape.TRUNCATED) {
-      Truncations truncations = truncations();
-      long atNs = truncations.atNs(state);
-      boolean failsAnyway =
-          lane.visit(new TracePlayer(trace).image(state), at -> run.judgeAt(atNs, at))
-              .breaks(log(), state.crashClass());
-      if (!failsAnyway) {
-        return truncations.diagnosis(state);
-      }
-    }
-    return CauseAnalysis.of(new LaneCrash(run, state, lane), verdict, calls, history.lines());
+    Optional<StoredTruncation> stored = StoredTruncation.of(state, trace, calls.list());
+    return stored.isPresent()
+        ? stored.get().diagnosis()
+        : CauseAnalysis.of(new LaneCrash(run, state, lane), verdict, calls, history.lines());
   }
 
   @Override
   public Optional<String> warning(RecoveryLane lane) throws IOException {
-    if (driver.commands() != null && history.acknowledgements().isEmpty()) {
+    if (driver.commands() != null
+        && driver.commands().cutChosen()
+        && history.acknowledgements().isEmpty()) {
       return Optional.of(
           "the --run command was still running after %s, so no crash after its completion was tested; increase --cut-after"
               .formatted(Quantity.ofNs(driver.commands().cutAfterNs())));
     }
     if (!calls.missing().isEmpty()) {
-      return Optional.of(
-          "data loss from truncating and rewriting a file may go undetected: " + calls.missing());
+      return Optional.of("direct writes were not tested for a disk with FUA: " + calls.missing());
     }
     return FuaCrashes.warning(this, lane);
   }
@@ -140,7 +123,7 @@ record DriverRun(
   /**
    * A driver and its output, which a saved state stores as JSON beside the block trace.
    *
-   * @param lateNs the longest delay, which older versions stored instead of {@code delays}; else 0
+   * @param lateNs the delay whose time is unknown; older versions stored no other
    * @param calls absent from the states of older versions
    */
   record Printed(

@@ -4,17 +4,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.OperationHistory;
+import org.ackmark.bench.crash.driver.RehearsedDriver;
 import org.ackmark.bench.crash.driver.WatchedDriver;
 import org.ackmark.bench.crash.lab.WakeUpDelay;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.machine.trace.CallTracer;
 import org.ackmark.bench.machine.trace.DirectoryListing;
+import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.RecordedCalls;
 import org.ackmark.results.crash.CrashedLog;
 
@@ -25,7 +28,7 @@ import org.ackmark.results.crash.CrashedLog;
  * @param recorded the number of runs so far
  */
 record DriverRuns(
-    Driver driver,
+    RehearsedDriver rehearsed,
     Recorder recorder,
     CallTracer tracer,
     TestedFileSystem prepared,
@@ -51,15 +54,18 @@ record DriverRuns(
                   explained(directory, () -> made.set(driver.prepare(directory)));
                   files.set(DirectoryListing.of(directory));
                 });
-    driver.rehearse(action ->
-        prepared.changed(
-            harness.folder().resolve("rehearsed"),
-            volume -> {
-              Path directory = volume.resolve(TestedFileSystem.DIRECTORY);
-              explained(directory, () -> action.in(directory));
-            }));
+    RehearsedDriver rehearsed =
+        made.get()
+            .driver()
+            .rehearse(action ->
+                prepared.changed(
+                    harness.folder().resolve("rehearsed"),
+                    volume -> {
+                      Path directory = volume.resolve(TestedFileSystem.DIRECTORY);
+                      explained(directory, () -> action.in(directory));
+                    }));
     return new DriverRuns(
-        made.get().driver(),
+        rehearsed,
         harness.recorder(),
         harness.tracer(),
         prepared,
@@ -88,7 +94,16 @@ record DriverRuns(
 
   @Override
   public CrashedLog log() {
-    return driver.log();
+    return driver().log();
+  }
+
+  private Driver driver() {
+    return rehearsed.driver();
+  }
+
+  @Override
+  public Optional<DriverRuns> steppable() {
+    return Optional.of(this);
   }
 
   @Override
@@ -104,59 +119,80 @@ record DriverRuns(
   }
 
   @Override
-  public CrashableRun next() throws IOException, InterruptedException {
+  public DriverRun next() throws IOException, InterruptedException {
+    BackgroundSyncer.Habit habit = BackgroundSyncer.Habit.inRun(recorded.getAndIncrement());
+    return record((directory, recording, history, traced) -> {
+      try (BackgroundSyncer neighbour = new BackgroundSyncer(habit, directory, prepared.type())) {
+        Runnable cutPower =
+            () -> {
+              neighbour.finish();
+              recording.cut();
+            };
+        explained(
+            directory,
+            () ->
+                traced.run(gate -> driver().runUntilPowerCut(directory, history, gate, cutPower)));
+      }
+    });
+  }
+
+  /** Runs the driver with its calls traced. Other processes are started outside it. */
+  interface Traced {
+    void run(CallTracer.Work work) throws IOException, InterruptedException;
+  }
+
+  /** All that happens on the test disk during one run. */
+  interface Activity {
+    void run(Path directory, Recording recording, OperationHistory history, Traced traced)
+        throws IOException, InterruptedException;
+  }
+
+  /** Records an activity that begins with the prepared files. */
+  DriverRun record(Activity activity) throws IOException, InterruptedException {
     OperationHistory history = new OperationHistory(held);
     AtomicReference<RecordedCalls> calls = new AtomicReference<>();
-    BackgroundSyncer.Habit habit = BackgroundSyncer.Habit.inRun(recorded.getAndIncrement());
     try (WakeUpDelay late = new WakeUpDelay()) {
       BlockTrace trace =
           recorder.record(
               prepared,
-              (directory, recording) -> {
-                try (BackgroundSyncer neighbour = new BackgroundSyncer(habit, directory)) {
-                  Runnable cutPower =
-                      () -> {
-                        neighbour.finish();
-                        recording.cut();
-                      };
-                  CallTracer.Work run =
-                      gate -> driver.runUntilPowerCut(directory, history, gate, cutPower);
-                  explained(
-                      directory, () -> calls.set(tracer.record(directory, preparedFiles, run)));
-                }
-              });
-      return new DriverRun(driver, prepared, held, history, late.delays(), trace, calls.get());
+              (directory, recording) ->
+                  activity.run(
+                      directory,
+                      recording,
+                      history,
+                      work -> calls.set(tracer.record(directory, preparedFiles, work))));
+      return new DriverRun(driver(), prepared, held, history, late.delays(), trace, calls.get());
     }
   }
 
   @Override
   public FaultTiming moments(long stallNs) throws IOException, InterruptedException {
-    DriverRun run = (DriverRun) next();
-    return FaultTiming.of(run.trace(), run.history().acknowledged(System.nanoTime()), stallNs);
+    DriverRun run = next();
+    // A command that does not sync may end before it has written to the device.
+    long writtenBytes =
+        run.calls().list().stream()
+            .filter(call -> call.kind() == FileCall.Kind.WRITE)
+            .mapToLong(call -> Math.max(0, call.length()))
+            .sum();
+    return FaultTiming.of(run.trace(), run.history().acknowledged(System.nanoTime()), stallNs)
+        .needing(writtenBytes);
   }
 
   @Override
   public CrashableRun through(FaultInjection course) throws IOException, InterruptedException {
-    OperationHistory history = new OperationHistory(held);
-    AtomicReference<RecordedCalls> calls = new AtomicReference<>();
-    try (WakeUpDelay late = new WakeUpDelay()) {
-      BlockTrace trace =
-          recorder.record(
-              prepared,
-              (directory, recording) -> {
-                course.arm(directory, recording);
-                CallTracer.Work run = gate -> accompany(course, directory, history, gate);
-                calls.set(tracer.record(directory, preparedFiles, run));
-              });
-      course.traced(calls.get().list());
-      return new DriverRun(driver, prepared, held, history, late.delays(), trace, calls.get());
-    }
+    DriverRun run =
+        record((directory, recording, history, traced) -> {
+          course.arm(directory, recording);
+          traced.run(gate -> accompany(course, directory, history, course.addTo(gate)));
+        });
+    course.traced(run.calls().list());
+    return run;
   }
 
   private void accompany(
       FaultInjection course, Path directory, OperationHistory history, CallGate gate)
       throws IOException, InterruptedException {
-    try (WatchedDriver running = new WatchedDriver(driver, directory, history, gate)) {
+    try (WatchedDriver running = new WatchedDriver(driver(), directory, history, gate)) {
       course.accompany(running);
       running.kill();
       course.ended(running);

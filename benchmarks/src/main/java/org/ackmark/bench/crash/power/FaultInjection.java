@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.crash.lab.RunningProgram;
 import org.ackmark.bench.crash.power.DiskFault.Phase;
+import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.results.Quantities;
 
@@ -37,6 +38,10 @@ final class FaultInjection {
   /** Sets the fault up, before the program starts in {@code directory}. */
   void arm(Path directory, Recording device) throws IOException, InterruptedException {
     fault.arm(directory.getParent(), device);
+  }
+
+  CallGate addTo(CallGate gate) {
+    return fault.addTo(gate);
   }
 
   /** Blocks until the fault is cleared, and the program may be killed. */

@@ -38,6 +38,12 @@ record FaultTiming(
     return new FaultTiming(acknowledgements, writes, events - writes, bytes, stallNs);
   }
 
+  /** Returns the moments of a program that is known to write at least this much. */
+  FaultTiming needing(long bytes) {
+    return new FaultTiming(
+        acknowledgements, writes, flushes, Math.max(writtenBytes, bytes), stallNs);
+  }
+
   DiskFault any(CrashClass fault, SplittableRandom random) {
     return switch (fault) {
       case FULL ->
@@ -56,7 +62,7 @@ record FaultTiming(
 
   private long leftBytes(SplittableRandom random) {
     long blocks = Math.clamp(writtenBytes, 4 * BLOCK_BYTES, MAX_LEFT_BYTES) / BLOCK_BYTES;
-    return (earlyUpTo(blocks, random) - 1) * BLOCK_BYTES;
+    return (upTo(blocks, random) - 1) * BLOCK_BYTES;
   }
 
   /**

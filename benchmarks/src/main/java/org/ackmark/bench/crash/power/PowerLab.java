@@ -79,6 +79,9 @@ public record PowerLab(long seed, StateBudget budget, FileSystemLike spec, Path 
 
     /** Returns whether to look for the smallest failures of a subject, which may take minutes. */
     boolean needsFailures(Lab.Subject subject);
+
+    /** Returns whether the newest subject must also be crashed between its system calls. */
+    boolean needsSteps();
   }
 
   private record Begun(PowerTrial.Runs runs, SmallestFailures failures) {}
@@ -116,7 +119,8 @@ public record PowerLab(long seed, StateBudget budget, FileSystemLike spec, Path 
         all.put(subject, new Begun(runs(subject, harness, random.split()), failures));
       }
       Begun begun = all.get(subject);
-      new PowerTrial(harness, begun.failures, random.split()).runOnce(begun.runs, states, notes);
+      new PowerTrial(harness, begun.failures, random.split())
+          .runOnce(begun.runs, states, schedule.needsSteps(), notes);
       next = schedule.next();
     }
   }

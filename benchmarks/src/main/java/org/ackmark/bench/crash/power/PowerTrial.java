@@ -2,22 +2,17 @@ package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToIntFunction;
 import org.ackmark.bench.crash.killed.VictimRunner.LogFailedException;
 import org.ackmark.bench.crash.lab.CrashNotes;
-import org.ackmark.bench.crash.lab.CrashTally;
-import org.ackmark.bench.crash.lab.DelayedRuns;
-import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.StateBudget;
-import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.verdict.Gap;
 
 /**
  * Runs the power loss test for one log or program on one file system. Records several runs, and
@@ -26,6 +21,7 @@ import org.ackmark.results.crash.CrashedLog;
 final class PowerTrial {
   private static final int RUNS = 4; // the minimum, however few states are wanted
   private static final int MAX_OF_A_RUN = 500;
+  private static final int KERNEL_OF_A_RUN = CrashOutcome.MIN_STATES / CrashOutcome.MIN_RUNS;
 
   /** Each hung recovery takes its whole timeout, and the first has decided the verdict. */
   static final int MAX_HANGS = 3;
@@ -33,12 +29,9 @@ final class PowerTrial {
   private final PowerHarness harness;
   private final SmallestFailures failures;
   private final SplittableRandom random;
-  private final CrashTally kernel = new CrashTally();
-  private final CrashTally power = new CrashTally();
-  private final AtomicBoolean broken = new AtomicBoolean();
-  private final AtomicInteger hangs = new AtomicInteger(); // states whose recovery timed out
-  private final DelayedRuns delayed = new DelayedRuns();
-  private final AtomicLong discardedNs = new AtomicLong(); // does not count against the budget
+  private final PowerTally tally;
+  private long discardedNs; // does not count against the budget
+  private Optional<Gap> gap = Optional.empty(); // why states between steps are missing
 
   /** Records one run of a subject after another, all on one file system. Not thread-safe. */
   interface Runs {
@@ -59,6 +52,11 @@ final class PowerTrial {
       return false;
     }
 
+    /** Returns the runs of a program, which can also run step by step; empty for a log. */
+    default Optional<DriverRuns> steppable() {
+      return Optional.empty();
+    }
+
     /** Returns whether a run forces syncs that the subject would never make by itself. */
     default boolean forcesSyncs() {
       return false;
@@ -69,6 +67,7 @@ final class PowerTrial {
     this.harness = harness;
     this.failures = failures;
     this.random = random;
+    this.tally = new PowerTally(harness, failures, random);
   }
 
   private interface Work {
@@ -78,158 +77,129 @@ final class PowerTrial {
   /** Records and crashes runs until the budget is spent, or several recoveries have hung. */
   void run(Runs runs, StateBudget budget, CrashNotes notes)
       throws IOException, InterruptedException {
-    String where = runs.log().variant() + " on " + harness.testedFs().type().text();
     long startNs = System.nanoTime();
+    long commits =
+        Math.max(CrashesBetweenSteps.MAX_COMMITS, budget.byClock() ? 0 : budget.states());
+    Work sample = () -> sample(runs, budget, startNs, notes);
+    Work step = () -> step(runs, commits, () -> budget.isOverdue(startNs), notes);
+    // The sample would take all of a fixed time, and the steps all of a number of states.
+    run(runs, notes, budget.byClock() ? List.of(step, sample) : List.of(sample, step));
+  }
+
+  private void sample(Runs runs, StateBudget budget, long startNs, CrashNotes notes)
+      throws IOException, InterruptedException {
     int states = Math.clamp(budget.states() / RUNS, 1, MAX_OF_A_RUN);
-    BooleanSupplier hopeless = () -> hangs.get() >= MAX_HANGS || delayed.hasGivenUp();
-    BooleanSupplier enough =
-        () -> hopeless.getAsBoolean() || budget.spent(power, startNs + discardedNs.get());
-    run(
-        runs,
-        notes,
-        () -> {
-          do {
-            String failed = broken.get() ? ", guarantee violated" : "";
-            notes.progress(where + ": " + power.distinct() + " states" + failed);
-            judgeNext(runs, _ -> states, hopeless, enough, notes);
-          } while (!enough.getAsBoolean()
-              || !broken.get() && !hopeless.getAsBoolean() && runs.hasUntriedKind());
-        });
+    BooleanSupplier enough = () -> budget.spent(tally.of(CrashClass.POWER), startNs + discardedNs);
+    BooleanSupplier enoughOfKernel =
+        () ->
+            tally.isBroken(CrashClass.KERNEL)
+                || budget.forAVerdict().spent(tally.of(CrashClass.KERNEL), startNs + discardedNs);
+    do {
+      String failed = tally.isBroken(CrashClass.POWER) ? ", guarantee violated" : "";
+      notes.progress(where(runs) + tally.of(CrashClass.POWER).distinct() + " states" + failed);
+      judgeNext(runs, _ -> states, enough, enoughOfKernel, notes);
+    } while (!tally.isHopeless()
+        && (!enough.getAsBoolean()
+            || !enoughOfKernel.getAsBoolean()
+            || (!tally.isSettled() && runs.hasUntriedKind())));
+  }
+
+  private void step(Runs runs, long maxCommits, BooleanSupplier overdue, CrashNotes notes)
+      throws IOException, InterruptedException {
+    Optional<DriverRuns> program = runs.steppable();
+    if (program.isPresent() && !tally.isSettled()) {
+      notes.progress(where(runs) + "between system calls");
+      gap = new CrashesBetweenSteps(program.get(), tally, maxCommits).run(overdue);
+    }
+  }
+
+  private String where(Runs runs) {
+    return runs.log().variant() + " on " + harness.testedFs().type().text() + ": ";
   }
 
   /**
    * Records one run that counts, and crashes it in at least this many states, if it has them. Half
    * of them are spread over the run, even if there are enough suspicious ones.
+   *
+   * @param stepped whether a program is also crashed between its steps
    */
-  void runOnce(Runs runs, int states, CrashNotes notes) throws IOException, InterruptedException {
-    run(
-        runs,
-        notes,
+  void runOnce(Runs runs, int states, boolean stepped, CrashNotes notes)
+      throws IOException, InterruptedException {
+    // One state may repeat a suspicious one.
+    ToIntFunction<CrashableRun> spread =
+        each -> Math.max(states / 2, states - each.suspicious().size()) + 1;
+    Work sample =
         () -> {
-          // One state may repeat a suspicious one.
-          ToIntFunction<CrashableRun> spread =
-              each -> Math.max(states / 2, states - each.suspicious().size()) + 1;
           CrashableRun run;
           do {
-            run = judgeNext(runs, spread, () -> false, () -> false, notes);
-          } while (!run.reachedTheDevice() && !delayed.hasGivenUp());
-        });
+            run = judgeNext(runs, spread, () -> false, () -> true, notes);
+          } while (!run.reachedTheDevice() && !tally.isHopeless());
+        };
+    Work step =
+        stepped
+            ? () -> step(runs, CrashesBetweenSteps.MAX_COMMITS, () -> false, notes)
+            : () -> gap = Optional.empty();
+    run(runs, notes, List.of(sample, step));
   }
 
   /** Records and checks a run, and repeats that while a delay decides a verdict. */
   private CrashableRun judgeNext(
       Runs runs,
       ToIntFunction<CrashableRun> states,
-      BooleanSupplier hopeless,
       BooleanSupplier enough,
+      BooleanSupplier enoughOfKernel,
       CrashNotes notes)
       throws IOException, InterruptedException {
     while (true) {
       long startNs = System.nanoTime();
       CrashableRun run = runs.next();
-      judge(run, states.applyAsInt(run), hopeless, enough);
-      if (!delayed.endRun(kernel, power)) {
+      if (run.reachedTheDevice()) {
+        BlockTrace trace = run.trace();
+        tally.beginRun();
+        tally.check(run, StateSelection.these(trace, run.suspicious()), () -> false);
+        tally.check(
+            run, StateSelection.of(trace, states.applyAsInt(run), random.nextLong()), enough);
+        if (!enoughOfKernel.getAsBoolean()) {
+          tally.check(
+              run,
+              StateSelection.ofKernel(trace, KERNEL_OF_A_RUN, random.nextLong()),
+              enoughOfKernel);
+        }
+        failures.warnOf(run, harness.lanes().first());
+      } else {
+        tally.checkUncounted(run);
+      }
+      if (!tally.endRun()) {
         return run;
       }
       runs.repeatKind();
-      discardedNs.addAndGet(System.nanoTime() - startNs);
+      discardedNs += System.nanoTime() - startNs;
       notes.begin("  repeating a run of " + runs.log().variant() + ", because it was delayed");
     }
   }
 
-  private void run(Runs runs, CrashNotes notes, Work work)
+  private void run(Runs runs, CrashNotes notes, List<Work> parts)
       throws IOException, InterruptedException {
+    List<CrashClass> classes = List.of(CrashClass.KERNEL, CrashClass.POWER);
     if (runs.forcesSyncs()) {
-      kernel.noteForcedSyncs();
-      power.noteForcedSyncs();
+      classes.forEach(each -> tally.of(each).noteForcedSyncs());
     }
+    gap =
+        runs.steppable()
+            .map(_ ->
+                new Gap(
+                    "the test ended before the program was crashed between its system calls",
+                    "repeat it"));
     try {
-      work.run();
+      for (Work part : parts) {
+        part.run();
+      }
     } catch (LogFailedException e) {
-      power.addRun(); // the run ended without a crash
-      StateVerdict failed = new StateVerdict(e.found(), 0);
-      power.add(random.nextLong(), failed);
-      delayed.add(failed, runs.log(), CrashClass.POWER);
-      failures.add(harness.testedFs(), e);
+      tally.add(runs.log(), e);
     } finally { // an interrupted run keeps its findings
-      notes.add(row(runs.log(), CrashClass.KERNEL, kernel));
-      notes.add(row(runs.log(), CrashClass.POWER, power));
+      classes.forEach(each -> notes.add(tally.row(runs.log(), each).lacking(gap)));
       failures.kept().forEach(notes::add);
       failures.warning().ifPresent(notes::warn);
     }
-  }
-
-  /** Checks the suspicious states until it is {@code hopeless}, and others until {@code enough}. */
-  private void judge(CrashableRun run, int states, BooleanSupplier hopeless, BooleanSupplier enough)
-      throws IOException, InterruptedException {
-    if (!run.reachedTheDevice()) {
-      judgeUncounted(run);
-      return;
-    }
-    kernel.addRun();
-    power.addRun();
-    long salt = random.nextLong(); // equal hashes of different runs are different states
-    Tallying counted = (tally, state, verdict) -> tally.add(state.fingerprint() ^ salt, verdict);
-    judge(run, StateSelection.these(run.trace(), run.suspicious()), hopeless, counted);
-    judge(
-        run,
-        StateSelection.these(run.trace(), run.unrecorded()),
-        hopeless,
-        (tally, state, verdict) -> tally.add(~state.fingerprint() ^ salt, verdict));
-    judge(run, StateSelection.of(run.trace(), states, random.nextLong()), enough, counted);
-    failures.warnOf(run, harness.lanes().first());
-  }
-
-  /**
-   * Checks a run whose states all hold the files from before it. They show what the subject loses,
-   * but not that it recovers from anything.
-   */
-  private void judgeUncounted(CrashableRun run) throws IOException, InterruptedException {
-    kernel.addUncountedRun();
-    power.addUncountedRun();
-    judge(
-        run,
-        StateSelection.these(run.trace(), run.suspicious()),
-        () -> false,
-        (tally, state, verdict) -> tally.addUncounted(verdict));
-  }
-
-  private interface Tallying {
-    void add(CrashTally tally, StateSelection.Chosen state, StateVerdict verdict);
-  }
-
-  private void judge(
-      CrashableRun run,
-      List<StateSelection.Chosen> chosen,
-      BooleanSupplier enough,
-      Tallying tallying)
-      throws IOException, InterruptedException {
-    harness
-        .lanes()
-        .judge(
-            run,
-            chosen,
-            enough,
-            (state, verdict, lane) -> {
-              CrashClass crashClass = state.state().crashClass();
-              CrashTally tally = crashClass == CrashClass.KERNEL ? kernel : power;
-              tallying.add(tally, state, verdict);
-              delayed.add(verdict, run.log(), crashClass);
-              if (verdict.found().fault() == ContentFault.LATE) {
-                hangs.incrementAndGet();
-              }
-              if (verdict.breaks(run.log(), crashClass)) {
-                broken.set(true);
-                failures.add(run, state.state(), verdict, lane);
-              }
-            });
-  }
-
-  private CrashRow row(CrashedLog log, CrashClass crashClass, CrashTally tally) {
-    String fileSystem = harness.testedFs().type().text();
-    return tally.tried() == 0
-        ? CrashRow.skipped(
-            log, crashClass, fileSystem, "the sample was too small to include this kind of crash")
-        : delayed.qualify(CrashRow.of(log, crashClass, fileSystem, tally.outcome(true)));
   }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import org.ackmark.results.crash.CrashClass;
@@ -30,14 +31,30 @@ final class StateSelection {
 
   /** Returns at most {@code count} states, in the order of their cuts. */
   static List<Chosen> of(BlockTrace trace, int count, long seed) {
+    return spreadOver(trace, count, epoch -> epoch.states(seed));
+  }
+
+  /** Like {@link #of}, but returns only kernel crashes, which are a small part of all states. */
+  static List<Chosen> ofKernel(BlockTrace trace, int count, long seed) {
+    return spreadOver(
+        trace,
+        count,
+        epoch ->
+            epoch.states(seed).stream()
+                .filter(state -> state.crashClass() == CrashClass.KERNEL)
+                .toList());
+  }
+
+  private static List<Chosen> spreadOver(
+      BlockTrace trace, int count, Function<FlushEpoch, List<CrashState>> candidates) {
     List<FlushEpoch> epochs = FlushEpoch.of(trace);
-    long all = epochs.stream().mapToLong(epoch -> epoch.states(seed).size()).sum();
+    long all = epochs.stream().mapToLong(epoch -> candidates.apply(epoch).size()).sum();
     Fingerprint fingerprint = new Fingerprint(trace);
     Set<Long> seen = new HashSet<>();
     List<Chosen> chosen = new ArrayList<>();
     double due = 0;
     for (FlushEpoch epoch : epochs) {
-      List<CrashState> states = epoch.states(seed);
+      List<CrashState> states = candidates.apply(epoch);
       due += (double) count * states.size() / Math.max(count, all);
       for (CrashState state : states) {
         if (due < 1) {

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.Optional;
  */
 public record PausedCall(SystemCall call, int thread, List<Long> arguments) {
   private static final int PATH_MAX = 4096;
+  private static final int AT_FDCWD = -100;
 
   /** Returns the link in {@code /proc} to the affected file; empty if it takes no descriptor. */
   public Optional<Path> descriptor() {
@@ -24,6 +26,20 @@ public record PausedCall(SystemCall call, int thread, List<Long> arguments) {
     return index < 0
         ? Optional.empty()
         : Optional.of(proc("fd/" + arguments.get(index).intValue()));
+  }
+
+  /** Returns a path argument as an absolute path. Symbolic links in it are not followed. */
+  public Path path(int argument) throws IOException {
+    Path path = Path.of(text(argument).orElse(""));
+    if (path.isAbsolute()) {
+      return path.normalize();
+    }
+    // The calls that end in "at" take the descriptor of a directory just before the path.
+    boolean at = argument > 0 && !call.pathArguments().contains(argument - 1);
+    int start = at ? arguments.get(argument - 1).intValue() : AT_FDCWD;
+    return Files.readSymbolicLink(proc(start == AT_FDCWD ? "cwd" : "fd/" + start))
+        .resolve(path)
+        .normalize();
   }
 
   /** Returns the string to which an argument points; empty if it can't be read. */

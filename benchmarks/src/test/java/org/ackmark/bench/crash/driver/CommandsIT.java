@@ -30,7 +30,7 @@ class CommandsIT {
 
   private static Driver commands(String prepare, String run, String check, long cutAfterNs) {
     return Driver.of(run, "", DriverGuarantee.POWER, MINUTE_NS)
-        .with(new Commands(prepare, check, cutAfterNs));
+        .with(new Commands(prepare, check, cutAfterNs, true));
   }
 
   private String refusal(String run, String check) {
@@ -55,7 +55,7 @@ class CommandsIT {
   void shouldQuoteAHungCheckAndNotTheNoiseOfItsKill() throws Exception {
     Driver hanging =
         Driver.of("true", "", DriverGuarantee.POWER, 1_000_000_000)
-            .with(new Commands("", "echo waiting; sleep 86400", MINUTE_NS));
+            .with(new Commands("", "echo waiting; sleep 86400", MINUTE_NS, true));
     String found = hanging.judge(folder, new OperationHistory(Map.of()), 0).text();
     // On a busy machine it may not have said anything yet.
     assertTrue(found.matches(".* took longer than 1 s(; error output: waiting)?"), found);

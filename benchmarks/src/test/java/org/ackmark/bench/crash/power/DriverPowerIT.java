@@ -261,7 +261,7 @@ class DriverPowerIT {
   void shouldNotPassACommandSilentlyThatNeverEnded(boolean ends) throws Exception {
     Driver driver =
         command(ends ? "true" : "sleep 60")
-            .with(new Commands("", "true", ends ? 60_000_000_000L : 50_000_000));
+            .with(new Commands("", "true", ends ? 60_000_000_000L : 50_000_000, true));
     DriverRun run = (DriverRun) DriverRuns.of(driver, harness).next();
     assumeTrue(run.calls().missing().isEmpty(), "SKIPPED: " + run.calls().missing());
     assertEquals(ends, run.warning(harness.lanes().first()).isEmpty());
@@ -282,7 +282,7 @@ class DriverPowerIT {
   void shouldFindAFileThatIsEmptyOnlyForMicroseconds(String rewritten) throws Exception {
     Driver driver =
         command("echo new >" + rewritten + "; sync " + rewritten)
-            .with(new Commands("echo old >f; echo old >spare", "test -s f", 60_000_000_000L));
+            .with(new Commands("echo old >f; echo old >spare", "test -s f", 60_000_000_000L, true));
     DriverRun run = (DriverRun) DriverRuns.of(driver, harness).next();
     assumeTrue(run.calls().missing().isEmpty(), "SKIPPED: " + run.calls().missing());
     CrashState state = run.unrecorded().getFirst();
@@ -298,7 +298,7 @@ class DriverPowerIT {
 
   private static Driver command(String run) {
     return Driver.of(run, "", DriverGuarantee.POWER, 60_000_000_000L)
-        .with(new Commands("", "test ! -e f -o -s f", 60_000_000_000L));
+        .with(new Commands("", "test ! -e f -o -s f", 60_000_000_000L, true));
   }
 
   @Test

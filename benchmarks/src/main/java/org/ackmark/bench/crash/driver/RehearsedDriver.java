@@ -1,0 +1,102 @@
+package org.ackmark.bench.crash.driver;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.ackmark.bench.crash.step.StepSample;
+import org.ackmark.bench.crash.step.Stepper;
+import org.ackmark.bench.input.Quantity;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.results.verdict.Gap;
+
+/**
+ * A driver that has run without a crash, and can now be run step by step. Immutable.
+ *
+ * @param ends whether it is a command that ended by itself
+ */
+public record RehearsedDriver(Driver driver, boolean ends) {
+  /** Each intercepted call takes longer, even if the test does nothing. */
+  private static final int MAX_SLOWDOWN = 20;
+
+  private static final int REPETITIONS_OF_COMMAND = 16;
+  private static final int REPETITIONS_IF_ENDLESS = 2;
+
+  /** Returns a new choice of steps. */
+  public StepSample sample() {
+    return new StepSample(ends ? REPETITIONS_OF_COMMAND : REPETITIONS_IF_ENDLESS);
+  }
+
+  /** Returns why no program can be run step by step here; empty if it can. */
+  public static Optional<Gap> obstacle() {
+    return CallGate.obstacle()
+        .map(why ->
+            new Gap(
+                "the program can't be paused between its system calls (" + why + ")",
+                "use Linux 5.10 or later, outside any sandbox that restricts seccomp"));
+  }
+
+  /** Returns a gap if the default of {@code --cut-after} hides the end of a command. */
+  public Optional<Gap> unfinished() {
+    Commands commands = driver.commands();
+    return Gap.unless(
+        ends || commands == null || commands.cutChosen(),
+        "the command was still running after %s, so its end was not tested"
+            .formatted(Quantity.ofNs(Commands.CUT_AFTER_NS)),
+        "set --cut-after to more than it needs, or to the time to test if it never ends");
+  }
+
+  /** Returns how long a stepped command may take to end; 0 if it is not expected to. */
+  public long patienceNs() {
+    return ends ? MAX_SLOWDOWN * driver.commands().cutAfterNs() : 0;
+  }
+
+  private RunLength length() {
+    return ends ? RunLength.ofCommand(patienceNs()) : driver.protocol().lengthBeforePowerCut();
+  }
+
+  /**
+   * Runs the driver as long as before a power cut, or until the stepper holds it, and kills it.
+   *
+   * @return why the run did not show all steps; empty if it did, or was held
+   * @throws org.ackmark.bench.input.UsageException if the driver breaks the protocol
+   */
+  public Optional<Gap> run(Path directory, OperationHistory history, CallGate gate, Stepper stepper)
+      throws IOException, InterruptedException {
+    try (RunningDriver running =
+        new RunningDriver(driver, directory, history, stepper.addTo(gate))) {
+      try {
+        running.await(length(), stepper::pausedNs, stepper::isHeld);
+        running.stop(() -> {});
+      } finally {
+        stepper.release();
+      }
+      return stepper.isHeld() ? Optional.empty() : gap(running, history, stepper);
+    }
+  }
+
+  private Optional<Gap> gap(RunningDriver running, OperationHistory history, Stepper stepper) {
+    try {
+      running.requireSuccess();
+    } catch (UsageException e) {
+      return Optional.of(
+          stepper.refusedRing()
+              ? new Gap(
+                  "the program needs io_uring, whose operations can't be paused",
+                  "configure it to use plain system calls")
+              : new Gap(
+                  "when paused between its system calls, " + e.getMessage(),
+                  "raise its timeouts, and let it retry calls that fail with EINTR"));
+    }
+    if (ends && history.acknowledged() == 0) {
+      return Optional.of(
+          new Gap(
+              "the command did not end when paused between its system calls",
+              "increase --cut-after"));
+    }
+    return Gap.unless(
+        stepper.sawChange(),
+        "the program changed no file in the test directory",
+        "let it write there, and not through a server that is already running");
+  }
+}

@@ -1,0 +1,159 @@
+package org.ackmark.bench.crash.power;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.ackmark.bench.crash.killed.VictimRunner.LogFailedException;
+import org.ackmark.bench.crash.lab.CrashTally;
+import org.ackmark.bench.crash.lab.DelayedRuns;
+import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
+import org.ackmark.bench.crash.lab.StateVerdict;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.CrashedLog;
+
+/**
+ * Checks crash states of recorded runs, and counts them as kernel crashes and as power losses. Each
+ * check blocks until all lanes are free again. Not thread-safe.
+ */
+final class PowerTally {
+  private final PowerHarness harness;
+  private final SmallestFailures failures;
+  private final SplittableRandom random;
+  private final CrashTally kernel = new CrashTally();
+  private final CrashTally power = new CrashTally();
+  private final Set<CrashClass> broken = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger hangs = new AtomicInteger(); // states whose recovery timed out
+  private final DelayedRuns delayed = new DelayedRuns();
+  private long salt; // equal hashes of different runs are different states
+
+  PowerTally(PowerHarness harness, SmallestFailures failures, SplittableRandom random) {
+    this.harness = harness;
+    this.failures = failures;
+    this.random = random;
+  }
+
+  CrashTally of(CrashClass crashClass) {
+    return crashClass == CrashClass.KERNEL ? kernel : power;
+  }
+
+  boolean isBroken(CrashClass crashClass) {
+    return broken.contains(crashClass);
+  }
+
+  /** Returns whether further runs would only hang or be delayed again. */
+  boolean isHopeless() {
+    return hangs.get() >= PowerTrial.MAX_HANGS || delayed.hasGivenUp();
+  }
+
+  /** Returns whether no further state is worth checking. */
+  boolean isSettled() {
+    return isHopeless() || (isBroken(CrashClass.KERNEL) && isBroken(CrashClass.POWER));
+  }
+
+  /** Begins a run, to which the following states belong. */
+  void beginRun() {
+    kernel.addRun();
+    power.addRun();
+    salt = random.nextLong();
+  }
+
+  /** Ends a run. Returns whether a delay has made it worthless, so that it must be repeated. */
+  boolean endRun() {
+    return delayed.endRun(kernel, power);
+  }
+
+  /** Checks states of the current run until there are enough. */
+  void check(CrashableRun run, List<StateSelection.Chosen> states, BooleanSupplier enough)
+      throws IOException, InterruptedException {
+    harness
+        .lanes()
+        .judge(
+            run,
+            states,
+            () -> isHopeless() || enough.getAsBoolean(),
+            (chosen, verdict, lane) -> {
+              of(chosen.state().crashClass()).add(chosen.fingerprint() ^ salt, verdict);
+              note(run, chosen.state(), verdict, lane);
+            });
+  }
+
+  /**
+   * Checks a whole stepped run. A device may keep all its writes in a power loss too, so each state
+   * counts for both kinds of crash. Time limits that the pauses decide are left to the other runs.
+   */
+  void check(SteppedRun stepped, BooleanSupplier overdue) throws IOException, InterruptedException {
+    DriverRun run = stepped.run();
+    beginRun();
+    harness
+        .lanes()
+        .judge(
+            run,
+            StateSelection.these(run.trace(), stepped.states()),
+            () -> isSettled() || overdue.getAsBoolean(),
+            (chosen, verdict, lane) -> {
+              for (CrashState state : List.of(chosen.state().asPowerLoss(), chosen.state())) {
+                if (!verdict.isUndecided(run.log(), state.crashClass())) {
+                  of(state.crashClass()).add(chosen.fingerprint() ^ salt, verdict);
+                  note(run, state, verdict, lane);
+                }
+              }
+            });
+    endRun();
+  }
+
+  /**
+   * Checks a run whose states all hold the files from before it. They show what the subject loses,
+   * but not that it recovers from anything.
+   */
+  void checkUncounted(CrashableRun run) throws IOException, InterruptedException {
+    kernel.addUncountedRun();
+    power.addUncountedRun();
+    harness
+        .lanes()
+        .judge(
+            run,
+            StateSelection.these(run.trace(), run.suspicious()),
+            () -> false,
+            (chosen, verdict, lane) -> {
+              of(chosen.state().crashClass()).addUncounted(verdict);
+              note(run, chosen.state(), verdict, lane);
+            });
+  }
+
+  private void note(CrashableRun run, CrashState state, StateVerdict verdict, RecoveryLane lane)
+      throws IOException {
+    delayed.add(verdict, run.log(), state.crashClass());
+    if (verdict.found().fault() == ContentFault.LATE) {
+      hangs.incrementAndGet();
+    }
+    if (verdict.breaks(run.log(), state.crashClass())) {
+      broken.add(state.crashClass());
+      failures.add(run, state, verdict, lane);
+    }
+  }
+
+  /** Counts a run that ended without a crash. */
+  void add(CrashedLog log, LogFailedException failure) {
+    StateVerdict failed = new StateVerdict(failure.found(), 0);
+    power.addRun();
+    power.add(random.nextLong(), failed);
+    delayed.add(failed, log, CrashClass.POWER);
+    failures.add(harness.testedFs(), failure);
+  }
+
+  CrashRow row(CrashedLog log, CrashClass crashClass) {
+    String fileSystem = harness.testedFs().type().text();
+    return of(crashClass).tried() == 0
+        ? CrashRow.skipped(
+            log,
+            crashClass,
+            fileSystem,
+            "the sample was too small to include this kind of crash; increase --states or --time")
+        : delayed.qualify(CrashRow.of(log, crashClass, fileSystem, of(crashClass).outcome(true)));
+  }
+}

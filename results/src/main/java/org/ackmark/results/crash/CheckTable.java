@@ -1,0 +1,29 @@
+package org.ackmark.results.crash;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.TableStyle;
+
+/** Renders how often the check of a command failed, with a row for each kind of crash. */
+final class CheckTable {
+  private CheckTable() {}
+
+  static List<String> lines(CrashResult result, TableStyle style) {
+    return Columns.of(
+            result.rows().stream().sorted(Comparator.comparing(CrashRow::crashClass)).toList())
+        .text("crash", row -> row.crashClass().label())
+        .text("on", CrashRow::fileSystem)
+        .number("runs", row -> count(row, CrashOutcome::independentRuns))
+        .number("states", row -> count(row, CrashOutcome::checked))
+        .number("failed", row -> count(row, CrashOutcome::failing))
+        .text("loss", row -> row.hasVerdict() ? LossLabels.lost(row) : "not judged")
+        .lines(style);
+  }
+
+  private static String count(CrashRow row, ToLongFunction<CrashOutcome> count) {
+    return row.outcome() == null ? "-" : Quantities.number(count.applyAsLong(row.outcome()));
+  }
+}

@@ -1,0 +1,143 @@
+package org.ackmark.results.crash;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.verdict.Evidence;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.Verdict;
+
+/**
+ * Judges a whole crash test from its rows. Immutable.
+ *
+ * @param asked the kinds of crash that the user named; empty if the guarantees decide
+ * @param complete whether the test ran to its end
+ */
+public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean complete) {
+  private enum Needed implements Evidence {
+    WHOLE_TEST,
+    CONTROLS,
+    VALID_ROWS,
+    /** Each log met the most severe crash that it claims to survive. */
+    SEVERE_CRASH,
+    ENOUGH_STATES
+  }
+
+  public Verdict verdict() {
+    if (!result.failures().isEmpty() || result.rows().stream().anyMatch(CrashRow::broken)) {
+      return new Verdict.Failed(failure());
+    }
+    return Verdict.passIf(Needed.class, this::gap, tried());
+  }
+
+  /** Returns whether nothing but the number of states keeps the test from passing. */
+  public boolean lacksOnlyStates() {
+    return verdict() instanceof Verdict.NotJudged
+        && Stream.of(Needed.values())
+            .allMatch(each -> each == Needed.ENOUGH_STATES || gap(each).isEmpty());
+  }
+
+  private Optional<Gap> gap(Needed needed) {
+    return switch (needed) {
+      case WHOLE_TEST ->
+          Gap.unless(
+              complete && !result.rows().isEmpty(),
+              "the test did not finish",
+              "continue it with --resume");
+      case CONTROLS ->
+          result.controls().stream()
+              .filter(control -> !control.asIntended())
+              .findFirst()
+              .map(control ->
+                  new Gap(
+                      "the control \"%s\" failed on %s"
+                          .formatted(control.name(), control.fileSystem()),
+                      "repeat the test on a quieter machine"));
+      case VALID_ROWS ->
+          firstGap(result.rows().stream().filter(row -> !row.hasVerdict() && isNeeded(row)));
+      case SEVERE_CRASH ->
+          result.rows().stream()
+              .map(CrashRow::log)
+              .filter(log -> asked.isEmpty() && !metSevereCrash(log))
+              .findFirst()
+              .map(log ->
+                  new Gap(
+                      "no power loss was tested" + (log.hasCheck() ? "" : " for " + log.variant()),
+                      "run as root with /dev/fuse and loop devices, or use --class kill"));
+      case ENOUGH_STATES -> firstGap(result.rows().stream().filter(CrashRow::hasVerdict));
+    };
+  }
+
+  /** Not every log can run on a simulated disk, and a real one is as good. */
+  private boolean isNeeded(CrashRow row) {
+    return row.verdict() != CrashVerdict.SKIPPED
+        || row.crashClass() != CrashClass.SIMULATED
+        || asked.contains(CrashClass.SIMULATED);
+  }
+
+  private boolean metSevereCrash(CrashedLog log) {
+    return !log.mayLose(CrashClass.KERNEL).isLimited()
+        || result.rows().stream()
+            .anyMatch(row ->
+                row.log().equals(log) && row.hasVerdict() && row.crashClass() != CrashClass.KILL);
+  }
+
+  private static Optional<Gap> firstGap(Stream<CrashRow> rows) {
+    for (CrashRow row : rows.toList()) {
+      if (row.judged() instanceof Verdict.NotJudged(Gap gap)) {
+        String where =
+            row.log().hasCheck()
+                ? ""
+                : "for %s (%s, %s), "
+                    .formatted(row.log().variant(), row.crashClass().label(), row.fileSystem());
+        return Optional.of(new Gap(where + gap.reason(), gap.remedy()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private String tried() {
+    List<String> logs = result.rows().stream().map(row -> row.log().variant()).distinct().toList();
+    String crashes =
+        result.rows().stream()
+            .filter(CrashRow::hasVerdict)
+            .map(CrashRow::crashClass)
+            .distinct()
+            .sorted()
+            .map(CrashClass::label)
+            .collect(Collectors.joining(", "));
+    return "%s in all %s (%s)"
+        .formatted(
+            result.hasCheck()
+                ? "the check passed"
+                : (logs.size() == 1 ? logs.getFirst() : "every log") + " kept its guarantee",
+            Quantities.count(sum(CrashOutcome::statesDistinct), "crash state"),
+            crashes);
+  }
+
+  private String failure() {
+    if (result.hasCheck()) {
+      return "the check failed in %s of %s"
+          .formatted(
+              Quantities.number(sum(CrashOutcome::failing)),
+              Quantities.count(sum(CrashOutcome::checked), "crash state"));
+    }
+    return Stream.concat(
+            result.rows().stream().filter(CrashRow::broken).map(row -> row.log().variant()),
+            result.failures().stream().map(FailingState::variant))
+        .distinct()
+        .collect(Collectors.joining(", ", "the guarantee was violated by ", ""));
+  }
+
+  private long sum(ToLongFunction<CrashOutcome> count) {
+    return result.rows().stream()
+        .filter(row -> row.outcome() != null)
+        .map(CrashRow::outcome)
+        .mapToLong(count)
+        .sum();
+  }
+}

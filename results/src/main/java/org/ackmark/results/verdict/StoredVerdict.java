@@ -1,0 +1,39 @@
+package org.ackmark.results.verdict;
+
+import org.ackmark.results.Checks;
+
+/** A {@link Verdict} as it is stored in JSON and shown. It can't be turned back into one. */
+public record StoredVerdict(Kind verdict, String sentence) {
+  /** The three answers. */
+  public enum Kind {
+    PASSED,
+    FAILED,
+    NOT_JUDGED
+  }
+
+  public StoredVerdict {
+    Checks.present("verdict", verdict);
+    Checks.text("sentence", sentence);
+  }
+
+  public static StoredVerdict of(Verdict verdict) {
+    Kind kind =
+        switch (verdict) {
+          case Verdict.Passed _ -> Kind.PASSED;
+          case Verdict.Failed _ -> Kind.FAILED;
+          case Verdict.NotJudged _ -> Kind.NOT_JUDGED;
+        };
+    return new StoredVerdict(kind, verdict.sentence());
+  }
+
+  /** Returns a whole sentence that begins with the answer. */
+  public String text() {
+    String answer =
+        switch (verdict) {
+          case PASSED -> "Passed";
+          case FAILED -> "Failed";
+          case NOT_JUDGED -> "Not judged";
+        };
+    return answer + ": " + sentence + ".";
+  }
+}
