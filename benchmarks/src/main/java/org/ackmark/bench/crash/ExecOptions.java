@@ -83,9 +83,9 @@ final class ExecOptions {
       names = "--recover-within",
       description =
           "With --exec or --run, the timeout for recovering and checking the files after a crash"
-              + " (default: 60s).")
+              + " (default: 60s without progress).")
   @Within(min = "1s", max = "1h")
-  private Long recoverWithinNs = Driver.RECOVERY_NS;
+  private Long recoverWithinNs = Driver.UNLESS_HUNG;
 
   @Option(
       names = "--operations",

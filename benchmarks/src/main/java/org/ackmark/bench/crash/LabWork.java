@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Set;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.Lab;
+import org.ackmark.bench.crash.lab.TooSlowException;
 import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashControl;
 import org.ackmark.results.crash.CrashRow;
 
 /**
@@ -23,7 +25,23 @@ record LabWork<S extends Lab.Subject>(
     List<S> rest = subjects.stream().filter(subject -> !isDone(subject, rows)).toList();
     if (!rest.isEmpty()) {
       notes.begin(title);
-      lab.run(rest, notes);
+      try {
+        lab.run(rest, notes);
+      } catch (TooSlowException e) {
+        if (classes.isEmpty()) {
+          throw e;
+        }
+        // The unchecked state may hold a loss, so the other states must not make a pass.
+        classes.forEach(each ->
+            notes.add(
+                new CrashControl(
+                    "time limit of the " + each.label() + " test",
+                    each,
+                    fileSystem,
+                    "each call of the program ends",
+                    e.getMessage(),
+                    false)));
+      }
       notes.confirm();
     }
   }

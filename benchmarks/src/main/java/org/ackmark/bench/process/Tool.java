@@ -122,7 +122,7 @@ public final class Tool {
    */
   private String readUntilExit(Process process, InputStream pipe)
       throws IOException, InterruptedException {
-    long startNs = System.nanoTime();
+    AwakeClock clock = new AwakeClock();
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     while (true) {
       if (Thread.interrupted()) {
@@ -137,7 +137,7 @@ public final class Tool {
       if (exited) {
         return output.toString(UTF_8);
       }
-      if (System.nanoTime() - startNs > timeout.toNanos()) {
+      if (clock.elapsedNs() > timeout.toNanos()) {
         throw killed("did not finish within " + Quantity.ofNs(timeout.toNanos()), output);
       }
       if (bytes.length == 0) {

@@ -2,6 +2,7 @@ package org.ackmark.bench.quorum;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -49,6 +50,9 @@ import org.ackmark.wal.store.Versioned;
  * for the new leader. Thread-safe.
  */
 public final class FailoverStore implements KeyValue {
+  /** A quorum is always reachable, so a shorter timeout would only fail a slow leader change. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
   /** Small, because each opening prepares a segment. */
   private static final int SEGMENT_BYTES = 1 << 20;
 
@@ -139,7 +143,7 @@ public final class FailoverStore implements KeyValue {
             Replicas.emulated(replication.link(), nodes.network(), timer),
             timer,
             Workers.threads(node.name()),
-            LogOptions.DEFAULTS.withTimes(Replicas.TIMEOUT, LogOptions.DEFAULTS.retry()));
+            LogOptions.DEFAULTS.withTimes(TIMEOUT, LogOptions.DEFAULTS.retry()));
     AtomicReference<Service> replica = new AtomicReference<>();
     LogOpener opener =
         QuorumWal.opener(

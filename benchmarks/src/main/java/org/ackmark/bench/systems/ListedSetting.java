@@ -53,7 +53,7 @@ record ListedSetting(
   static final String DISK_SIZE = "256MiB";
 
   private static final String DRIVERS = "benchmarks/drivers/";
-  private static final long RECOVERY_NS = 300_000_000_000L; // enough even on a busy machine
+
   private static final Duration VERSION_TIMEOUT = Duration.ofMinutes(2);
   private static final Pattern VERSION = Pattern.compile("\\d+(\\.\\d+)+[\\w.-]*");
 
@@ -80,7 +80,7 @@ record ListedSetting(
 
   /** Returns the driver of a setting of kind {@code EXEC}. Starts a process or two. */
   Driver driver() {
-    return Driver.of(located(), user, promise(), RECOVERY_NS).withOperations(operations);
+    return Driver.of(located(), user, promise(), Driver.UNLESS_HUNG).withOperations(operations);
   }
 
   /** Returns the command with the full path of a driver that comes with this program. */

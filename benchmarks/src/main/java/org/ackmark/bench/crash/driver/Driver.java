@@ -27,7 +27,7 @@ import org.ackmark.results.crash.CrashedLog;
  * @param user name of the user who owns the directory and runs the program; empty for the current
  *     user
  * @param promise the kinds of crash that acknowledged operations must survive
- * @param recoveryNs timeout of {@code check}
+ * @param recoveryNs timeout of {@code check}, or {@link #UNLESS_HUNG}
  * @param operations number of acknowledged operations after which the power is cut; {@link
  *     #OPERATIONS} if absent
  * @param commands the settings that accompany {@code --run}; absent for {@code --exec}
@@ -45,8 +45,8 @@ public record Driver(
     Commands commands,
     Boolean exitCodeCounts)
     implements Lab.Subject {
-  /** The default timeout of a recovery. */
-  public static final long RECOVERY_NS = 60_000_000_000L;
+  /** In place of a timeout: a recovery fails only if it stops making progress. */
+  public static final long UNLESS_HUNG = 0;
 
   /** The default number of operations before the power is cut. */
   public static final int OPERATIONS = 300;
@@ -98,7 +98,7 @@ public record Driver(
         command,
         user,
         promise,
-        Math.min(ns, recoveryNs),
+        recoveryNs == UNLESS_HUNG ? ns : Math.min(ns, recoveryNs),
         isolation,
         operations,
         commands,
@@ -146,7 +146,7 @@ public record Driver(
             protocol().options(),
             promise.equals(DriverGuarantee.POWER) ? "" : " --promise " + promise.text(),
             user.isEmpty() ? "" : " --user " + user,
-            recoveryNs == RECOVERY_NS ? "" : " --recover-within " + Quantity.ofNs(recoveryNs),
+            recoveryNs == UNLESS_HUNG ? "" : " --recover-within " + Quantity.ofNs(recoveryNs),
             operations == OPERATIONS ? "" : " --operations " + operations);
   }
 

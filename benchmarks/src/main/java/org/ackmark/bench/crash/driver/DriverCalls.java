@@ -8,6 +8,8 @@ import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
+import org.ackmark.bench.crash.lab.HangTimer;
+import org.ackmark.bench.crash.lab.TooSlowException;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.pause.CallGate;
 
@@ -55,9 +57,9 @@ record DriverCalls(Driver driver, Path directory) {
    */
   DriverCallResult prepare(String name, List<String> call)
       throws IOException, InterruptedException {
-    DriverCallResult ended = finish(call, PREPARE_NS);
+    DriverCallResult ended = finish(call, PREPARE_NS, /* fixed= */ false);
     if (ended.late()) {
-      throw new UsageException(name + " did not exit within 10 minutes");
+      throw new UsageException(name + " made no progress for 10 minutes");
     }
     return ended;
   }
@@ -65,24 +67,29 @@ record DriverCalls(Driver driver, Path directory) {
   /** Makes the call that recovers the files, and blocks until it has ended or its time is over. */
   DriverCallResult check(List<String> call) throws IOException {
     try {
-      DriverCallResult ended = finish(call, driver.recoveryNs());
+      DriverCallResult ended =
+          driver.recoveryNs() == Driver.UNLESS_HUNG
+              ? finish(call, HangTimer.LIMIT_NS, /* fixed= */ false)
+              : finish(call, driver.recoveryNs(), /* fixed= */ true);
       if (isJvmEnding()) { // which kills the driver, too
         throw new InterruptedIOException(
             "Ackmark was shut down during the driver's recovery check");
       }
       return ended;
+    } catch (TooSlowException e) {
+      throw new TooSlowException(e.getMessage() + "; set a limit with --recover-within");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted during the driver's recovery check");
     }
   }
 
-  private DriverCallResult finish(List<String> call, long limitNs)
+  private DriverCallResult finish(List<String> call, long limitNs, boolean fixed)
       throws IOException, InterruptedException {
     List<String> lines = new ArrayList<>();
     long startNs = System.nanoTime();
     try (DriverProcess process = start(call, CallGate.OPEN, (line, ns) -> lines.add(line))) {
-      boolean ended = process.await(limitNs);
+      boolean ended = fixed ? process.await(limitNs) : process.awaitUnlessHung(limitNs, directory);
       long tookNs = ended ? System.nanoTime() - startNs : limitNs;
       String saidInTime = process.said(directory); // the kill makes unshare and shells complain
       process.kill();

@@ -7,7 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ObjLongConsumer;
+import org.ackmark.bench.crash.lab.HangTimer;
+import org.ackmark.bench.crash.lab.TooSlowException;
+import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.bench.process.AwakeClock;
 
 /**
  * An operating system process that executes one action of a crash test driver. Terminating the
@@ -18,16 +22,24 @@ final class DriverProcess implements AutoCloseable {
   private static final long POLL_INTERVAL_MS = 10;
   private static final long LAST_OUTPUT_MS = 5_000;
 
+  /** A call may take this many times as long as a hang, since progress can be endless too. */
+  private static final int MAX_HANG_TIMES = 10;
+
   private final Process process;
   private final TimedLines lines;
   private final ErrorLines errorLines = new ErrorLines();
+  private final CallProgress progress = new CallProgress();
   private final Thread output;
   private final Thread errors;
   private volatile RuntimeException broken; // the listener's exception; null if there is none
 
   private DriverProcess(Process process, ObjLongConsumer<String> listener) {
     this.process = process;
-    this.lines = new TimedLines(listener);
+    this.lines =
+        new TimedLines((line, ns) -> {
+          listener.accept(line, ns);
+          progress.add(line);
+        });
     this.output = reader("driver-output", this::readOutput);
     this.errors = reader("driver-errors", this::readErrors);
   }
@@ -63,6 +75,7 @@ final class DriverProcess implements AutoCloseable {
     try (BufferedReader lines = process.errorReader()) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         errorLines.add(line);
+        progress.add(line);
       }
     } catch (IOException e) {
       // the output ended because the process was killed
@@ -74,10 +87,34 @@ final class DriverProcess implements AutoCloseable {
     return process.isAlive() && broken == null;
   }
 
-  /** Waits at most this long for it to exit. Returns whether it has. */
+  /**
+   * Waits at most this long, without pauses of this JVM, for it to exit. Returns whether it has.
+   */
   boolean await(long ns) throws InterruptedException {
-    long deadline = System.nanoTime() + ns;
-    while (works() && System.nanoTime() - deadline < 0) {
+    AwakeClock clock = new AwakeClock();
+    while (works() && clock.elapsedNs() < ns) {
+      process.waitFor(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
+    }
+    return !process.isAlive();
+  }
+
+  /**
+   * Waits until it exits, or has made no progress for {@code hangNs}. Returns whether it has
+   * exited.
+   *
+   * @throws TooSlowException if it does neither for a long time
+   */
+  boolean awaitUnlessHung(long hangNs, Path directory) throws IOException, InterruptedException {
+    AwakeClock clock = new AwakeClock();
+    HangTimer timer = new HangTimer(process.toHandle(), hangNs);
+    Path real = directory.toFile().getCanonicalFile().toPath(); // a crash may have lost it
+    while (works() && !timer.isOver(tree -> progress.count(tree, real))) {
+      if (clock.elapsedNs() > MAX_HANG_TIMES * hangNs) {
+        kill();
+        throw new TooSlowException(
+            "the program was still working or waiting for a CPU after "
+                + Quantity.ofNs(MAX_HANG_TIMES * hangNs));
+      }
       process.waitFor(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
     return !process.isAlive();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.bench.process.AwakeClock;
 
 /**
  * A crash test driver that is executing its workload, from process start until it is killed. Not
@@ -39,13 +40,14 @@ final class RunningDriver implements AutoCloseable {
    */
   void await(RunLength length) throws InterruptedException {
     long firstNs = startNs;
+    AwakeClock silent = new AwakeClock();
     while (process.works()
         && !length.isReached(history.acknowledged(), System.nanoTime() - firstNs)) {
       if (history.acknowledged() > 0) {
         process.await(POLL_INTERVAL_NS);
         continue;
       }
-      long leftNs = length.silentNs() - (System.nanoTime() - startNs);
+      long leftNs = length.silentNs() - silent.elapsedNs();
       if (leftNs <= 0) {
         return;
       }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.ackmark.bench.crash.lab.RunningProgram;
 import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.bench.process.AwakeClock;
 
 /**
  * A crash test driver that runs its workload during disk fault injection, and is therefore allowed
@@ -15,8 +16,8 @@ public final class WatchedDriver implements RunningProgram, AutoCloseable {
   private final DriverProcess process;
   private final OperationHistory history;
   private final RunLength length;
-  private final long startNs = System.nanoTime();
-  private long firstNs = startNs; // the last time at which nothing was acknowledged
+  private final AwakeClock clock = new AwakeClock();
+  private long firstNs; // the last time at which nothing was acknowledged
   private String saidAtKill; // null unless it was killed; its wrappers then complain
 
   /** Starts a run, whose operations are added to the history. */
@@ -47,10 +48,9 @@ public final class WatchedDriver implements RunningProgram, AutoCloseable {
 
   @Override
   public boolean hasWorkedEnough() {
-    long nowNs = System.nanoTime();
+    long nowNs = clock.elapsedNs();
     firstNs = history.acknowledged() == 0 ? nowNs : firstNs;
-    return firstNs - startNs > length.silentNs()
-        || length.isReached(history.acknowledged(), nowNs - firstNs);
+    return firstNs > length.silentNs() || length.isReached(history.acknowledged(), nowNs - firstNs);
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.crash.lab.AcknowledgedRecords;
 import org.ackmark.bench.crash.lab.Failures;
+import org.ackmark.bench.crash.lab.HangTimer;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
@@ -15,6 +16,7 @@ import org.ackmark.bench.crash.lab.SavedState;
 import org.ackmark.bench.crash.lab.SavedState.Contents;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.crash.CrashClass;
 
@@ -35,7 +37,7 @@ final class KilledLog implements VictimListener {
   private static final int OUTSTANDING = 8;
   private static final int MIN_BETWEEN_SNAPSHOTS = 8;
   private static final int MAX_BETWEEN_SNAPSHOTS = 64;
-  private static final long TIMEOUT_S = 60;
+  private static final long POLL_INTERVAL_MS = 20;
 
   private final KillResults kills;
   private final TestedLog subject;
@@ -126,9 +128,17 @@ final class KilledLog implements VictimListener {
    * Blocks until the log has recovered from its last crash, or this incarnation can't. A log that
    * failed without a crash is a finding, and a new one begins.
    */
-  void awaitRecovered() throws IOException, InterruptedException {
-    if (!recovered.await(TIMEOUT_S, TimeUnit.SECONDS)) {
-      throw new IOException(subject.label() + " did not recover in " + TIMEOUT_S + " s");
+  void awaitRecovered(HangTimer timer) throws IOException, InterruptedException {
+    while (!recovered.await(
+        POLL_INTERVAL_MS,
+        TimeUnit
+            .MILLISECONDS)) { // The I/O of the process is no sign of progress, because other logs
+                              // share it.
+      if (timer.isOver(tree -> tree.offsetsIn(folder.toAbsolutePath()).hashCode())) {
+        throw new IOException(
+            "the recovery of %s made no progress for %s"
+                .formatted(subject.label(), Quantity.ofNs(HangTimer.LIMIT_NS)));
+      }
     }
     if (failure != null) {
       RecoveryFinding found =

@@ -28,7 +28,8 @@ record KilledLogs(List<KilledLog> logs, Path errors, List<String> flags, Splitta
     try (VictimProcess victim = VictimProcess.start(errors, flags)) {
       for (KilledLog log : logs) {
         victim.serve(log.nextTask(trapped), log);
-        log.awaitRecovered(); // one after another, so that recovery times are meaningful
+        log.awaitRecovered(
+            victim.hangTimer()); // one after another, so that recovery times are meaningful
       }
       victim.release();
       if (trapped) {
@@ -62,7 +63,7 @@ record KilledLogs(List<KilledLog> logs, Path errors, List<String> flags, Splitta
       for (KilledLog log : logs) {
         if (log.hasUnexaminedCrash()) {
           victim.serve(log.recoveryTask(), log);
-          log.awaitRecovered();
+          log.awaitRecovered(victim.hangTimer());
         }
       }
     }

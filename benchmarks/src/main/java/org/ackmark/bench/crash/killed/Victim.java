@@ -135,6 +135,15 @@ final class Victim {
           return script;
         }
 
+        /**
+         * Stops the stall timer. The parent watches for hangs, because its own pause blocks the
+         * device and the pipe.
+         */
+        @Override
+        public long judgedNs() {
+          return System.nanoTime();
+        }
+
         @Override
         public void acknowledged(RecordScript written, long lsn, Level level) {
           pipe.acknowledged(index, lsn, System.nanoTime());

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.ackmark.bench.crash.lab.HangTimer;
 import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.wal.io.Joining;
 
@@ -129,6 +130,11 @@ final class VictimProcess implements AutoCloseable {
       throw listenFailure;
     }
     return killedNs;
+  }
+
+  /** Starts a timer that tells whether the victim hangs. */
+  HangTimer hangTimer() {
+    return new HangTimer(process.toHandle(), HangTimer.LIMIT_NS);
   }
 
   boolean isAlive() {

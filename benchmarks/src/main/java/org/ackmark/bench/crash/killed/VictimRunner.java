@@ -2,12 +2,13 @@ package org.ackmark.bench.crash.killed;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
+import org.ackmark.bench.crash.lab.HangTimer;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.RunningProgram;
 import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.input.Quantity;
 
 /**
  * Starts child JVMs (victims) that write to a log while the caller injects a crash, such as a power
@@ -15,7 +16,7 @@ import org.ackmark.bench.crash.lab.TestedLog;
  * thread-safe.
  */
 public final class VictimRunner implements AutoCloseable {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
   private static final int POLL_INTERVAL_MS = 2;
 
   /**
@@ -84,7 +85,7 @@ public final class VictimRunner implements AutoCloseable {
    * @param acks provides the script, and receives the acknowledgements
    * @param mayFail whether a failure of the log is expected, as on a nearly full disk
    * @return the {@link System#nanoTime} just before the crash
-   * @throws LogFailedException if the log failed unexpectedly, or timed out
+   * @throws LogFailedException if the log failed unexpectedly, or hung
    */
   public long run(
       TestedLog log,
@@ -98,11 +99,15 @@ public final class VictimRunner implements AutoCloseable {
     for (int incarnation = 1; incarnation <= load.incarnations(); incarnation++) {
       try (VictimProcess victim = take()) {
         victim.serve(task(log, directory, acks, load), acks);
-        if (!awaitRecords(log, acks, incarnation, load.records()) && !mayFail) {
+        if (!awaitRecords(victim, acks, incarnation, load.records()) && !mayFail) {
           throw new LogFailedException(
               log,
-              "the log failed although no disk fault was injected: "
-                  + acks.failure().orElseThrow());
+              acks.failure()
+                  .map(why -> "the log failed although no disk fault was injected: " + why)
+                  .orElse(
+                      "the log made no progress for %s after %s records"
+                          .formatted(
+                              Quantity.ofNs(HangTimer.LIMIT_NS), acks.acknowledgedInLast())));
         }
         if (incarnation == load.incarnations()) {
           crashNs = System.nanoTime();
@@ -132,13 +137,14 @@ public final class VictimRunner implements AutoCloseable {
     private final VictimProcess victim;
     private final AcknowledgementTimes acks;
     private final long records;
-    private final long startNs = System.nanoTime();
+    private final HangTimer timer;
     private boolean killed;
 
     private RunningLog(VictimProcess victim, AcknowledgementTimes acks, long records) {
       this.victim = victim;
       this.acks = acks;
       this.records = records;
+      this.timer = victim.hangTimer();
     }
 
     @Override
@@ -158,7 +164,7 @@ public final class VictimRunner implements AutoCloseable {
 
     @Override
     public boolean hasWorkedEnough() {
-      return acknowledged() >= records || System.nanoTime() - startNs > TIMEOUT.toNanos();
+      return acknowledged() >= records || timer.isOver(_ -> acknowledged());
     }
 
     @Override
@@ -187,20 +193,16 @@ public final class VictimRunner implements AutoCloseable {
         false);
   }
 
-  /** Blocks until an incarnation has acknowledged the records. Returns false if it failed first. */
+  /**
+   * Blocks until an incarnation has acknowledged the records. Returns false if it fails or hangs.
+   */
   private static boolean awaitRecords(
-      TestedLog log, AcknowledgementTimes acks, int incarnation, long records)
-      throws LogFailedException, InterruptedException {
-    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+      VictimProcess victim, AcknowledgementTimes acks, int incarnation, long records)
+      throws InterruptedException {
+    HangTimer timer = victim.hangTimer();
     while (acks.count() < incarnation || acks.acknowledgedInLast() < records) {
-      if (acks.failure().isPresent()) {
+      if (acks.failure().isPresent() || timer.isOver(_ -> acks.acknowledgedInLast())) {
         return false;
-      }
-      if (System.nanoTime() - deadline > 0) {
-        throw new LogFailedException(
-            log,
-            "the log acknowledged only %s records in %s s"
-                .formatted(acks.acknowledgedInLast(), TIMEOUT.toSeconds()));
       }
       Thread.sleep(POLL_INTERVAL_MS);
     }

@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
  * Detects a hung log in a crash test. A log counts as hung only after a long time without any
  * progress, so a slow log or a busy machine is not reported. Not thread-safe; one thread polls it.
  */
-final class StallTimer {
+public final class StallTimer {
   static final long MAX_NS = 20_000_000_000L;
 
   /**
@@ -20,6 +20,10 @@ final class StallTimer {
   private long polledNs;
   private long spentNs;
 
+  public StallTimer() {
+    this(System::nanoTime);
+  }
+
   /** Starts the timer. The clock may stand still while the log is blocked from outside. */
   StallTimer(LongSupplier clock) {
     this.clock = clock;
@@ -27,7 +31,7 @@ final class StallTimer {
   }
 
   /** Returns whether the log is stuck. A changed {@code progress} restarts the time. */
-  boolean isOver(long progress) {
+  public boolean isOver(long progress) {
     long nowNs = clock.getAsLong();
     spentNs = progress == seen ? spentNs + Math.clamp(nowNs - polledNs, 0, POLL_INTERVAL_NS) : 0;
     polledNs = nowNs;

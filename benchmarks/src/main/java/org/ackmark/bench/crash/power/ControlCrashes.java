@@ -23,7 +23,7 @@ import org.ackmark.wal.WalOptions;
  * Runs control experiments on one file system: crashes with a known outcome, which verify that the
  * power loss test can detect data loss. Not thread-safe.
  */
-record ControlCrashes(PowerHarness harness, SmallestFailures failures, SplittableRandom random) {
+record ControlCrashes(PowerHarness harness, SplittableRandom random) {
   private static final int STATES = 30;
 
   /**
@@ -35,16 +35,23 @@ record ControlCrashes(PowerHarness harness, SmallestFailures failures, Splittabl
   private static final int VALUE_BYTES = 200;
 
   /**
-   * Runs the controls. A log that breaks its guarantee on a working device is reported like any
-   * other.
+   * Runs the controls. One that fails says nothing about the tested program, so it only prevents a
+   * verdict.
    */
   void run(CrashNotes notes) throws IOException, InterruptedException {
     try {
       runControls(notes);
     } catch (LogFailedException e) {
-      failures.add(harness.testedFs(), e);
-    } finally {
-      failures.kept().forEach(notes::add);
+      for (CrashClass crashClass : List.of(CrashClass.KERNEL, CrashClass.POWER)) {
+        notes.add(
+            new CrashControl(
+                e.label() + ", before a " + crashClass.label() + " test",
+                crashClass,
+                harness.testedFs().type().text(),
+                e.label() + " writes its records",
+                e.getMessage(),
+                false));
+      }
     }
   }
 
@@ -52,21 +59,21 @@ record ControlCrashes(PowerHarness harness, SmallestFailures failures, Splittabl
     TestedFileSystem testedFs = harness.testedFs();
     notes.progress("controls on " + testedFs.type().text());
     RecordedRun group = record(Variant.GROUP, testedFs);
-    notes.add(control("group, lying flush", CrashClass.POWER, true, lying(group), false));
-    notes.add(control("group, cache kept", CrashClass.KERNEL, false, group, true));
+    notes.add(control("group, lying flush", CrashClass.POWER, true, lying(group)));
+    notes.add(control("group, cache kept", CrashClass.KERNEL, false, group));
     if (testedFs.type() == FileSystemType.EXT4) {
       RecordedRun unordered = record(Variant.GROUP, testedFs.mounted("barrier=0"));
-      notes.add(control("group, barrier=0", CrashClass.POWER, true, unordered, false));
+      notes.add(control("group, barrier=0", CrashClass.POWER, true, unordered));
     }
     if (testedFs.type()
         != FileSystemType.BTRFS) { // btrfs is copy-on-write: data needs a metadata update
       RecordedRun direct = record(Variant.DIRECT_UNSYNCED, testedFs);
-      notes.add(control("direct writes, cache kept", CrashClass.KERNEL, false, direct, true));
-      notes.add(control("direct writes, cache lost", CrashClass.POWER, true, direct, true));
+      notes.add(control("direct writes, cache kept", CrashClass.KERNEL, false, direct));
+      notes.add(control("direct writes, cache lost", CrashClass.POWER, true, direct));
       RecordedRun synced = stopped(Variant.GROUP);
-      notes.add(control("group, kernel stopped", CrashClass.KERNEL, false, synced, true));
+      notes.add(control("group, kernel stopped", CrashClass.KERNEL, false, synced));
       RecordedRun buffered = stopped(Variant.BUFFERED);
-      notes.add(control("buffered, kernel stopped", CrashClass.KERNEL, true, buffered, true));
+      notes.add(control("buffered, kernel stopped", CrashClass.KERNEL, true, buffered));
     }
   }
 
@@ -130,33 +137,30 @@ record ControlCrashes(PowerHarness harness, SmallestFailures failures, Splittabl
    * Crashes a run, and compares the result with the expected one.
    *
    * @param loses whether the log must lose a record or refuse to start, instead of keeping all
-   * @param honest whether the device worked, so that the log is at fault if it breaks its guarantee
    */
-  private CrashControl control(
-      String name, CrashClass crashClass, boolean loses, RecordedRun run, boolean honest)
+  private CrashControl control(String name, CrashClass crashClass, boolean loses, RecordedRun run)
       throws IOException, InterruptedException {
     List<StateSelection.Chosen> states = states(run, crashClass);
+    AtomicInteger tried = new AtomicInteger();
     AtomicInteger losing = new AtomicInteger();
     harness
         .lanes()
         .judge(
             run,
             states,
-            () -> false,
+            () -> losing.get() > 0, // the first loss decides either kind of control
             (chosen, verdict, lane) -> {
               if (!verdict.isIntact()) {
                 losing.incrementAndGet();
               }
-              if (honest && verdict.breaks(run.log(), chosen.state().crashClass())) {
-                failures.add(run, chosen.state(), verdict, lane);
-              }
+              tried.incrementAndGet();
             });
     return new CrashControl(
         name,
         crashClass,
         harness.testedFs().type().text(),
         run.subject().label() + (loses ? " loses records or fails to recover" : " loses nothing"),
-        "data loss or failed recovery in %s of %s crash states".formatted(losing, states.size()),
-        loses ? losing.get() > 0 : losing.get() == 0 && !states.isEmpty());
+        "data loss or failed recovery in %s of %s crash states".formatted(losing, tried),
+        loses ? losing.get() > 0 : losing.get() == 0 && tried.get() > 0);
   }
 }

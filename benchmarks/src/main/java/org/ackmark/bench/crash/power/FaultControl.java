@@ -43,7 +43,7 @@ final class FaultControl {
   /** Returns the program, in which the shell command {@code put} stores a record with "put". */
   static Driver driver(String put) {
     String command = "sh -c '%s' control".formatted(DRIVER.replace("PUT", put));
-    return Driver.of(command, "", DriverGuarantee.POWER, Driver.RECOVERY_NS)
+    return Driver.of(command, "", DriverGuarantee.POWER, Driver.UNLESS_HUNG)
         .withOperations(OPERATIONS);
   }
 

@@ -143,8 +143,7 @@ public record PowerLab(long seed, StateBudget budget, FileSystemLike spec, Path 
       throws IOException, InterruptedException {
     open((harness, random) -> {
       beforeControls.run(harness, random);
-      SmallestFailures inControls = new SmallestFailures(failed.resolve("controls"));
-      new ControlCrashes(harness, inControls, random.split()).run(notes);
+      new ControlCrashes(harness, random.split()).run(notes);
       tests.run(harness, random);
     });
   }

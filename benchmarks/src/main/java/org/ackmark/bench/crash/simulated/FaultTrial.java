@@ -9,6 +9,7 @@ import org.ackmark.bench.crash.lab.AcknowledgedRecords;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.ScriptedLog;
+import org.ackmark.bench.crash.lab.StallTimer;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.wal.io.Disk;
@@ -27,7 +28,6 @@ final class FaultTrial {
   private static final int ATTEMPTS = 20; // after the log has failed
   private static final long BRIEFLY_MS = 5;
   private static final Duration BETWEEN_INTERRUPTS = Duration.ofNanos(50_000);
-  private static final long TIMEOUT_NS = 20_000_000_000L;
 
   private final TestedLog subject;
   private final FaultScenario fault;
@@ -153,13 +153,13 @@ final class FaultTrial {
 
   /** Writes to a log that has failed, which must not acknowledge anything any more. */
   private void insist(ScriptedLog log) throws InterruptedException {
-    Thread.sleep(BRIEFLY_MS); // lets pending acknowledgements arrive
-    long ackedLsn = acks.ackedLsn();
+    // On a slow machine, records that were safe before the failure are acknowledged late.
+    long writtenLsn = log.lastLsn();
     for (int i = 0; i < ATTEMPTS; i++) {
       attempt(log);
     }
     Thread.sleep(BRIEFLY_MS);
-    acknowledgedAfter = acks.ackedLsn() - ackedLsn;
+    acknowledgedAfter = Math.max(0, acks.ackedLsn() - writtenLsn);
   }
 
   private void writeInterrupted(ScriptedLog log) throws InterruptedException {
@@ -178,10 +178,10 @@ final class FaultTrial {
 
   /** Waits until all records are acknowledged, as they must be if the log has not failed. */
   private void awaitAcknowledged(long lsn) throws InterruptedException {
-    long untilNs = System.nanoTime() + TIMEOUT_NS;
+    StallTimer timer = new StallTimer();
     while (!failed && acks.ackedLsn() < lsn) {
       Thread.sleep(1);
-      failed = System.nanoTime() - untilNs > 0;
+      failed = timer.isOver(acks.ackedLsn());
     }
   }
 

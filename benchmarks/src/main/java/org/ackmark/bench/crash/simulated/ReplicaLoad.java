@@ -8,10 +8,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.StallTimer;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
@@ -93,9 +92,9 @@ final class ReplicaLoad {
     Wal log = replicas.lead(0, _ -> delayUpTo(MAX_LINK_NS));
     long lsn = log.append(script.record(1));
     log.await(lsn, log.level(), this::failIfRefused);
-    long endNs = System.nanoTime() + SimulatedReplicas.TIMEOUT.toNanos();
+    StallTimer timer = new StallTimer();
     while (!replicas.allHave(lsn)) {
-      if (System.nanoTime() - endNs > 0) {
+      if (timer.isOver(replicas.received())) {
         throw new IOException("timed out waiting for a replica to catch up with the leader");
       }
       Thread.sleep(1);
@@ -140,14 +139,19 @@ final class ReplicaLoad {
   }
 
   private List<SimDisk> awaitCut() throws IOException, InterruptedException {
+    StallTimer timer = new StallTimer();
+    while (!powerless.isDone()) {
+      if (timer.isOver(replicas.received())) {
+        throw new IOException(
+            "the log did not acknowledge lsn=" + cutLsn + ", at which the power loss was planned");
+      }
+      Thread.sleep(1);
+    }
     try {
-      return powerless.get(SimulatedReplicas.TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+      return powerless.get();
     } catch (ExecutionException e) {
       throw new IOException(
           "the log failed before the simulated power loss: " + e.getCause().getMessage(), e);
-    } catch (TimeoutException e) {
-      throw new IOException(
-          "the log did not acknowledge lsn=" + cutLsn + ", at which the power loss was planned", e);
     }
   }
 }

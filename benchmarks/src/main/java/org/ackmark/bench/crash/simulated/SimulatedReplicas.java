@@ -33,8 +33,8 @@ import org.ackmark.wal.store.LogOpener;
  * disks. Not thread-safe, except for {@code disconnect}.
  */
 final class SimulatedReplicas implements Closeable {
-  /** Only a defect takes this long, even on a busy machine. */
-  static final Duration TIMEOUT = Duration.ofSeconds(30);
+  /** The leader's timeout ignores progress and pauses, so it is only the last resort. */
+  private static final Duration TIMEOUT = Duration.ofHours(1);
 
   private final Quorum quorum;
   private final WalOptions options;
@@ -126,6 +126,11 @@ final class SimulatedReplicas implements Closeable {
 
   private static NodeId node(int number) {
     return new NodeId(number, "replica-" + number);
+  }
+
+  /** Returns the number of records that the replicas have received in total. */
+  long received() {
+    return logs.stream().mapToLong(Wal::appendedLsn).sum();
   }
 
   /** Returns whether every open replica has received this record. */

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.Mount;
+import org.ackmark.bench.process.AwakeClock;
 
 /**
  * A loop device (loop(4)) owned by this process. This process keeps the device open, because the
@@ -96,9 +97,11 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
    * @throws IOException if a file system is mounted on it
    */
   void dropCache() throws IOException {
-    long deadline = System.nanoTime() + DETACH_TIMEOUT_MS * 1_000_000L;
+    AwakeClock clock = new AwakeClock();
     int exclusive = openExclusively();
-    while (exclusive == -SystemCalls.EBUSY && !isMounted() && System.nanoTime() < deadline) {
+    while (exclusive == -SystemCalls.EBUSY
+        && !isMounted()
+        && clock.elapsedNs() < DETACH_TIMEOUT_MS * 1_000_000L) {
       LockSupport.parkNanos(POLL_INTERVAL_NS); // another process may look at it for a moment
       exclusive = openExclusively();
     }
@@ -120,9 +123,9 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
   public void close() throws IOException {
     String backing = backing(path);
     SystemCalls.checked(SystemCalls.close(fd), "close " + path);
-    long deadline = System.nanoTime() + DETACH_TIMEOUT_MS * 1_000_000L;
+    AwakeClock clock = new AwakeClock();
     while (!backing.isEmpty() && backing.equals(backing(path))) {
-      if (System.nanoTime() > deadline) {
+      if (clock.elapsedNs() > DETACH_TIMEOUT_MS * 1_000_000L) {
         throw new IOException(path + " is still in use and will be detached when released");
       }
       LockSupport.parkNanos(POLL_INTERVAL_NS);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
+import org.ackmark.bench.process.AwakeClock;
 
 /**
  * A mounted file system. Uses mount(2) and umount2(2) directly. Not thread-safe.
@@ -79,9 +80,9 @@ public final class MountedFileSystem implements AutoCloseable {
 
   /** Repeats a system call that fails with EBUSY, for a limited time. Returns its last result. */
   private static int whileBusy(IntSupplier call) {
-    long deadline = System.nanoTime() + BUSY_TIMEOUT_MS * 1_000_000L;
+    AwakeClock clock = new AwakeClock();
     int result = call.getAsInt();
-    while (result == -SystemCalls.EBUSY && System.nanoTime() < deadline) {
+    while (result == -SystemCalls.EBUSY && clock.elapsedNs() < BUSY_TIMEOUT_MS * 1_000_000L) {
       LockSupport.parkNanos(POLL_INTERVAL_NS);
       result = call.getAsInt();
     }

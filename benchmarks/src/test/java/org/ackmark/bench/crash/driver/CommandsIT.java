@@ -29,7 +29,7 @@ class CommandsIT {
   @TempDir private Path folder;
 
   private static Driver commands(String prepare, String run, String check, long cutAfterNs) {
-    return Driver.of(run, "", DriverGuarantee.POWER, MINUTE_NS)
+    return Driver.of(run, "", DriverGuarantee.POWER, Driver.UNLESS_HUNG)
         .with(new Commands(prepare, check, cutAfterNs));
   }
 

@@ -145,7 +145,8 @@ class DriverIT {
 
   @Test
   void shouldKeepPromiseAndQuotingInTheRepeatCommand() {
-    Driver driver = Driver.of("./it's mine", "db", DriverGuarantee.parse("process,1s"), MINUTE_NS);
+    Driver driver =
+        Driver.of("./it's mine", "db", DriverGuarantee.parse("process,1s"), Driver.UNLESS_HUNG);
     assertEquals(
         "ackmark crash --class kill --exec './it'\\''s mine' --promise process,1s --user db",
         driver.again(CrashClass.KILL));

@@ -22,13 +22,13 @@ class DriverValuesIT {
           Words.quoted(Path.of("drivers", "renamed-files").toAbsolutePath().toString()),
           "",
           DriverGuarantee.POWER,
-          Driver.RECOVERY_NS);
+          Driver.UNLESS_HUNG);
 
   @TempDir Path folder;
 
   @Test
   void shouldNotStoreValuesThatCompress() throws IOException, InterruptedException {
-    RunLength length = new RunLength(50, 0, Driver.RECOVERY_NS);
+    RunLength length = new RunLength(50, 0, 60_000_000_000L);
     driver.run(folder, new OperationHistory(Map.of()), length, CallGate.OPEN, () -> {});
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     for (int key = 0; key < 50; key++) {

@@ -159,7 +159,7 @@ class DriverPowerIT {
   }
 
   private static CrashNotes crash(String command) throws Exception {
-    return crash(Driver.of(command, "", DriverGuarantee.POWER, 60_000_000_000L));
+    return crash(Driver.of(command, "", DriverGuarantee.POWER, Driver.UNLESS_HUNG));
   }
 
   private static CrashNotes crash(Driver driver) throws Exception {
@@ -231,7 +231,7 @@ class DriverPowerIT {
                 python(source, syncs ? "syncs" : "hopes"),
                 "",
                 DriverGuarantee.POWER,
-                60_000_000_000L)
+                Driver.UNLESS_HUNG)
             .withOperations(100);
     DriverRun run = (DriverRun) DriverRuns.of(driver, harness).next();
     assumeTrue(run.calls().missing().isEmpty(), "SKIPPED: " + run.calls().missing());

@@ -95,7 +95,7 @@ class PowerLabIT {
     assertTrue(Files.readString(failed.resolve("power-group-ext4-1.txt")).contains("segment"));
   }
 
-  /** A control must not hide a log that is unexpectedly broken. */
+  /** A broken control is no loss of the tested program. */
   @Test
   void shouldReportALogThatFailsDuringAControl() throws Exception {
     CrashNotes notes = new CrashNotes(stage -> {}, detail -> {});
@@ -110,10 +110,11 @@ class PowerLabIT {
                           volume.resolve("log/segment-000000000001"), "x".repeat(5_000)));
       PowerHarness broken =
           new PowerHarness(harness.recorder(), harness.tracer(), damaged, harness.lanes(), folder);
-      SmallestFailures failures = new SmallestFailures(folder.resolve("failed"));
-      new ControlCrashes(broken, failures, new SplittableRandom(seed)).run(notes);
+      new ControlCrashes(broken, new SplittableRandom(seed)).run(notes);
     }
-    assertEquals(1, notes.failures().size());
+    assertEquals(List.of(), notes.failures());
+    assertEquals(
+        List.of(false, false), notes.controls().stream().map(CrashControl::asIntended).toList());
   }
 
   private static StateVerdict verdict(RecordedRun run, CrashState state, RecoveryLane lane)
