@@ -12,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.ackmark.bench.crash.lab.Parallelism;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.machine.device.PagedImage;
 
@@ -20,16 +21,16 @@ import org.ackmark.bench.machine.device.PagedImage;
  * thread-safe.
  */
 final class RecoveryLanes implements AutoCloseable {
-  /** The number of lanes. It exceeds the CPU count, because a mount mostly waits for the kernel. */
-  private static final int COUNT = 2 * Runtime.getRuntime().availableProcessors();
 
   private final List<RecoveryLane> lanes = new ArrayList<>();
-  private final ExecutorService threads = Executors.newFixedThreadPool(COUNT);
+  private final ExecutorService threads;
 
   /** Creates lanes that mount in new directories in {@code folder}. */
   RecoveryLanes(TestedFileSystem testedFs, Path folder) throws IOException {
+    int count = Parallelism.withDisks(testedFs.empty().sizeBytes());
+    threads = Executors.newFixedThreadPool(count);
     try {
-      for (int i = 0; i < COUNT; i++) {
+      for (int i = 0; i < count; i++) {
         lanes.add(
             new RecoveryLane(testedFs, folder.resolve("lane-" + testedFs.type().text() + "-" + i)));
       }

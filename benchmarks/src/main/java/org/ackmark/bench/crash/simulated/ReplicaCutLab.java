@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.ackmark.bench.crash.lab.Parallelism;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.quorum.Quorum;
@@ -34,8 +35,6 @@ import org.ackmark.wal.WalOptions;
  *     losses, even if this time is exceeded
  */
 public record ReplicaCutLab(long seed, long timeNs) {
-  /** More than the CPU count, because a cut mostly waits for syncs and messages. */
-  private static final int THREADS = 2 * Runtime.getRuntime().availableProcessors();
 
   private static final int MIN_CUTS = 4;
   private static final int MAX_CUTS = 100;
@@ -120,7 +119,7 @@ public record ReplicaCutLab(long seed, long timeNs) {
   }
 
   private static void run(List<Callable<Void>> cuts) throws IOException, InterruptedException {
-    try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
+    try (ExecutorService threads = Executors.newFixedThreadPool(Parallelism.simulated())) {
       try {
         for (Future<Void> each : cuts.stream().map(threads::submit).toList()) {
           each.get();

@@ -17,6 +17,7 @@ import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.Failures;
 import org.ackmark.bench.crash.lab.Lab;
+import org.ackmark.bench.crash.lab.Parallelism;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.results.crash.CrashClass;
@@ -38,10 +39,10 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
   /** The name of the disk model in results. The model allows any order of writes. */
   public static final String FILE_SYSTEM = "posix-worst";
 
-  private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
+  private static final int THREADS = Parallelism.simulated();
 
-  /** Twice the CPUs, because a test waits for slow syncs about as long as it computes. */
-  private static final int THREADS = 2 * PROCESSORS;
+  /** The CPUs that the threads keep busy: a test waits for syncs about half of its time. */
+  private static final int PROCESSORS = Math.ceilDiv(THREADS, 2);
 
   private static final long CONTROL_STATES = 100;
 

@@ -1,0 +1,48 @@
+package org.ackmark.bench.machine;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads how much more memory this process can use without swapping or being killed. */
+public final class AvailableMemory {
+  private AvailableMemory() {}
+
+  /** Returns the least that the machine or a cgroup has left; {@link Long#MAX_VALUE} if unknown. */
+  public static long bytes(KernelFiles files) {
+    CgroupDirectories groups = CgroupDirectories.read(files, MountTable.read(files));
+    Stream<Optional<Long>> ofGroups =
+        Stream.concat(
+            groups.unified().stream()
+                .flatMap(group ->
+                    Stream.of("memory.max", "memory.high")
+                        .map(limit -> left(group, limit, "memory.current", "inactive_file "))),
+            groups.of("memory").stream()
+                .map(group ->
+                    left(
+                        group,
+                        "memory.limit_in_bytes",
+                        "memory.usage_in_bytes",
+                        "total_inactive_file ")));
+    long ofMachine =
+        value(files.proc().resolve("meminfo"), "MemAvailable:")
+            .map(kib -> kib * 1024)
+            .orElse(Long.MAX_VALUE);
+    return ofGroups.flatMap(Optional::stream).reduce(ofMachine, Math::min);
+  }
+
+  /** The usage includes cached files, which the kernel drops when it needs the space. */
+  private static Optional<Long> left(Path group, String limit, String usage, String cache) {
+    long used =
+        KernelFiles.number(group.resolve(usage)).orElse(0L)
+            - value(group.resolve("memory.stat"), cache).orElse(0L);
+    return KernelFiles.number(group.resolve(limit)).map(max -> max - Math.clamp(used, 0, max));
+  }
+
+  private static Optional<Long> value(Path file, String key) {
+    return KernelFiles.lines(file).stream()
+        .filter(line -> line.startsWith(key))
+        .flatMap(line -> KernelFiles.parse(line.replaceAll("[^0-9]", "")).stream())
+        .findFirst();
+  }
+}
