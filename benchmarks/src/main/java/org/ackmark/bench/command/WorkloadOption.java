@@ -89,6 +89,15 @@ public final class WorkloadOption {
                 .formatted(RATE, RECORD_BYTES)
             : "Workload: %s, based on the %ss of %s.".formatted(values, commit, log.name());
     style.wrapped(line, 0).forEach(notes::println);
+    if (taken.recordBytes().isPresent()
+        && log.syncsEachCommit()
+        && Math.abs(bytes - log.bytesPerSync())
+            > bytes / 4) { // possible, but perhaps a partial edit
+      String why =
+          "This is the mean size, from bytesPerWrite. The median, bytesPerSync, is %s."
+              .formatted(Quantities.size(log.bytesPerSync()));
+      style.wrapped(why, 0).forEach(notes::println);
+    }
     return taken;
   }
 

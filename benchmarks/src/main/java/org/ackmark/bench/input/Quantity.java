@@ -1,6 +1,7 @@
 package org.ackmark.bench.input;
 
 import java.math.BigDecimal;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -14,9 +15,9 @@ import org.ackmark.results.text.Numeral;
 
 /**
  * Parses and formats sizes, durations and rates: {@code 1KiB}, {@code 64 MiB}, {@code 200us},
- * {@code 1.5s}, {@code 32MiB/s}. The unit is always required, even for zero. A number such as
- * 20.000 is rejected, because the dot could be a decimal point or a thousands separator. Has no
- * side effects.
+ * {@code 1.5s}, {@code 32MiB/s}. The unit is always required, even for zero. A point is a decimal
+ * point. Only {@code 20.000/s} and {@code 4.096B} are rejected: these units have no fractions, so
+ * the point may separate thousands. Has no side effects.
  *
  * <p>For an invalid text, throws an {@link IllegalArgumentException} whose message is printed after
  * the name of the key or option.
@@ -29,9 +30,10 @@ public final class Quantity {
 
   private static final Pattern PER = Pattern.compile("(?i)(?: ?/ ?| per )s(?:ec(?:ond)?)?$");
 
-  /** Nobody marks thousands before k or M, so 1.250k/s has one reading. */
+  /** Three digits after a comma, or after a point if the unit counts single bytes or records. */
   private static final Pattern MARKED =
-      Pattern.compile("\\+?([0-9]+[.,][0-9]{3})(?! ?[kKM]/s)( ?[^0-9.,]+)");
+      Pattern.compile(
+          "\\+?([0-9]+(?:,[0-9]{3}(?! ?[kKM]/s)|\\.[0-9]{3}(?= ?(?:B|B?/s)$)))( ?[^0-9.,]+)");
 
   /** Other names of units, in lower case. */
   private static final Map<String, String> SPELLINGS =
@@ -163,11 +165,16 @@ public final class Quantity {
           "has several units in '" + text + "'; use a single unit, such as 90s for 1m30s");
     }
     String unit = matcher.group(2);
-    long factor = find(unit).orElseThrow(() -> unknownUnit(unit)).factor;
+
     if (matcher.group(1).length() > MAX_DIGITS) {
       throw new IllegalArgumentException("has too many digits: " + text);
     }
-    return whole(new BigDecimal(matcher.group(1)), factor, text);
+    BigDecimal number = new BigDecimal(matcher.group(1));
+    Optional<DataUnit> bitRate = DataUnit.named(unit).filter(it -> it.bits() && it.perSecond());
+    if (this == RATE && bitRate.isPresent()) {
+      return whole(bitRate.get().bitsAsBytes(number), 1, text);
+    }
+    return whole(number, find(unit).orElseThrow(() -> unknownUnit(number, unit)).factor, text);
   }
 
   /** Fails, naming both interpretations, if a separator could mark either decimals or thousands. */
@@ -188,14 +195,29 @@ public final class Quantity {
     return units.stream().filter(u -> u.isCalled(ascii)).findFirst();
   }
 
-  private IllegalArgumentException unknownUnit(String unit) {
-    if (this == SIZE && unit.matches("[kKmMgGtT]")) {
-      return new IllegalArgumentException(
-          "has the unknown unit '%s'; did you mean '%siB'?"
-              .formatted(unit, unit.toUpperCase(Locale.ROOT)));
-    }
+  private IllegalArgumentException unknownUnit(BigDecimal number, String unit) {
     return new IllegalArgumentException(
-        "has the unknown unit '" + unit + "'; " + NearestName.hint(unit, unitNames()));
+        "has the unknown unit '" + unit + "'; " + hint(number, unit));
+  }
+
+  private String hint(BigDecimal number, String unit) {
+    Optional<DataUnit> data = DataUnit.named(unit.replaceFirst("(?i)^([kmgt]i?)(/s)?$", "$1B$2"));
+    if (data.isPresent() && (this == RATE || (this == SIZE && !data.get().perSecond()))) {
+      return data.get().hint(number, this == RATE ? "/s" : "");
+    }
+    return NearestName.of(unit, unitNames())
+        .filter(name -> isSlipFor(unit, name))
+        .map(name -> "did you mean '" + name + "'?")
+        .orElse("valid values: " + String.join(", ", unitNames()));
+  }
+
+  /** Units that differ in one letter differ in magnitude, so only swaps and repeats are slips. */
+  private static boolean isSlipFor(String unit, String name) {
+    return Arrays.equals(letters(unit), letters(name));
+  }
+
+  private static int[] letters(String unit) {
+    return unit.toLowerCase(Locale.ROOT).replaceAll("(.)\\1", "$1").chars().sorted().toArray();
   }
 
   private long whole(BigDecimal number, long factor, String text) {

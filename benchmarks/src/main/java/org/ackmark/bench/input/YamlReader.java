@@ -3,6 +3,7 @@ package org.ackmark.bench.input;
 import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.input.YamlNode.Entry;
 import org.ackmark.bench.input.YamlNode.Mapping;
@@ -83,13 +84,34 @@ public record YamlReader(String file, String noun) {
     refuseAnchorAndTag(node);
     return switch (node) {
       case ScalarNode scalar -> new Scalar(place(scalar), scalar.getValue());
-      case SequenceNode list ->
-          new Sequence(place(list), list.getValue().stream().map(this::node).toList());
+      case SequenceNode list -> {
+        requireClearCommas(list, list.getValue());
+        yield new Sequence(place(list), list.getValue().stream().map(this::node).toList());
+      }
       case MappingNode mapping -> new Mapping(place(mapping), entries(mapping));
       default ->
           throw new UsageException(
               place(node), "this YAML element is not a value, a list or a mapping");
     };
+  }
+
+  /** The parser drops the spaces after commas, so they are restored from the positions. */
+  private void requireClearCommas(Node where, List<Node> items) {
+    StringBuilder typed = new StringBuilder();
+    int end = -1;
+    for (Node item : items) {
+      if (end >= 0) {
+        typed.append(item.getStartMark().getIndex() == end + 1 ? "," : ", ");
+      }
+      typed.append(
+          item instanceof ScalarNode scalar
+                  && scalar.isPlain()
+                  && scalar.getValue().matches("\\+?[0-9][^,]*")
+              ? scalar.getValue()
+              : "?");
+      end = item.getEndMark().getIndex();
+    }
+    ListCommas.requireOneReading(place(where), typed.toString());
   }
 
   private void refuseAnchorAndTag(Node node) {
@@ -105,7 +127,12 @@ public record YamlReader(String file, String noun) {
 
   private Map<String, Entry> entries(MappingNode mapping) {
     Map<String, Entry> entries = new LinkedHashMap<>();
+    Node before = null;
     for (NodeTuple tuple : mapping.getValue()) {
+      if (before != null) { // in {writers: 1,024}, the parser takes 024 for a key
+        requireClearCommas(before, List.of(before, tuple.getKeyNode()));
+      }
+      before = tuple.getValueNode();
       Scalar key = key(tuple.getKeyNode());
       Entry first =
           entries.putIfAbsent(key.text(), new Entry(key.place(), node(tuple.getValueNode())));

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.bench.input.ListCommas;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.SourceLocation;
 import org.ackmark.bench.input.UsageException;
@@ -102,6 +103,7 @@ final class Overrides {
     if (!text.contains(",")) {
       return new Scalar(place, text);
     }
+    ListCommas.requireOneReading(place, text);
     return new Sequence(
         place,
         Arrays.stream(text.split(",", -1))

@@ -76,16 +76,20 @@ final class WorkloadFileReader {
           items.get(MAX_ENTRIES).place(), "'files' has more than " + MAX_ENTRIES + " entries");
     }
     boolean oneAtATime = fields.one("oneSyncAtATime", Rule.trueOrFalse(), false);
-    return new WatchedWorkload(
-        fields.one("program", Rule.text(), "the workload"),
-        oneAtATime,
+    List<Fields> entries =
         items.stream()
             .map(item -> new Fields(item.mapping("an entry of 'files'"), ENTRY_KEYS))
-            .map(entry -> entry(entry, oneAtATime))
-            .toList(),
-        fields.many("leftOut", Rule.text(), List.of()),
-        fields.one("leftOutPercent", Rule.count(0, WatchedWorkload.MAX_LEFT_OUT_PERCENT), 0),
-        fields.many("unseen", Rule.text(), List.of()));
+            .toList();
+    WatchedWorkload workload =
+        new WatchedWorkload(
+            fields.one("program", Rule.text(), "the workload"),
+            oneAtATime,
+            entries.stream().map(entry -> entry(entry, oneAtATime)).toList(),
+            fields.many("leftOut", Rule.text(), List.of()),
+            fields.one("leftOutPercent", Rule.count(0, WatchedWorkload.MAX_LEFT_OUT_PERCENT), 0),
+            fields.many("unseen", Rule.text(), List.of()));
+    WorkloadContradictions.reject(workload, entries);
+    return workload;
   }
 
   private static WatchedFiles entry(Fields fields, boolean oneAtATime) {

@@ -56,7 +56,7 @@ class BadInputIT {
         "load --rate 20.000/s             | did you mean '20/s' or '20000/s'?",
         "load --record-bytes 1,5MB        | has a comma in '1,5MB'",
         "load --time 1m30s            | has several units in '1m30s'",
-        "load --record-bytes 4k           | did you mean 'KiB'?",
+        "load --record-bytes 4k           | did you mean '4KiB' or '4000B'?",
         "load --slo p999<2ms              | did you mean 'p99.9'?",
         "load --rate 0/s                  | --rate must be from 1/s to 100M/s",
         "load --rate many                 | --rate must be a rate such as 20k/s",

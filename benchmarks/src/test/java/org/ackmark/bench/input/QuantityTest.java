@@ -15,6 +15,7 @@ class QuantityTest {
     "1KiB, 1024",
     "64 MiB, 67108864",
     "1.5KiB, 1536",
+    "1.125KiB, 1152",
     "2GiB, 2147483648",
     "1TiB, 1099511627776",
     "0B, 0"
@@ -31,6 +32,8 @@ class QuantityTest {
     "250 ms, 250000000",
     "1.5s, 1500000000",
     "0.125ms, 125000",
+    "1.500ms, 1500000",
+    "11.432 ms, 11432000",
     "1.1250s, 1125000000",
     "1234.500us, 1234500",
     "2sec, 2000000000",
@@ -71,8 +74,19 @@ class QuantityTest {
         "is ambiguous: '20.000/s'; did you mean '20/s' or '20000/s'?",
         () -> Quantity.perSecond("20.000/s"));
     assertRefused(
-        "is ambiguous: '4.000KiB'; did you mean '4KiB' or '4000KiB'?",
-        () -> Quantity.bytes("4.000KiB"));
+        "is ambiguous: '4.000B'; did you mean '4B' or '4000B'?", () -> Quantity.bytes("4.000B"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1Gbit/s, 125000000",
+    "100 Mbps, 12500000",
+    "8Kibit/s, 1024",
+    "2.5 gigabits per second, 312500000",
+    "8MBit/sec, 1000000"
+  })
+  void convertsBitRates(String text, long bytes) {
+    assertEquals(bytes, Quantity.bytesPerSecond(text));
   }
 
   @Test
@@ -88,7 +102,7 @@ class QuantityTest {
         "0       | needs a unit (ns, us, ms, s, min, h) and '0' has none",
         "2weeks  | has the unknown unit 'weeks'; valid values: ns, us, ms, s, min, h",
         "2 mni   | has the unknown unit 'mni'; did you mean 'min'?",
-        "1.500ms | is ambiguous: '1.500ms'; did you mean '1.5ms' or '1500ms'?",
+        "2ps     | has the unknown unit 'ps'; valid values: ns, us, ms, s, min, h",
         "1,125 s | is ambiguous: '1,125 s'; did you mean '1.1250 s' or '1125 s'?",
         "-2s     | must not be negative, but is -2s",
         "0.1ns   | must be a whole number of nanoseconds, but is 0.1ns",
@@ -107,8 +121,11 @@ class QuantityTest {
       delimiter = '|',
       value = {
         "1024  | needs a unit (B, KiB, MiB, GiB, TiB) and '1024' has none",
-        "1kb   | has the unknown unit 'kb'; did you mean 'KiB'?",
-        "1 MB  | has the unknown unit 'MB'; did you mean 'MiB'?",
+        "1kb   | has the unknown unit 'kb'; did you mean '1KiB' or '1000B', or '125B' if these are"
+            + " bits?",
+        "1Mbit | has the unknown unit 'Mbit'; did you mean '125000B'?",
+        "1PiB  | has the unknown unit 'PiB'; valid values: B, KiB, MiB, GiB, TiB",
+        "1 MB  | has the unknown unit 'MB'; did you mean '1MiB' or '1000000B'?",
         "0.3B  | must be a whole number of bytes, but is 0.3B",
         "-1KiB | must not be negative, but is -1KiB"
       })
@@ -119,7 +136,7 @@ class QuantityTest {
   @Test
   void refusesASizeAsARate() {
     assertRefused(
-        "has the unknown unit 'MiB'; did you mean 'MiB/s'?",
+        "has the unknown unit 'MiB'; did you mean '32MiB/s'?",
         () -> Quantity.bytesPerSecond("32MiB"));
   }
 

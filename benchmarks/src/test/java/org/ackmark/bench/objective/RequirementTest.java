@@ -40,7 +40,7 @@ class RequirementTest {
         "p98<2ms         | has unsupported statistic 'p98'; only p50, p90, p95, p99, p99.9, max are"
             + " supported",
         "p99<2ms,20,000/s | did you mean '20/s' or '20000/s'?",
-        "lose 1.000ms    | did you mean '1ms' or '1000ms'?",
+        "lose 1.000B     | did you mean '1B' or '1000B'?",
         "lose 1ms,lose 5ms | has both 'lose 1ms' and 'lose 5ms'; specify only one",
         "p99=2ms         | did you mean 'p99<2ms'?",
         "p99 > -2        | did you mean 'p99<2ms'?",

@@ -54,7 +54,7 @@ class BadValueTest {
         Refusals.of(
             "unknown unit",
             "extends: quick\nobservation: {bytes: 64MB}\n",
-            "2:22: 'bytes' has the unknown unit 'MB'; did you mean 'MiB'?"),
+            "2:22: 'bytes' has the unknown unit 'MB'; did you mean '64MiB' or '64000000B'?"),
         Refusals.of(
             "negative duration",
             "extends: quick\nobservation: {warmUp: -1s}\n",
@@ -120,7 +120,7 @@ class BadValueTest {
         Refusals.of(
             "rate without a time",
             "extends: quick\nworkloads: [{benchmark: commit, backgroundWriter: 32MiB}]\n",
-            "2:51: 'backgroundWriter' has the unknown unit 'MiB'; did you mean 'MiB/s'?"));
+            "2:51: 'backgroundWriter' has the unknown unit 'MiB'; did you mean '32MiB/s'?"));
   }
 
   @ParameterizedTest(name = "{0}")

@@ -224,6 +224,10 @@ class WatchedWorkloadTest {
         "syncRate: \\S+  | syncRate: 11M/s     | 'syncRate' must be from 0.01/s to 10M/s",
         "syncRate: \\S+  | syncRate: 2.900/s   | is ambiguous",
         "Sync: 8KiB      | Sync: 2GiB          | 'bytesPerSync' must be from 0B to 1GiB",
+        "Sync: 8KiB      | Sync: 64KiB         | 'bytesPerSync' is 64KiB, but 'bytesPerWrite'",
+        "Write: 8KiB     | Write: 1KiB         | give 1 KiB per sync",
+        "syncRate: \\S+  | syncRate: 1600/s    | 'peakSyncRate' is below the mean",
+        "P50: \\S+       | P50: 1s             | 'watchedP50' exceeds 'watchedP99'",
         "Syncs: 1        | Syncs: 65           | 'concurrentSyncs' must be from 1 to 64",
         "fdatasync       | never               | 'syncRate' has no meaning with 'sync: never'",
         "fdatasync       | syncfs              | 'sync' can't be 'syncfs'",
@@ -233,6 +237,21 @@ class WatchedWorkloadTest {
     String text = watched(0, WAL).orElseThrow().text().replaceFirst(from, to == null ? "" : to);
     String message = assertThrows(UsageException.class, () -> read(text)).getMessage();
     assertTrue(message.contains(sentence), message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "half of the syncs are empty, 100, 4KiB, 201, 4KiB",
+    "rates are rounded, 0.01, 1KiB, 0.02, 2KiB",
+    "written under another name, 0.01, 1B, 500, 1MiB",
+    "a few syncs are huge, 100, 1MiB, 100, 1B"
+  })
+  void shouldOpenWhatAWatchCanWrite(
+      String name, String writes, String written, String syncs, String synced) throws IOException {
+    String text =
+        "version: 1\nfiles: {name: %s, sync: fsync, writeRate: %s/s, bytesPerWrite: %s, syncRate: %s/s, bytesPerSync: %s}"
+            .formatted(name, writes, written, syncs, synced);
+    assertEquals(name, read(text).log().name());
   }
 
   @Test

@@ -59,7 +59,7 @@ class LossVocabularyTest {
         "nothign",
         "no",
         "500",
-        "1.000ms",
+        "1.000B",
         "'1,5s'",
         "1 MB",
         "1m30s",
