@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.bench.process.AwakeClock;
 
 /**
  * A crash test driver that is executing its workload, from process start until it is killed. Not
@@ -44,6 +45,7 @@ final class RunningDriver implements AutoCloseable {
   void await(RunLength length, LongSupplier pausedNs, BooleanSupplier held)
       throws InterruptedException {
     long firstNs = startNs;
+    AwakeClock silent = new AwakeClock();
     while (process.works()
         && !held.getAsBoolean()
         && !length.isReached(
@@ -52,7 +54,7 @@ final class RunningDriver implements AutoCloseable {
         process.await(POLL_INTERVAL_NS);
         continue;
       }
-      long leftNs = length.silentNs() + pausedNs.getAsLong() - (System.nanoTime() - startNs);
+      long leftNs = length.silentNs() + pausedNs.getAsLong() - silent.elapsedNs();
       if (leftNs <= 0) {
         return;
       }

@@ -144,6 +144,15 @@ final class Victim {
           return script;
         }
 
+        /**
+         * Stops the stall timer. The parent watches for hangs, because its own pause blocks the
+         * device and the pipe.
+         */
+        @Override
+        public long judgedNs() {
+          return System.nanoTime();
+        }
+
         @Override
         public void acknowledged(RecordScript written, long lsn, Level level) {
           long fromNs = begunNs.get(Math.floorMod(lsn, begunNs.length()));
