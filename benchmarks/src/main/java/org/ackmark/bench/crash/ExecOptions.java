@@ -83,9 +83,9 @@ final class ExecOptions {
       names = "--recover-within",
       description =
           "With --exec or --run, the timeout for recovering and checking the files after a crash"
-              + " (default: 60s).")
+              + " (default: 60s without progress).")
   @Within(min = "1s", max = "1h")
-  private Long recoverWithinNs = Driver.RECOVERY_NS;
+  private Long recoverWithinNs = Driver.UNLESS_HUNG;
 
   @Option(
       names = "--operations",
@@ -174,7 +174,12 @@ final class ExecOptions {
       throw new UsageException("--run needs a command");
     }
     return Driver.of(run, user, DriverGuarantee.POWER, recoverWithinNs)
-        .with(new Commands(prepare, check(), cutAfterNs));
+        .with(
+            new Commands(
+                prepare,
+                check(),
+                cutAfterNs,
+                command.commandLine().getParseResult().hasMatchedOption("--cut-after")));
   }
 
   private String check() {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.ackmark.bench.crash.cause.CauseAnalysis;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.OperationHistory;
+import org.ackmark.bench.crash.lab.Delays;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.Quantity;
@@ -21,8 +22,7 @@ import org.ackmark.results.crash.Diagnosis;
  * @param testedFs the file system before the run, including the files from the driver's prepare
  *     step
  * @param held the keys and values that existed after the prepare step
- * @param lateNs the maximum delay with which the test may have read an acknowledgement on a busy
- *     machine
+ * @param delays when Ackmark was delayed during the run
  * @param calls the driver's system calls on files in the test directory, including calls made
  *     shortly after the simulated power loss
  */
@@ -31,7 +31,7 @@ record DriverRun(
     TestedFileSystem testedFs,
     Map<String, String> held,
     OperationHistory history,
-    long lateNs,
+    Delays delays,
     BlockTrace trace,
     RecordedCalls calls)
     implements CrashableRun {
@@ -43,6 +43,12 @@ record DriverRun(
     return driver.log();
   }
 
+  /** Returns a copy whose losses may be longer by the time for which the test paused the driver. */
+  DriverRun pausedFor(long ns) {
+    return new DriverRun(
+        driver, testedFs, held, history, new Delays(delays.intervals(), ns), trace, calls);
+  }
+
   @Override
   public boolean reachedTheDevice() {
     List<OperationHistory.Line> lines = history.lines();
@@ -51,22 +57,9 @@ record DriverRun(
 
   @Override
   public StateVerdict judge(CrashState state, Path directory) throws IOException {
-    long atNs = trace.atNs(state.cut());
-    if (state.shape() == CrashState.Shape.TRUNCATED) {
-      Truncations truncations = truncations();
-      truncations.complete(state, directory);
-      atNs = truncations.atNs(state);
-    }
-    return driver.judge(directory, history, atNs).withoutDelay(lateNs);
-  }
-
-  private Truncations truncations() {
-    return new Truncations(trace, calls.gaps().isEmpty() ? calls.list() : List.of());
-  }
-
-  @Override
-  public List<CrashState> unrecorded() {
-    return truncations().states();
+    Optional<StoredTruncation> stored = StoredTruncation.of(state, trace, calls.list());
+    long atNs = stored.isPresent() ? stored.get().applyTo(directory) : trace.atNs(state.cut());
+    return delays.qualify(driver.judge(directory, history, atNs), history.acknowledgements(), atNs);
   }
 
   @Override
@@ -87,31 +80,24 @@ record DriverRun(
     RecoveryFinding found = verdict.found();
     long usualNs = found.fault() == RecoveryFinding.ContentFault.LATE ? 0 : found.recoveryNs();
     Driver hasty = driver.recoveringWithin(PATIENCE_NS + 2 * usualNs);
-    DriverRun run = new DriverRun(hasty, testedFs, held, history, lateNs, trace, calls);
-    if (state.shape() == CrashState.Shape.TRUNCATED) {
-      Truncations truncations = truncations();
-      long atNs = truncations.atNs(state);
-      boolean failsAnyway =
-          lane.visit(new TracePlayer(trace).image(state), at -> hasty.judge(at, history, atNs))
-              .withoutDelay(lateNs)
-              .breaks(log(), state.crashClass());
-      if (!failsAnyway) {
-        return truncations.diagnosis(state);
-      }
-    }
-    return CauseAnalysis.of(new LaneCrash(run, state, lane), verdict, calls, history.lines());
+    DriverRun run = new DriverRun(hasty, testedFs, held, history, delays, trace, calls);
+    Optional<StoredTruncation> stored = StoredTruncation.of(state, trace, calls.list());
+    return stored.isPresent()
+        ? stored.get().diagnosis()
+        : CauseAnalysis.of(new LaneCrash(run, state, lane), verdict, calls, history.lines());
   }
 
   @Override
   public Optional<String> warning(RecoveryLane lane) throws IOException {
-    if (driver.commands() != null && history.acknowledgements().isEmpty()) {
+    if (driver.commands() != null
+        && driver.commands().cutChosen()
+        && history.acknowledgements().isEmpty()) {
       return Optional.of(
           "the --run command was still running after %s, so no crash after its completion was tested; increase --cut-after"
               .formatted(Quantity.ofNs(driver.commands().cutAfterNs())));
     }
     if (!calls.missing().isEmpty()) {
-      return Optional.of(
-          "data loss from truncating and rewriting a file may go undetected: " + calls.missing());
+      return Optional.of("direct writes were not tested for a disk with FUA: " + calls.missing());
     }
     return FuaCrashes.warning(this, lane);
   }
@@ -124,7 +110,8 @@ record DriverRun(
       return "%s --fs %s --size %s"
           .formatted(driver.again(state.crashClass()), testedFs.type().text(), size);
     }
-    Printed printed = new Printed(driver, held, history.lines(), lateNs, calls);
+    Printed printed =
+        new Printed(driver, held, history.lines(), delays.untimedNs(), delays.intervals(), calls);
     new Reproducer(
             new Reproducer.Note(
                 testedFs.type(), testedFs.mountOptions(), state, verdict.text(), printed),
@@ -136,6 +123,7 @@ record DriverRun(
   /**
    * A driver and its output, which a saved state stores as JSON beside the block trace.
    *
+   * @param lateNs the delay whose time is unknown; older versions stored no other
    * @param calls absent from the states of older versions
    */
   record Printed(
@@ -143,8 +131,10 @@ record DriverRun(
       Map<String, String> held,
       List<OperationHistory.Line> lines,
       long lateNs,
+      List<Delays.Interval> delays,
       RecordedCalls calls) {
     Printed {
+      delays = delays == null ? List.of() : delays;
       calls =
           calls == null
               ? RecordedCalls.none("this crash state was saved without a system call trace")
@@ -153,11 +143,17 @@ record DriverRun(
 
     DriverRun on(TestedFileSystem testedFs, BlockTrace trace) {
       return new DriverRun(
-          driver, testedFs, held, OperationHistory.of(held, lines), lateNs, trace, calls);
+          driver,
+          testedFs,
+          held,
+          OperationHistory.of(held, lines),
+          new Delays(delays, lateNs),
+          trace,
+          calls);
     }
 
     Printed by(Driver other) {
-      return new Printed(other, held, lines, lateNs, calls);
+      return new Printed(other, held, lines, lateNs, delays, calls);
     }
   }
 }
