@@ -51,6 +51,11 @@ public record BlockDevice(
         : below.stream().flatMap(BlockDevice::countingFlushes);
   }
 
+  /** Returns whether the kernel sends the device no flushes. */
+  boolean isWriteThrough() {
+    return "write through".equals(recorded.writeCache());
+  }
+
   Optional<DeviceCounters> counters() {
     return counters(counting);
   }

@@ -34,7 +34,7 @@ record DeviceTree(KernelFiles files, MountTable mounts) {
     return folder(mount).flatMap(folder -> device(folder, depth));
   }
 
-  private Optional<Path> folder(Mount mount) {
+  Optional<Path> folder(Mount mount) {
     return real(files.sys().resolve("dev/block").resolve(mount.device()))
         .or(() -> bySource(mount.source()));
   }
@@ -42,7 +42,7 @@ record DeviceTree(KernelFiles files, MountTable mounts) {
   /**
    * btrfs and other file systems have device numbers of their own, but the source names the device.
    */
-  private Optional<Path> bySource(String source) {
+  Optional<Path> bySource(String source) {
     if (!source.startsWith("/dev/")) {
       return Optional.empty();
     }
@@ -57,7 +57,7 @@ record DeviceTree(KernelFiles files, MountTable mounts) {
         .flatMap(this::byName);
   }
 
-  private Optional<Path> byName(String name) {
+  Optional<Path> byName(String name) {
     return real(files.sys().resolve("class/block").resolve(name));
   }
 
@@ -95,7 +95,7 @@ record DeviceTree(KernelFiles files, MountTable mounts) {
         .toList();
   }
 
-  private BlockDevice describe(Path folder, List<BlockDevice> below) {
+  BlockDevice describe(Path folder, List<BlockDevice> below) {
     String name = folder.getFileName().toString();
     String kind = kind(folder, name);
     Optional<String> detail = detail(folder);

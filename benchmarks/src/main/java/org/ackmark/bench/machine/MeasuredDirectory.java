@@ -134,9 +134,7 @@ public record MeasuredDirectory(
    */
   public OptionalLong flushesPerDisk() {
     List<BlockDevice> flushed =
-        countingFlushes().stream()
-            .filter(each -> !"write through".equals(each.recorded().writeCache()))
-            .toList();
+        countingFlushes().stream().filter(each -> !each.isWriteThrough()).toList();
     return flushed.isEmpty()
         ? flushes()
         : flushes(flushed).stream().map(sum -> sum / flushed.size()).findFirst();

@@ -18,7 +18,8 @@ import org.ackmark.wal.io.PosixDisk;
  */
 public record Mount(
     String device, String root, Path point, String type, String source, List<String> options) {
-  private static final Set<String> MEMORY = Set.of("tmpfs", "ramfs", "devtmpfs", "hugetlbfs");
+  private static final Set<String> MEMORY =
+      Set.of("tmpfs", "ramfs", "devtmpfs", "hugetlbfs", "rootfs");
   private static final Set<String> NETWORK =
       Set.of(
           ("nfs nfs4 cifs smb3 smbfs ceph 9p virtiofs afs glusterfs lustre ocfs2 gfs2 beegfs gpfs"

@@ -72,7 +72,7 @@ record MountTable(List<Mount> mounts) {
             List.copyOf(options)));
   }
 
-  private static String unescape(String text) {
+  static String unescape(String text) {
     return OCTAL
         .matcher(text)
         .replaceAll(m -> Matcher.quoteReplacement("" + (char) Integer.parseInt(m.group(1), 8)));
