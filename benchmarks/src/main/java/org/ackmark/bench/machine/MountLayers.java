@@ -34,7 +34,11 @@ record MountLayers(KernelFiles files, Path process, int depth) {
           name(mount) + " hands syncs to a server or a process, which may ignore them",
           "check the directory that it serves, or " + SyncPath.USE_A_DISK);
     }
-    return mount.type().equals("overlay") ? overlay(mount) : onDevices(mount);
+    return switch (mount.type()) {
+      case "overlay" -> overlay(mount);
+      case ZfsDataset.TYPE -> ZfsDataset.follow(mount.source());
+      default -> onDevices(mount);
+    };
   }
 
   /**

@@ -2,15 +2,22 @@ package org.ackmark.bench.machine;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
-/** The mounts that this process sees, in the order of mounting. */
-record MountTable(List<Mount> mounts) {
+/**
+ * The mounts that this process sees, in the order of mounting.
+ *
+ * @param reachable those that no mount on a directory above them covers
+ */
+record MountTable(List<Mount> mounts, List<Mount> reachable) {
   private static final Pattern OCTAL = Pattern.compile("\\\\([0-7]{3})");
 
   static MountTable read(KernelFiles files) {
@@ -18,8 +25,30 @@ record MountTable(List<Mount> mounts) {
   }
 
   static MountTable read(Path mountinfo) {
-    return new MountTable(
-        KernelFiles.lines(mountinfo).stream().flatMap(line -> parse(line).stream()).toList());
+    List<Node> nodes = new ArrayList<>();
+    for (String line : KernelFiles.lines(mountinfo)) {
+      String[] ids = line.strip().split(" +", 3);
+      parse(line).ifPresent(mount -> nodes.add(new Node(ids[0], ids[1], mount)));
+    }
+    return new MountTable(nodes.stream().map(Node::mount).toList(), reachable(nodes));
+  }
+
+  private record Node(String id, String parent, Mount mount) {}
+
+  /** A mount is covered with its parent, or by a sibling above it. The root covers nothing. */
+  private static List<Mount> reachable(List<Node> nodes) {
+    Set<String> places = new HashSet<>();
+    nodes.forEach(node -> places.add(node.parent + node.mount.point()));
+    Set<String> covered = new HashSet<>();
+    for (Node node : nodes) {
+      Path point = node.mount.point();
+      if (covered.contains(node.parent)
+          || IntStream.range(1, point.getNameCount())
+              .anyMatch(names -> places.contains(node.parent + "/" + point.subpath(0, names)))) {
+        covered.add(node.id);
+      }
+    }
+    return nodes.stream().filter(node -> !covered.contains(node.id)).map(Node::mount).toList();
   }
 
   /**
@@ -29,7 +58,7 @@ record MountTable(List<Mount> mounts) {
   Optional<Mount> holding(Path directory) {
     Path path = real(directory);
     Mount best = null;
-    for (Mount mount : mounts) {
+    for (Mount mount : reachable) {
       boolean deeper = best == null || mount.point().getNameCount() >= best.point().getNameCount();
       if (path.startsWith(mount.point()) && deeper) {
         best = mount;
@@ -46,7 +75,8 @@ record MountTable(List<Mount> mounts) {
     try {
       return directory.toRealPath();
     } catch (IOException | SecurityException e) {
-      return directory.toAbsolutePath().normalize();
+      Path path = directory.toAbsolutePath().normalize();
+      return path.getParent() == null ? path : real(path.getParent()).resolve(path.getFileName());
     }
   }
 

@@ -20,7 +20,8 @@ import picocli.CommandLine.Mixin;
     description = "Check whether this machine and directory are suitable for benchmarking.",
     exitCodeList = {
       "0:suitable for benchmarking, perhaps with warnings",
-      "4:not suitable; with --strict, also if there are warnings"
+      "3:not judged: syncs could not be followed to a disk",
+      "4:not suitable, or syncs are dropped; with --strict, also if there are warnings"
     },
     footer = {
       "",
@@ -49,6 +50,6 @@ public final class DoctorCommand extends ResultCommand {
       print(diagnosis.passedText());
     }
     print(json ? JsonText.pretty(diagnosis.findings(), Redactor.standard()) : diagnosis.text());
-    return diagnosis.refused() ? ExitCode.REFUSED : ExitCode.OK;
+    return ExitCode.of(diagnosis.verdict(), ExitCode.REFUSED);
   }
 }

@@ -25,7 +25,8 @@ import org.ackmark.results.ProbePoint;
  * @param bounds the latency limits in the requirement; absent if there are none
  * @param source source of the requirement; absent if the user gave it
  * @param outcome whether the requirement is met; absent if there is none
- * @param reason why the outcome is inconclusive; absent if it is not
+ * @param reason why the outcome is inconclusive, or which layer drops syncs; absent otherwise
+ * @param tried the evidence for a requirement that is met; absent otherwise
  * @param notJudged further vendor requirements that were not checked; absent if none
  * @param instead alternative settings, listed only if the checked setting fails the requirement.
  *     Each alternative still syncs its data, and either meets the requirement or does not make
@@ -53,6 +54,7 @@ record CheckResult(
     String source,
     Outcome outcome,
     String reason,
+    String tried,
     String notJudged,
     List<DurabilitySetting> instead,
     List<Finding> syncs,
@@ -83,6 +85,7 @@ record CheckResult(
         source,
         outcome,
         reason,
+        tried,
         notJudged,
         instead,
         syncs,

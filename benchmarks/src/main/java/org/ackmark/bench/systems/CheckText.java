@@ -2,13 +2,13 @@ package org.ackmark.bench.systems;
 
 import java.util.List;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.results.Finding;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.verdict.DurableSyncs;
 
 /** Formats the result of {@code ackmark check} for the terminal. */
 final class CheckText {
@@ -42,10 +42,8 @@ final class CheckText {
     } else {
       result.plateaus().forEach(this::plateau);
     }
-    for (Finding finding : result.syncs()) {
-      field("", finding.title() + " (" + finding.evidence() + ")");
-    }
-    if (WRITE_THROUGH.equals(result.writeCache())) {
+    CheckAnswer.shown(result.syncs(), answer()).ifPresent(finding -> field("", finding));
+    if (WRITE_THROUGH.equals(result.writeCache()) && durable()) {
       field(
           "",
           "the device reports that it has no volatile cache: syncs cost less, but are still"
@@ -54,7 +52,7 @@ final class CheckText {
     out.line("");
     out.paragraph(answer());
     instead();
-    if (result.limit() != null) {
+    if (result.limit() != null && CheckAnswer.dropped(result.syncs()).isEmpty()) {
       Limit limit = result.limit();
       Limit shown =
           result.outcome() == Outcome.MET
@@ -114,7 +112,8 @@ final class CheckText {
   private String answer() {
     return verdict()
         + (result.notJudged() == null ? "" : " Not judged: " + result.notJudged() + ".")
-        + drop();
+        + drop()
+        + (result.tried() == null ? "" : " " + result.tried() + ".");
   }
 
   private String drop() {
@@ -139,7 +138,11 @@ final class CheckText {
             ? "nothing was measured"
             : "measured " + Quantities.rate(result.commitsPerSecond()) + " commits/s" + syncTimes();
     if (result.outcome() == null) {
-      return result.system() + ": " + carries + ". No verdict without --rate or --slo.";
+      String doubt = DurableSyncs.gap(result.syncs()).map(gap -> ", but " + gap.text()).orElse("");
+      return result.system() + ": " + carries + doubt + ". No verdict without --rate or --slo.";
+    }
+    if (CheckAnswer.dropped(result.syncs()).isPresent()) {
+      return CheckAnswer.unsafe(result.system(), result.reason());
     }
     return switch (result.outcome()) {
       case MET ->
@@ -174,8 +177,12 @@ final class CheckText {
     return text.toString();
   }
 
+  private boolean durable() {
+    return DurableSyncs.of(result.syncs()).passed();
+  }
+
   private void instead() {
-    if (result.outcome() != Outcome.NOT_MET) {
+    if (result.outcome() != Outcome.NOT_MET || !durable()) {
       return;
     }
     out.paragraph(

@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.probe.Probe;
@@ -15,19 +13,27 @@ import org.ackmark.bench.machine.probe.ProbeSeries;
 import org.ackmark.bench.measure.RateDrops;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Finding;
-import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.verdict.DurableSyncs;
+import org.ackmark.results.verdict.Evidence;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.Verdict;
 
 /**
  * Imitates a storage system's write pattern on a disk, and checks whether the disk is fast enough.
  * Immutable.
  */
 final class DiskCheck {
-  /** The doctor's checks of barriers, and of flushes that reach the device. */
-  private static final Set<String> ABOUT_SYNCS = Set.of("D10", "D14");
+  private enum Needed implements Evidence {
+    WRITE_METHOD,
+    DURABLE_SYNCS,
+    PLAUSIBLE_TIMES,
+    COMMIT_LATENCY,
+    EVERY_ROUND
+  }
 
   /** A longer check writes without a limit on bytes, and looks for a drop of the rate. */
   static final long MAX_SHORT_NS = 30_000_000_000L;
@@ -109,9 +115,11 @@ final class DiskCheck {
       List<Plateau> plateaus,
       MeasuredDirectory directory,
       List<Finding> findings) {
-    List<Finding> syncs = aboutSyncs(findings);
+    List<Finding> syncs = CheckAnswer.aboutSyncs(findings);
     boolean measured = carried.alone().skipped() == null;
-    Outcome outcome = need.empty() ? null : outcome(carried, syncs);
+    Optional<Verdict> dropped = CheckAnswer.dropped(syncs);
+    Verdict verdict = dropped.orElseGet(() -> verdict(carried, syncs));
+    Outcome outcome = need.empty() ? null : CheckAnswer.outcome(verdict);
     return new CheckResult(
         system.name(),
         setting.title(),
@@ -127,68 +135,67 @@ final class DiskCheck {
         need.slo().map(Slo::toString).orElse(null),
         need.source().orElse(null),
         outcome,
-        outcome == Outcome.INCONCLUSIVE ? reason(carried, syncs) : null,
+        outcome == Outcome.INCONCLUSIVE || dropped.isPresent() ? verdict.sentence() : null,
+        outcome == Outcome.MET ? verdict.sentence() : null,
         need.further().orElse(null),
-        outcome == Outcome.NOT_MET ? instead(carried) : List.of(),
+        outcome == Outcome.NOT_MET && DurableSyncs.of(syncs).passed()
+            ? instead(carried)
+            : List.of(),
         syncs,
         plateaus,
         plateaus == null || plateaus.size() == 1 ? null : plateaus.getFirst().toNs(),
         null);
   }
 
-  /**
-   * Returns the outcome. It is inconclusive if the disk may be fast only because syncs do not reach
-   * it.
-   */
-  private Outcome outcome(MeasuredWrites carried, List<Finding> syncs) {
-    if (carried.alone().skipped() != null) {
-      return Outcome.INCONCLUSIVE;
+  private Verdict verdict(MeasuredWrites carried, List<Finding> syncs) {
+    Optional<String> skipped = Optional.ofNullable(carried.alone().skipped());
+    if (skipped.isEmpty() && carried.outcome(setting, need) == Outcome.NOT_MET) {
+      return new Verdict.Failed("the disk is too slow");
     }
-    Outcome outcome = carried.outcome(setting, need);
-    return outcome == Outcome.MET && doubt(carried.tooFast(), syncs).isPresent()
-        ? Outcome.INCONCLUSIVE
-        : outcome;
+    return Verdict.passIf(
+        Needed.class,
+        needed ->
+            switch (needed) {
+              case WRITE_METHOD -> skipped.map(CheckAnswer::unsupported);
+              case DURABLE_SYNCS -> DurableSyncs.gap(syncs);
+              case PLAUSIBLE_TIMES -> CheckAnswer.implausible(carried.tooFast());
+              case COMMIT_LATENCY -> unjudgedBound(carried);
+              case EVERY_ROUND -> undecided(carried);
+            },
+        CheckAnswer.tried(system.name(), syncs));
   }
 
-  static List<Finding> aboutSyncs(List<Finding> findings) {
-    return findings.stream().filter(finding -> ABOUT_SYNCS.contains(finding.id())).toList();
+  private Optional<Gap> unjudgedBound(MeasuredWrites carried) {
+    if (!carried.leavesUnjudged(setting, need)) {
+      return Optional.empty();
+    }
+    String why =
+        setting.waits()
+            ? "a commit also waits for the system's timer"
+            : "no commit waits for a sync; write+sync latency (p50 %s) was not shown to meet the limit"
+                .formatted(Quantities.time(carried.alone().latency().p50Ns()));
+    return Optional.of(
+        new Gap(
+            "the latency limit was not checked, because " + why,
+            "measure the system's own commits"));
   }
 
-  /** Returns why the speed of a disk may prove nothing; empty if its syncs can be trusted. */
-  static Optional<String> doubt(boolean tooFast, List<Finding> syncs) {
-    return tooFast
-        ? Optional.of("syncs were implausibly fast for a real device")
-        : syncs.stream()
-            .filter(finding -> finding.severity() != Severity.OK)
-            .map(finding -> finding.title() + " (" + finding.evidence() + ")")
-            .findFirst();
-  }
-
-  private String reason(MeasuredWrites carried, List<Finding> syncs) {
-    ProbePoint alone = carried.alone();
-    if (alone.skipped() != null) {
-      return "this write method is not supported here: " + alone.skipped();
+  private Optional<Gap> undecided(MeasuredWrites carried) {
+    if (carried.outcome(setting, need) == Outcome.MET) {
+      return Optional.empty();
     }
-    if (carried.leavesUnjudged(setting, need)) {
-      return "the latency limit was not checked, because "
-          + (setting.waits()
-              ? "a commit also waits for the system's timer"
-              : "no commit waits for a sync; write+sync latency (p50 %s) was not shown to meet the limit"
-                  .formatted(Quantities.time(alone.latency().p50Ns())));
+    Latency latency = carried.alone().latency();
+    if (need.slo().stream()
+        .flatMap(slo -> slo.statistics().stream())
+        .anyMatch(each -> each.of(latency) == null)) {
+      return Optional.of(
+          new Gap("too few writes (" + latency.percentilesSkipped() + ")", "use a longer --time"));
     }
-    return doubt(carried.tooFast(), syncs)
-        .map(why -> why + ", so the measured speed is not meaningful")
-        .orElseGet(() ->
-            need.slo().stream()
-                    .flatMap(slo -> slo.statistics().stream())
-                    .anyMatch(each -> each.of(alone.latency()) == null)
-                ? "too few writes (%s); use a longer --time"
-                    .formatted(alone.latency().percentilesSkipped())
-                : String.format(
-                    Locale.ROOT,
-                    "measurement rounds differ by %.0f %%, and the result is too close to the"
-                        + " requirement to decide",
-                    carried.driftPercent()));
+    return Optional.of(
+        new Gap(
+            "measurement rounds differ by %s %%, and the result is too close to the requirement to decide"
+                .formatted(Math.round(carried.driftPercent())),
+            CheckAnswer.MEASURE_AGAIN));
   }
 
   /**

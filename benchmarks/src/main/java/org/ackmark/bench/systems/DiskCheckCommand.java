@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
     },
     exitCodeList = {
       "0:yes, or no requirement was given",
-      "1:no",
+      "1:no: the disk is too slow, or syncs are dropped",
       "3:inconclusive",
       "4:the environment checks failed (see ackmark doctor)"
     },

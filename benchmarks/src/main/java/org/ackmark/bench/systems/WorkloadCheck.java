@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.doctor.Diagnosis;
@@ -24,6 +23,10 @@ import org.ackmark.results.Finding;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.verdict.DurableSyncs;
+import org.ackmark.results.verdict.Evidence;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.Verdict;
 
 /**
  * Checks whether a disk can sustain a workload recorded by {@code ackmark watch}. Writes at the
@@ -47,10 +50,24 @@ final class WorkloadCheck {
   private static final long MAX_GROUP_BYTES = 1 << 20;
   private static final double NS_PER_SECOND = 1e9;
 
+  /** It needs no reason in the result, because the headroom says all. */
+  private static final Verdict TOO_SLOW = new Verdict.Failed("the disk is too slow");
+
   private final WatchedWorkload workload;
   private final Optional<Slo> slo;
   private final List<Imitation> imitations;
   private final List<WriteStream> streams;
+
+  private enum Needed implements Evidence {
+    DURABLE_SYNCS,
+    PLAUSIBLE_TIMES,
+    HEADROOM,
+    LATENCY,
+    PACE,
+    ROOM_FOR_THE_REST,
+    WHOLE_TRACE,
+    A_SYNCED_FILE
+  }
 
   interface Progress {
     void passed(int seconds, int totalSeconds);
@@ -87,15 +104,19 @@ final class WorkloadCheck {
   WorkloadResult run(Path folder, long totalNs, Diagnosis diagnosis, Progress progress)
       throws IOException {
     MeasuredDirectory directory = MeasuredDirectory.of(folder);
-    List<Finding> syncs = DiskCheck.aboutSyncs(diagnosis.findings());
+    List<Finding> syncs = CheckAnswer.aboutSyncs(diagnosis.findings());
     try {
       return judged(measure(directory, totalNs, progress), directory.describe(), syncs);
     } catch (UnavailableException e) {
+      Verdict verdict =
+          CheckAnswer.dropped(syncs)
+              .orElseGet(() -> new Verdict.NotJudged(CheckAnswer.unsupported(e.getMessage())));
       return new WorkloadResult(
           workload.program(),
           directory.describe(),
-          Outcome.INCONCLUSIVE,
-          "this write method is not supported here: " + e.getMessage(),
+          CheckAnswer.outcome(verdict),
+          verdict.sentence(),
+          null,
           null,
           slo.map(Slo::toString).orElse(null),
           List.of(),
@@ -169,26 +190,14 @@ final class WorkloadCheck {
   }
 
   WorkloadResult judged(Measured measured, String directory, List<Finding> syncs) {
-    Headroom headroom = measured.headroom();
-    Latency commits = measured.paced().getFirst().commits();
-    // A file without watched times states a requirement, which is exact.
-    Outcome often = headroom.outcome(workload.log().watchedP50Ns() == null ? 0 : TOLERANCE);
-    Outcome soon =
-        MeasuredWrites.inAllRounds(
-            headroom.driftPercent(),
-            slower -> slo.map(each -> each.outcome(commits.times(slower))).orElse(Outcome.MET));
-    Outcome speed = Outcome.ofAll(Stream.of(often, soon));
-    Optional<String> doubt =
-        DiskCheck.doubt(measured.tooFast(), syncs)
-            .filter(_ -> speed != Outcome.NOT_MET)
-            .map(why -> why + ", so the measured speed is not meaningful")
-            .or(() -> speed == Outcome.MET ? againstYes(measured) : Optional.empty());
+    Verdict verdict = CheckAnswer.dropped(syncs).orElseGet(() -> verdict(measured, syncs));
     return new WorkloadResult(
         workload.program(),
         directory,
-        doubt.isPresent() ? Outcome.INCONCLUSIVE : speed,
-        doubt.orElseGet(() -> reason(often, soon, headroom, commits)),
-        headroom,
+        CheckAnswer.outcome(verdict),
+        verdict.passed() || verdict.equals(TOO_SLOW) ? null : verdict.sentence(),
+        verdict.passed() ? verdict.sentence() : null,
+        measured.headroom(),
         slo.map(Slo::toString).orElse(null),
         IntStream.range(0, streams.size())
             .mapToObj(i -> entry(imitations.get(i), measured.paced().get(i)))
@@ -200,8 +209,54 @@ final class WorkloadCheck {
         syncs);
   }
 
-  /** Returns why a disk that was fast enough flat out may still not carry the program. */
-  private Optional<String> againstYes(Measured measured) {
+  private Verdict verdict(Measured measured, List<Finding> syncs) {
+    Headroom headroom = measured.headroom();
+    Latency commits = measured.paced().getFirst().commits();
+    // A file without watched times states a requirement, which is exact.
+    Outcome often = headroom.outcome(workload.log().watchedP50Ns() == null ? 0 : TOLERANCE);
+    Outcome soon =
+        MeasuredWrites.inAllRounds(
+            headroom.driftPercent(),
+            slower -> slo.map(each -> each.outcome(commits.times(slower))).orElse(Outcome.MET));
+    if (often == Outcome.NOT_MET) {
+      return TOO_SLOW;
+    }
+    if (soon == Outcome.NOT_MET) {
+      return new Verdict.Failed("write+sync latency does not meet " + slo.orElseThrow());
+    }
+    return Verdict.passIf(
+        Needed.class,
+        needed ->
+            switch (needed) {
+              case DURABLE_SYNCS -> DurableSyncs.gap(syncs);
+              case PLAUSIBLE_TIMES -> CheckAnswer.implausible(measured.tooFast());
+              case HEADROOM ->
+                  Gap.unless(often == Outcome.MET, tight(headroom), CheckAnswer.MEASURE_AGAIN);
+              case LATENCY ->
+                  slo.filter(_ -> soon != Outcome.MET)
+                      .map(each -> undecided(each, headroom, commits));
+              case PACE -> lag(measured).map(why -> new Gap(why, CheckAnswer.MEASURE_AGAIN));
+              case ROOM_FOR_THE_REST ->
+                  Gap.unless(
+                      headroom.slowest() * (100 - workload.leftOutPercent()) >= 100,
+                      "the disk may lack headroom for the I/O that the workload file omits",
+                      "add that I/O to the file");
+              case WHOLE_TRACE ->
+                  Gap.unless(
+                      workload.unseen().isEmpty(),
+                      "the trace missed some of the program's I/O",
+                      "to check the rest, delete 'unseen' in the workload file");
+              case A_SYNCED_FILE ->
+                  Gap.unless(
+                      workload.files().stream().anyMatch(files -> files.syncsPerSecond() > 0),
+                      "the workload syncs no file, so no durable write was timed",
+                      "watch the program while it commits, or set 'sync' in the workload file");
+            },
+        CheckAnswer.tried(workload.program(), syncs));
+  }
+
+  /** Returns which entry fell behind its rate, if any did. */
+  private Optional<String> lag(Measured measured) {
     for (int i = 0; i < streams.size(); i++) {
       WriteStream stream = streams.get(i);
       double reached = measured.paced().get(i).stepsPerSecond() / stream.stepsPerSecond();
@@ -213,34 +268,23 @@ final class WorkloadCheck {
                 .formatted(workload.files().get(i).name(), Quantities.percent(100 * reached)));
       }
     }
-    if (measured.headroom().slowest() * (100 - workload.leftOutPercent()) < 100) {
-      return Optional.of("the disk may lack headroom for the I/O that the workload file omits");
-    }
-    return workload.unseen().isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "the trace missed some of the program's I/O (to check the rest, delete 'unseen' in the"
-                + " workload file)");
+    return Optional.empty();
   }
 
-  /** Returns null if the headroom says all. */
-  private String reason(Outcome often, Outcome soon, Headroom headroom, Latency commits) {
-    if (often == Outcome.NOT_MET || (often == Outcome.MET && soon == Outcome.MET)) {
-      return null;
-    }
-    if (soon == Outcome.NOT_MET) {
-      return "write+sync latency does not meet " + slo.orElseThrow();
-    }
-    if (often == Outcome.INCONCLUSIVE) {
-      return headroom.fastest() < 1 || headroom.median() < 1 + TOLERANCE
-          ? "the disk has almost no headroom, which is acceptable only if the program was traced at"
-              + " full load"
-          : "some measurement rounds were too slow";
-    }
-    return slo.orElseThrow().statistics().stream().anyMatch(each -> each.of(commits) == null)
-        ? "too few syncs (%s); use a longer --time".formatted(commits.percentilesSkipped())
-        : "measurement rounds differ by %s, and the result is too close to %s to decide"
-            .formatted(Quantities.percent(headroom.driftPercent()), slo.orElseThrow());
+  private static String tight(Headroom headroom) {
+    return headroom.fastest() < 1 || headroom.median() < 1 + TOLERANCE
+        ? "the disk has almost no headroom, which is acceptable only if the program was traced at"
+            + " full load"
+        : "some measurement rounds were too slow";
+  }
+
+  private static Gap undecided(Slo bounds, Headroom headroom, Latency commits) {
+    return bounds.statistics().stream().anyMatch(each -> each.of(commits) == null)
+        ? new Gap("too few syncs (" + commits.percentilesSkipped() + ")", "use a longer --time")
+        : new Gap(
+            "measurement rounds differ by %s, and the result is too close to %s to decide"
+                .formatted(Quantities.percent(headroom.driftPercent()), bounds),
+            CheckAnswer.MEASURE_AGAIN);
   }
 
   private static Entry entry(Imitation imitation, Paced paced) {

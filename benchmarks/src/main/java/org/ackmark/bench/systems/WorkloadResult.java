@@ -10,7 +10,9 @@ import org.ackmark.results.Objective.Outcome;
  * program's recorded workload. Immutable.
  *
  * @param directory a description of the block devices that hold the tested directory
- * @param reason why the outcome is inconclusive, or which bound is missed; absent otherwise
+ * @param reason why the outcome is inconclusive, which bound is missed, or which layer drops syncs;
+ *     absent otherwise
+ * @param tried the evidence for a workload that is sustained; absent otherwise
  * @param headroom the disk's capacity as a multiple of the workload; absent if the workload cannot
  *     run on this disk
  * @param bounds the user's limits on write-and-sync latency, which apply to the workload's first
@@ -29,6 +31,7 @@ record WorkloadResult(
     String directory,
     Outcome outcome,
     String reason,
+    String tried,
     Headroom headroom,
     String bounds,
     List<Entry> files,

@@ -11,6 +11,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.verdict.DurableSyncs;
 
 /**
  * Formats the result of {@code ackmark check --workload} for the terminal, starting with the
@@ -31,10 +32,10 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
     out.paragraph(answer());
     out.line("");
     field(out, "disk", result.directory());
-    result.syncs().forEach(each -> field(out, "", each.title() + " (" + each.evidence() + ")"));
+    CheckAnswer.shown(result.syncs(), answer()).ifPresent(finding -> field(out, "", finding));
     result.files().forEach(entry -> entry(out, entry));
     Grouped grouped = result.grouped();
-    if (grouped != null && grouped.headroom() >= 1) {
+    if (grouped != null && grouped.headroom() >= 1 && DurableSyncs.of(result.syncs()).passed()) {
       out.line("");
       out.paragraph(groupCommit(grouped));
     }
@@ -71,6 +72,10 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
 
   private String answer() {
     String program = result.program();
+    if (CheckAnswer.dropped(result.syncs()).isPresent()) {
+      return CheckAnswer.unsafe(program, result.reason());
+    }
+    String tried = result.tried() == null ? null : result.tried() + ".";
     String why = result.reason() == null ? "" : ": " + result.reason();
     String verdict =
         switch (result.outcome()) {
@@ -81,10 +86,14 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
         };
     return result.headroom() == null
         ? verdict
-        : Phrases.joined(" ", verdict, headroom(), peak(), bounded(), drop(), leftOut(), unseen());
+        : Phrases.joined(
+            " ", verdict, headroom(), peak(), bounded(), drop(), leftOut(), unseen(), tried);
   }
 
   private String reservation() {
+    if (result.files().stream().allMatch(entry -> entry.sync() == null)) {
+      return ", but its syncs are too rare to be timed";
+    }
     Entry log = result.files().getFirst();
     if (missesPeak(log) && log.watchedPeakSyncsPerSecond() >= BURST * log.watchedSyncsPerSecond()) {
       return ", but only at its mean rate";

@@ -63,7 +63,12 @@ class DiskCheckTest {
   @Test
   void shouldNotTrustADiskThatIsFastBecauseNothingReachesIt() {
     CheckResult silent = check("etcd", "", 0, carried(2, 0, false), NOT_FLUSHED);
-    assertEquals(Outcome.INCONCLUSIVE, silent.outcome());
+    assertEquals(Outcome.NOT_MET, silent.outcome());
+    assertTrue(CheckText.line(silent, TableStyle.plain()).startsWith("NO, this directory is not"));
+    Finding unknown = new Finding("D14", Severity.OK, FLUSHED.title() + ": unknown", "none", null);
+    assertEquals(
+        Outcome.INCONCLUSIVE, check("etcd", "", 0, carried(2, 0, false), unknown).outcome());
+    assertTrue(check("etcd", "", 0, carried(2, 0, false), FLUSHED).tried().contains("100 flushes"));
     assertTrue(silent.reason().contains("0 flushes"), silent.reason());
     CheckResult tooFast = check("etcd", "", 0, carried(2, 0, true), FLUSHED);
     assertEquals(Outcome.INCONCLUSIVE, tooFast.outcome());

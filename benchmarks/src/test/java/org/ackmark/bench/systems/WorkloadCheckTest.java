@@ -31,6 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class WorkloadCheckTest {
   private static final Latency SYNC = new Latency(200_000L, 900_000L, 950_000L, 990_000L, null);
+  private static final List<Finding> FLUSHED =
+      List.of(new Finding("D14", Finding.Severity.OK, "syncs reach the device", "all", null));
   private static final long PACED_NS = 3_000_000_000L;
   private static final List<Paced> PACED = List.of(new Paced(1_000, SYNC, SYNC.times(1.5)));
 
@@ -92,7 +94,7 @@ class WorkloadCheckTest {
       Long watchedP50Ns, double slowest, double fastest, String slo, String sentence) {
     WorkloadResult result =
         check(log(1_000, watchedP50Ns), slo)
-            .judged(measured(slowest, fastest, null), "vda", List.of());
+            .judged(measured(slowest, fastest, null), "vda", FLUSHED);
     assertTrue(text(result).line().contains(sentence), text(result).line());
   }
 
@@ -119,7 +121,7 @@ class WorkloadCheckTest {
             Stream.ofNullable(unseen).toList());
     WorkloadResult result =
         new WorkloadCheck(workload, Optional.empty())
-            .judged(measured(headroom, headroom, null), "vda", List.of());
+            .judged(measured(headroom, headroom, null), "vda", FLUSHED);
     assertEquals(outcome, result.outcome());
     assertTrue(text(result).line().contains(sentence), text(result).line());
   }
@@ -140,24 +142,24 @@ class WorkloadCheckTest {
     Headroom rounds = Headroom.of(new double[] {headroom}, 1);
     Measured measured =
         new Measured(List.of(new Paced(reached, SYNC, SYNC)), PACED_NS, rounds, null, false);
-    String line = text(check(log(rate, 1L), null).judged(measured, "vda", List.of())).line();
+    String line = text(check(log(rate, 1L), null).judged(measured, "vda", FLUSHED)).line();
     assertTrue(line.startsWith(start), line);
   }
 
   @Test
   void shouldNotHideTheBusiestSecondOfAWatchThatWasMostlyIdle() {
     WorkloadCheck check = check(log(600, 1L), null);
-    String tight = text(check.judged(measured(2, 2, null), "vda", List.of())).line();
+    String tight = text(check.judged(measured(2, 2, null), "vda", FLUSHED)).line();
     assertTrue(
         tight.startsWith("YES, this disk is fast enough for db, but only at its mean rate."),
         tight);
     assertTrue(tight.contains("too slow for the program's busiest second"), tight);
-    String ample = text(check.judged(measured(3, 3, null), "vda", List.of())).line();
+    String ample = text(check.judged(measured(3, 3, null), "vda", FLUSHED)).line();
     assertFalse(ample.contains("mean rate") || ample.contains("busiest"), ample);
     Measured slow = measured(0.8, 0.9, null);
-    String even = text(check(log(1_800, 1L), null).judged(slow, "vda", List.of())).line();
+    String even = text(check(log(1_800, 1L), null).judged(slow, "vda", FLUSHED)).line();
     assertFalse(even.contains("busiest"), even);
-    WorkloadResult rare = check(log(0.4, 1L), null).judged(measured(9, 9, null), "vda", List.of());
+    WorkloadResult rare = check(log(0.4, 1L), null).judged(measured(9, 9, null), "vda", FLUSHED);
     assertTrue(text(rare).line().contains("with 1,800 syncs, was not imitated"));
   }
 
@@ -165,24 +167,45 @@ class WorkloadCheckTest {
   void shouldNotSayYesIfSyncsMayNotReachTheDevice() {
     WorkloadCheck check = check(log(1_000, null), null);
     List<Finding> doubt =
-        List.of(new Finding("D14", Finding.Severity.WARNING, "no flushes", "0 of 100", "mend it"));
+        List.of(new Finding("D40", Finding.Severity.WARNING, "hidden", "nfs", "mend it"));
     Measured fast = measured(5, 6, null);
-    assertEquals(Outcome.MET, check.judged(fast, "vda", List.of()).outcome());
+    assertEquals(Outcome.MET, check.judged(fast, "vda", FLUSHED).outcome());
     assertEquals(Outcome.INCONCLUSIVE, check.judged(fast, "vda", doubt).outcome());
     Measured tooFast = new Measured(PACED, PACED_NS, fast.headroom(), null, true);
-    assertEquals(Outcome.INCONCLUSIVE, check.judged(tooFast, "vda", List.of()).outcome());
+    assertEquals(Outcome.INCONCLUSIVE, check.judged(tooFast, "vda", FLUSHED).outcome());
     assertEquals(Outcome.NOT_MET, check.judged(measured(0.1, 0.2, null), "vda", doubt).outcome());
+  }
+
+  @Test
+  void shouldSayNoAndClaimNoHeadroomIfALayerDropsSyncs() {
+    Finding dropped =
+        new Finding("D14", Finding.Severity.WARNING, "dropped", "volatile", "mend it");
+    WorkloadResult result =
+        check(log(1_000, null), null).judged(measured(5, 6, null), "vda", List.of(dropped));
+    assertEquals(Outcome.NOT_MET, result.outcome());
+    assertEquals(
+        "NO, this directory is not safe for db: dropped (volatile); mend it.",
+        text(result).line().strip());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, INCONCLUSIVE, syncs no file", "0.1, MET, too rare", "1000, MET, for db. At"})
+  void shouldNotPlainlyPassAWorkloadWithoutTimedSyncs(double rate, Outcome outcome, String words) {
+    WorkloadResult result =
+        check(log(rate, null), null).judged(measured(5, 6, null), "vda", FLUSHED);
+    assertEquals(outcome, result.outcome());
+    assertTrue(text(result).line().contains(words), text(result).line());
   }
 
   @Test
   void shouldSpeakOfGroupCommitOnlyIfLargerSyncsCarriedTheBytes() {
     WorkloadCheck check = check(log(1_000, 150_000L), null);
     Measured helps = measured(0.1, 0.2, new Grouped(16, 19_200, 1.5, SYNC));
-    String all = text(check.judged(helps, "vda", List.of())).all();
+    String all = text(check.judged(helps, "vda", FLUSHED)).all();
     assertTrue(all.contains("group commit") && all.contains("Left out:"), all);
     assertTrue(all.contains("p50 150 µs\n    here    1,000 syncs/s; sync p50 200 µs"), all);
     Measured fails = measured(0.1, 0.2, new Grouped(16, 19_200, 0.5, SYNC));
-    assertFalse(text(check.judged(fails, "vda", List.of())).all().contains("group commit"));
+    assertFalse(text(check.judged(fails, "vda", FLUSHED)).all().contains("group commit"));
   }
 
   @Test

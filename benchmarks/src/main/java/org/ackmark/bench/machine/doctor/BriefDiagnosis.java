@@ -39,7 +39,7 @@ final class BriefDiagnosis {
       lines.addAll(Wrapping.beside("note     ", text, width));
     }
     if (!lines.isEmpty()) {
-      lines.add("verdict: fit to measure on; ackmark doctor shows the fixes");
+      lines.add(DoctorText.answer(diagnosis) + "; ackmark doctor shows the fixes");
     }
     return lines.stream().map(line -> line + System.lineSeparator()).collect(Collectors.joining());
   }

@@ -62,7 +62,7 @@ final class DeviceChecks {
             "/sys/block/*/stat of "
                 + counting.stream().map(BlockDevice::name).collect(Collectors.joining(", ")))
         : Symptom.warning(
-            "can't verify that syncs reach the device, because its flush counter is unavailable",
+            "results will show no device flushes, because their counter is unavailable",
             "no field 16 in /sys/block/*/stat",
             "use Linux 5.5 or later, and avoid containers that hide the device");
   }

@@ -4,6 +4,9 @@ import java.util.List;
 import org.ackmark.bench.process.TerminalWidth;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
+import org.ackmark.results.verdict.DurableSyncs;
+import org.ackmark.results.verdict.Evidence;
+import org.ackmark.results.verdict.Verdict;
 
 /**
  * The results of the {@code ackmark doctor} checks, which determine whether a machine is suitable
@@ -14,6 +17,28 @@ import org.ackmark.results.Finding.Severity;
  * @param strict whether warnings also prevent the benchmark from running
  */
 public record Diagnosis(List<Finding> findings, boolean strict) {
+  private enum Needed implements Evidence {
+    DURABLE_SYNCS
+  }
+
+  /** Returns whether the directory is fit to measure durable writes on. */
+  public Verdict verdict() {
+    if (refused()) {
+      return new Verdict.Failed("a check refused the machine or the directory");
+    }
+    Verdict syncs = DurableSyncs.of(findings);
+    if (syncs instanceof Verdict.Failed) {
+      return syncs;
+    }
+    return Verdict.passIf(
+        Needed.class,
+        needed ->
+            switch (needed) {
+              case DURABLE_SYNCS -> DurableSyncs.gap(findings);
+            },
+        syncs.sentence());
+  }
+
   public List<Finding> of(Severity severity) {
     return findings.stream().filter(f -> f.severity() == severity).toList();
   }
@@ -23,6 +48,7 @@ public record Diagnosis(List<Finding> findings, boolean strict) {
     return DoctorText.passed(this, TerminalWidth.columns());
   }
 
+  /** Returns whether a run must not start. It may start where syncs are not durable. */
   public boolean refused() {
     return !of(Severity.REFUSAL).isEmpty() || (strict && !of(Severity.WARNING).isEmpty());
   }

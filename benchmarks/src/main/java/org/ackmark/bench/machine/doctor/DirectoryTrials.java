@@ -26,8 +26,6 @@ record DirectoryTrials(
     Optional<String> directRefusal,
     boolean directCached,
     Optional<String> failure) {
-  private static final int SYNCS = 100;
-
   /** The result without any tests. */
   static final DirectoryTrials NONE = failed(Optional.empty(), null);
 
@@ -42,10 +40,9 @@ record DirectoryTrials(
             : Optional.of(IdleWatch.run(directory.disks(), files, watchNs));
     Path path = directory.path();
     try {
-
       return new DirectoryTrials(
           watch,
-          Optional.of(FlushTrial.run(directory, SYNCS)),
+          Optional.of(FlushTrial.run(directory, files)),
           watchNs == 0 ? Optional.empty() : Optional.of(StallTrial.run(directory, watchNs / 2)),
           DirectTrial.refusal(path),
           DirectTrial.isCached(path),

@@ -17,6 +17,7 @@ import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Mount;
+import org.ackmark.bench.machine.SyncPath;
 import org.ackmark.results.Finding;
 import org.ackmark.results.environment.Environment;
 
@@ -31,6 +32,7 @@ public final class Doctor {
               FileSystemChecks.all(),
               DeviceChecks.all(),
               SyncChecks.all(),
+              DurabilityChecks.all(),
               MachineChecks.all(),
               NetworkChecks.all())
           .collect(TreeMap::new, Map::putAll, Map::putAll);
@@ -69,7 +71,9 @@ public final class Doctor {
             : DirectoryTrials.run(directory, files, options.watchNs());
     List<String> otherRuns = OtherRuns.find(path, files);
     Environment machine = EnvironmentReader.read(files, List.of(), Instant.now());
-    return diagnose(new ExaminedMachine(machine, directory, unusable, otherRuns, trials, options));
+    return diagnose(
+        new ExaminedMachine(
+            machine, directory, SyncPath.of(there, files), unusable, otherRuns, trials, options));
   }
 
   /**

@@ -5,6 +5,7 @@ import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.text.Wrapping;
+import org.ackmark.results.verdict.Verdict;
 
 /**
  * Formats the results of {@code ackmark doctor} for the terminal. Problems are listed first, and
@@ -21,6 +22,10 @@ final class DoctorText {
     diagnosis.of(Severity.OK).stream()
         .filter(f -> f.fix() != null)
         .forEach(f -> text.append(paragraph("note", f, width)));
+    if (diagnosis.verdict() instanceof Verdict.Passed passed) {
+      Wrapping.beside("checked  ", passed.sentence(), width)
+          .forEach(line -> text.append(line).append(System.lineSeparator()));
+    }
     return text + verdict(diagnosis) + System.lineSeparator();
   }
 
@@ -37,13 +42,21 @@ final class DoctorText {
     int fine = diagnosis.of(Severity.OK).size();
     String counts =
         "%s refused, %s, %s fine".formatted(refusals, Quantities.count(warnings, "warning"), fine);
-    if (!diagnosis.refused()) {
-      return "verdict: fit to measure on (" + counts + ")";
-    }
-    return "verdict: not fit to measure on ("
-        + counts
-        + (refusals == 0 ? "; strict mode allows no warnings" : "")
-        + ")";
+    boolean byStrictness = diagnosis.refused() && refusals == 0;
+    return "%s (%s%s)"
+        .formatted(
+            answer(diagnosis), counts, byStrictness ? "; strict mode allows no warnings" : "");
+  }
+
+  static String answer(Diagnosis diagnosis) {
+    return switch (diagnosis.verdict()) {
+      case Verdict.Passed _ -> "verdict: fit to measure on";
+      case Verdict.Failed _ ->
+          diagnosis.refused()
+              ? "verdict: not fit to measure on"
+              : "verdict: not fit to measure durable writes on";
+      case Verdict.NotJudged _ -> "verdict: not judged, as syncs may be dropped";
+    };
   }
 
   private static String paragraph(String mark, Finding finding, int width) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.ackmark.bench.machine.BlockDevice;
 import org.ackmark.bench.machine.DirectoryException;
 import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.SyncPath;
 import org.ackmark.results.environment.Environment;
 
 /**
@@ -16,6 +17,7 @@ import org.ackmark.results.environment.Environment;
 record ExaminedMachine(
     Environment machine,
     MeasuredDirectory directory,
+    SyncPath syncPath,
     Optional<DirectoryException> unusable,
     List<String> otherRuns,
     DirectoryTrials trials,

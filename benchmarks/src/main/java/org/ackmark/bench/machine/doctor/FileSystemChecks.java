@@ -88,12 +88,16 @@ final class FileSystemChecks {
 
   private static Symptom barriers(ExaminedMachine s) {
     boolean off = s.mountedWith("nobarrier") || s.mountedWith("barrier=0");
+    if (off && s.syncPath().verdict().passed()) {
+      return Symptom.fine("write barriers are not needed", "the device has no volatile cache");
+    }
     return off
         ? Symptom.warning(
             "syncs do not flush the disk cache: a power loss can lose acknowledged writes",
             "nobarrier or barrier=0 is set",
             "mount with barrier=1; tune2fs -l shows whether the superblock disables barriers")
-        : Symptom.fine("write barriers are on", "neither nobarrier nor barrier=0 is set");
+        : Symptom.fine(
+            "this mount does not disable write barriers", "neither nobarrier nor barrier=0 is set");
   }
 
   private static Symptom discard(ExaminedMachine s) {

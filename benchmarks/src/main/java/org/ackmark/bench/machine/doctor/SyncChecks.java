@@ -7,49 +7,19 @@ import java.util.function.Function;
 import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.results.Quantities;
 
-/** Tests whether syncs reach the device, and whether other processes use the disk. */
+/** Tests whether syncs take a plausible time, and whether other processes use the disk. */
 final class SyncChecks {
-  private static final double MIN_FLUSHES_PER_SYNC = 0.9;
   private static final double REFUSED_BUSY_PERCENT = 30;
 
   /** A disk with 15,000 revolutions per minute needs 2 ms for half a revolution. */
   private static final long FASTEST_ROTATION_NS = 1_000_000;
 
-  private static final String REACHES = "syncs reach the device";
-
   private SyncChecks() {}
 
   static Map<String, Function<ExaminedMachine, Symptom>> all() {
     return Map.of(
-        "D14", SyncChecks::reaches,
         "D15", SyncChecks::plausible,
         "D16", SyncChecks::quiet);
-  }
-
-  private static Symptom reaches(ExaminedMachine s) {
-    if (s.trials().failure().isPresent()) {
-      return Symptom.refusal(
-          "a write or a sync failed",
-          s.trials().failure().get(),
-          "choose another disk; dmesg may show the cause of the failure");
-    }
-    Optional<FlushTrial> trial = s.trials().flush().filter(t -> t.flushes().isPresent());
-    if (trial.isEmpty()) {
-      return Symptom.unknown(REACHES);
-    }
-    String evidence =
-        String.format(
-            Locale.ROOT,
-            "%d fdatasync, %d device flushes",
-            trial.get().syncs(),
-            trial.get().flushes().getAsLong());
-    boolean through = s.directory().isWriteThrough();
-    return through || trial.get().flushesPerSync().orElse(0.0) >= MIN_FLUSHES_PER_SYNC
-        ? Symptom.fine(REACHES, evidence)
-        : Symptom.warning(
-            "syncs do not flush the device's write cache",
-            evidence,
-            "check for disabled write barriers, or a hypervisor that ignores flushes");
   }
 
   private static Symptom plausible(ExaminedMachine s) {

@@ -4,13 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.machine.CannedTree;
 import org.ackmark.bench.machine.DirectoryException.Reason;
 import org.ackmark.bench.machine.IdleWatch;
+import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 import org.junit.jupiter.api.Test;
@@ -20,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ChecksTest {
   /** Fewer findings mean that two checks have one id, and one has replaced the other. */
-  static final int CHECKS = 38;
+  static final int CHECKS = 39;
 
   @TempDir Path root;
 
@@ -41,13 +44,13 @@ class ChecksTest {
   @ParameterizedTest
   @CsvSource({
     "ext4-virtio, /no/such, D08 D15 D17",
-    "xfs-nvme, /mnt/fast disk, D21 D22 D23 D24 D28 D29",
-    "ext4-dmcrypt, /no/such, D09 D10 D12 D13 D15 D18",
+    "xfs-nvme, /mnt/fast disk, D14 D21 D22 D23 D24 D28 D29",
+    "ext4-dmcrypt, /no/such, D09 D12 D13 D15 D18",
     "md-raid1, /no/such, D13",
     "overlay, /no/such, D05 D11 D12 D13 D22 D23",
     "loop, /mnt/image, D07",
     "btrfs-mapper, /no/such, D12 D13",
-    "ext4-defaults, /no/such, D09 D10",
+    "ext4-defaults, /no/such, D09 D10 D14",
     "nvme-multipath, /no/such, ''",
     "dm-multipath, /no/such, ''",
   })
@@ -99,13 +102,35 @@ class ChecksTest {
     DirectoryTrials lost = Subjects.trials(2_000_000, 3, 0);
     Diagnosis diagnosis = Doctor.diagnose(Subjects.of("ext4-virtio", "/no/such", root, lost));
     assertEquals(Severity.WARNING, finding(diagnosis, "D14").severity());
-    assertEquals("100 fdatasync, 3 device flushes", finding(diagnosis, "D14").evidence());
+    assertEquals("vda: the disk counted 3 of 100 syncs", finding(diagnosis, "D14").evidence());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ext4-virtio, counted, OK, verdict: fit",
+    "ext4-virtio, uncounted, OK, no layer of ext4 on vda",
+    "ext4-virtio, intercepted, REFUSED, LD_PRELOAD",
+    "ext4-defaults, counted, REFUSED, verdict: not fit",
+    "overlay, counted, OK, verdict: fit",
+    "overlay, uncounted, INCONCLUSIVE, verdict: not judged",
+  })
+  void shouldSayFitOnlyIfSyncsReachADisk(String tree, String syncs, ExitCode code, String words) {
+    DirectoryTrials trials =
+        syncs.equals("counted") ? Subjects.GOOD : Subjects.uncounted(syncs.equals("intercepted"));
+    Diagnosis diagnosis = Doctor.diagnose(Subjects.of(tree, "/no/such", root, trials));
+    assertEquals(code, ExitCode.of(diagnosis.verdict(), ExitCode.REFUSED));
+    assertTrue(DoctorText.render(diagnosis, 500).contains(words), diagnosis.text());
   }
 
   @Test
-  void shouldExpectNoFlushesOfADeviceWithoutVolatileCache() {
-    DirectoryTrials none = Subjects.trials(20_000, 0, 0);
-    Diagnosis diagnosis = Doctor.diagnose(Subjects.of("xfs-nvme", "/mnt/fast disk", root, none));
+  void shouldExpectNoFlushesOfADeviceWithoutVolatileCache() throws IOException {
+    KernelFiles files = CannedTree.load("xfs-nvme", root);
+    // With FUA, the drive has a cache and its write_cache was overridden.
+    Files.writeString(root.resolve("sys/devices/pci/nvme/nvme0/nvme0n1/queue/fua"), "0");
+    Diagnosis diagnosis =
+        Doctor.diagnose(
+            Subjects.of(files, "/mnt/fast disk", Subjects.uncounted(false), Subjects.OPTIONS));
+    assertTrue(diagnosis.verdict().passed(), diagnosis.text());
     assertEquals(Severity.OK, finding(diagnosis, "D14").severity());
     assertTrue(finding(diagnosis, "D13").fix().contains("expect a flush count of zero"));
   }
@@ -190,7 +215,7 @@ class ChecksTest {
     Diagnosis diagnosis = Doctor.diagnose(subject);
     assertEquals(CHECKS, diagnosis.findings().size());
     assertEquals(CHECKS, diagnosis.findings().stream().map(Finding::id).distinct().count());
-    assertEquals("D11 D12 D13", ids(diagnosis, Severity.WARNING));
+    assertEquals("D11 D12 D13 D40", ids(diagnosis, Severity.WARNING));
   }
 
   @Test

@@ -8,7 +8,8 @@ import org.ackmark.results.Finding.Severity;
 import org.junit.jupiter.api.Test;
 
 class DoctorTextTest {
-  private static final Finding FINE = new Finding("D01", Severity.OK, "fine", "seen", null);
+  private static final Finding FINE =
+      new Finding("D14", Severity.OK, "syncs reach the device", "seen", null);
   private static final Finding NOTE =
       new Finding("D27", Severity.OK, "a virtual machine", "hypervisor", "ask the provider");
   private static final Finding WARNING =
@@ -42,7 +43,9 @@ class DoctorTextTest {
   @Test
   void shouldSayThatAllIsFine() {
     assertEquals(
-        "verdict: fit to measure on (0 refused, 0 warnings, 1 fine)\n", render(true, FINE));
+        "checked  syncs reach the device (seen)\n"
+            + "verdict: fit to measure on (0 refused, 0 warnings, 1 fine)\n",
+        render(true, FINE));
   }
 
   @Test

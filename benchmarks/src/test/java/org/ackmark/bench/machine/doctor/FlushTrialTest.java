@@ -1,13 +1,13 @@
 package org.ackmark.bench.machine.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.probe.BuildDirectory;
@@ -21,18 +21,13 @@ class FlushTrialTest {
     try (BuildDirectory directory = new BuildDirectory()) {
       Files.createFile(directory.path().resolve(".ackmark-flush-trial")); // a killed run left it
       KernelFiles withoutCounters = KernelFiles.under(directory.path());
-      FlushTrial trial = FlushTrial.run(MeasuredDirectory.of(directory.path(), withoutCounters), 3);
-      assertEquals(3, trial.syncs());
+      FlushTrial trial =
+          FlushTrial.run(MeasuredDirectory.of(directory.path(), withoutCounters), withoutCounters);
+      assertFalse(trial.intercepted());
       assertTrue(trial.medianNs() > 0);
-      assertEquals(Optional.empty(), trial.flushesPerSync());
+      assertEquals(Optional.empty(), trial.witness());
       assertEquals(List.of(), directory.names());
     }
-  }
-
-  @Test
-  void shouldDivideTheFlushesByTheSyncs() {
-    assertEquals(
-        Optional.of(1.36), new FlushTrial(100, 166_000, OptionalLong.of(136)).flushesPerSync());
   }
 
   @Test
