@@ -78,7 +78,9 @@ final class DurabilityChecks {
         .lost()
         .filter(_ -> witness(s).filter(SyncWitness::confirms).isEmpty())
         .map(gap ->
-            new Gap(gap.reason() + ", and no disk's counters follow the syncs", gap.remedy()));
+            new Gap(
+                gap.reason() + ", and no disk's counters clearly follow the syncs",
+                gap.remedy() + "; if the disk is busy, try again when it is idle"));
   }
 
   private static Optional<SyncWitness> witness(ExaminedMachine s) {
