@@ -92,7 +92,7 @@ public record KernelFiles(Path proc, Path sys) {
   }
 
   /** Parses a path; returns the root if the text is invalid. */
-  static Path path(String text) {
+  public static Path path(String text) {
     try {
       return Path.of(text);
     } catch (InvalidPathException e) {

@@ -164,6 +164,9 @@ final class WatchSummary {
       return null;
     }
     SyncMethod usual = family.methods().getFirst().method();
+    if (usual.syncsOnWrite()) {
+      return SyncMethod.DSYNC;
+    }
     return WorkloadFileReader.METHODS.contains(usual) ? usual : SyncMethod.FSYNC;
   }
 
@@ -220,7 +223,8 @@ final class WatchSummary {
     List<String> phrases = new ArrayList<>();
     part("files of unknown name", rest, f -> f.kind() == Kind.UNNAMED).ifPresent(phrases::add);
     stores(kept, family -> mustBeDurable(family, log)).ifPresent(phrases::add);
-    if (watched.unseen().stream().anyMatch(spot -> spot.cause() == BlindSpot.Cause.ASYNC_IO)) {
+    phrases.addAll(WatchedWaits.notImitated(watched, log));
+    if (watched.has(BlindSpot.Cause.ASYNC_IO)) {
       phrases.add("writes and syncs through io_uring or AIO");
     }
     if (watched.lostEvents() > 0) {

@@ -18,7 +18,7 @@ import org.ackmark.results.watch.WatchResult;
  * @param leftOut descriptions of I/O that was traced but is not included in {@code files}
  * @param leftOutPercent the percentage of the program's I/O on this disk that is not included in
  *     {@code files}
- * @param unseen descriptions of I/O that could not be traced, whose volume is unknown
+ * @param unseen descriptions of I/O that could not be traced, or can't be imitated
  */
 public record WatchedWorkload(
     String program,

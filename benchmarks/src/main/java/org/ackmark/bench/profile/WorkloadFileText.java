@@ -32,7 +32,7 @@ final class WorkloadFileText {
           "leftOutPercent: " + workload.leftOutPercent(),
           "share of the program's I/O on this disk");
     }
-    phrases("unseen:", "untraced I/O; prevents a pass in ackmark check", workload.unseen());
+    phrases("unseen:", "missing above; prevents a pass in ackmark check", workload.unseen());
     return String.join("\n", lines) + "\n";
   }
 

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.ackmark.bench.machine.trace.Disk;
 import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.FileCall.Flag;
@@ -57,6 +58,11 @@ final class CallAggregator implements ProgramListener {
   }
 
   @Override
+  public void linksCounted(long file, int links, long ns) {
+    unsynced.linksCounted(file, links, ns);
+  }
+
+  @Override
   public void returned(FileCall call, Disk disk, Blocks blocks) {
     switch (call.kind()) {
       case WRITE -> write(call, disk, blocks);
@@ -75,12 +81,25 @@ final class CallAggregator implements ProgramListener {
     if (call.has(Flag.HIDDEN_FLAGS)) {
       note(Cause.OPEN_FLAGS);
     }
-    if (call.has(Flag.SYNCED)) {
-      synced(call, family, SyncMethod.DSYNC, bytes);
+    Optional<SyncMethod> method = methodOfWrite(call);
+    if (method.isPresent()) {
+      unsynced.wroteSynced(call, family);
+      synced(call, family, method.get(), bytes);
     } else {
       boolean duringSync = unsynced.wrote(call, family);
       slowest.offer(new SlowCalls.Entry(call, family, Waited.WRITE, bytes, duringSync));
     }
+  }
+
+  private static Optional<SyncMethod> methodOfWrite(FileCall call) {
+    if (call.has(Flag.SYNCED)) {
+      return Optional.of(SyncMethod.DSYNC);
+    } else if (call.has(Flag.SYNC_MOUNT)) {
+      return Optional.of(SyncMethod.SYNC_MOUNT);
+    }
+    return call.has(Flag.SYNC_ATTRIBUTE)
+        ? Optional.of(SyncMethod.SYNC_ATTRIBUTE)
+        : Optional.empty();
   }
 
   private void sync(FileCall call, Disk disk) {
@@ -118,7 +137,7 @@ final class CallAggregator implements ProgramListener {
           .computeIfAbsent(family.disk.name(), _ -> new SyncingTime())
           .add(call.startNs() - startNs, call.endNs() - startNs);
     }
-    Waited waited = method == SyncMethod.DSYNC ? Waited.SYNCED_WRITE : Waited.SYNC;
+    Waited waited = method.syncsOnWrite() ? Waited.SYNCED_WRITE : Waited.SYNC;
     slowest.offer(new SlowCalls.Entry(call, family, waited, bytes, false));
   }
 
@@ -131,8 +150,13 @@ final class CallAggregator implements ProgramListener {
 
   private void other(FileCall call, Disk disk) {
     slowest.offer(new SlowCalls.Entry(call, null, Waited.OTHER, 0, false));
+    if (call.has(Flag.SYNC_DIRECTORY)) {
+      synced(call, families.of(call.directory(), true, disk), SyncMethod.DIRSYNC, 0);
+    }
     boolean changesName = call.kind() == Kind.RENAME || call.kind() == Kind.UNLINK;
-    if (call.file() == 0 || (changesName && call.has(Flag.CUT_NAME))) {
+    if (call.kind() == Kind.LINK) {
+      unsynced.linked(call);
+    } else if (call.file() == 0 || (changesName && call.has(Flag.CUT_NAME))) {
       note(Cause.NAMES);
     } else if (!call.failed()) {
       switch (call.kind()) {
@@ -142,7 +166,11 @@ final class CallAggregator implements ProgramListener {
           }
         }
         case RMDIR -> renames.settled(call);
-        case LINK -> unsynced.linked(call);
+        case WRITE_BACK -> {
+          if (call.name().equals("sync_file_range")) { // MS_ASYNC does nothing
+            families.of(call.path(), false, disk).wroteBack(call);
+          }
+        }
         case UNLINK -> unsynced.unlinked(call.file(), call.endNs());
         case TRUNCATE -> {
           if (call.length() == 0) {

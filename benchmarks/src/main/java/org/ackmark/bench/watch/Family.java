@@ -27,6 +27,7 @@ final class Family {
 
   private final CallSums writes = new CallSums();
   private final CallSums syncs = new CallSums();
+  private final SyncTimer timer = new SyncTimer();
   private final Steps steps = new Steps();
   private final SyncingTime syncing = new SyncingTime();
   private final Map<SyncMethod, Long> methods = new EnumMap<>(SyncMethod.class);
@@ -43,6 +44,8 @@ final class Family {
   private boolean stillWaiting;
   private long leftBytes;
   private long deletedBytes;
+  private long namelessSyncs;
+  private long writeBackNs;
 
   Family(Kind kind, Disk disk, String pattern) {
     this.kind = kind;
@@ -75,6 +78,7 @@ final class Family {
     long tookNs = call.endNs() - call.startNs();
     syncs.add(call, bytes);
     syncing.add(endNs - tookNs, endNs);
+    timer.add(call.startNs(), call.endNs());
     madeDurable(method);
     steps.add(endNs, new Step(1, 0, 0, tookNs));
     syncsInSecond = endNs / SECOND_NS == second ? syncsInSecond + 1 : 1;
@@ -84,6 +88,14 @@ final class Family {
 
   void madeDurable(SyncMethod method) {
     methods.merge(method, 1L, Long::sum);
+  }
+
+  void syncedWithoutName(long count) {
+    namelessSyncs += count;
+  }
+
+  void wroteBack(FileCall call) {
+    writeBackNs += call.endNs() - call.startNs();
   }
 
   void mapped() {
@@ -107,7 +119,7 @@ final class Family {
   }
 
   long waitedNs() {
-    return writes.totalNs() + syncs.totalNs();
+    return writes.totalNs() + syncs.totalNs() + writeBackNs;
   }
 
   FileFamily result(String name, String shownPath, long watchedNs) {
@@ -134,6 +146,9 @@ final class Family {
         writtenBytes == 0
             ? null
             : new Unsynced(longestUnsyncedNs, stillWaiting, leftBytes, deletedBytes),
+        timer.intervalNs(),
+        namelessSyncs == 0 ? null : namelessSyncs,
+        writeBackNs == 0 ? null : writeBackNs,
         steps.result(watchedNs));
   }
 }

@@ -79,6 +79,9 @@ final class RenameLedger {
     tally.addFormer(NamePattern.fileName(redactor.redact(call.path())));
     tally.count++;
     tally.fileUnsynced += fileUnsynced ? 1 : 0;
+    if (call.has(FileCall.Flag.SYNC_DIRECTORY)) {
+      return;
+    }
     folders
         .getOrCreate(
             NamePattern.folder(call.newPath()),

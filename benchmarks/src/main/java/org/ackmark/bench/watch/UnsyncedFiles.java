@@ -19,15 +19,17 @@ final class UnsyncedFiles {
   private final Set<WrittenFile> unsynced = new LinkedHashSet<>();
   private long lastWriteNs;
   private long forgotten;
+  private long unknownLinkNs = Long.MIN_VALUE;
 
   private WrittenFile file(long number) {
     return files.getOrCreate(number, _ -> new WrittenFile());
   }
 
   private void forget(WrittenFile file) {
+    file.links.end(Long.MAX_VALUE, unknownLinkNs);
     if (unsynced.remove(file)) {
       file.leave(lastWriteNs);
-      forgotten++;
+      forgotten += file.links.none() ? 0 : 1;
     }
   }
 
@@ -35,14 +37,21 @@ final class UnsyncedFiles {
   boolean wrote(FileCall call, Family family) {
     lastWriteNs = call.endNs();
     WrittenFile file = file(call.file());
-    if (call.length() > 0 && file.links == 0) {
-      family.deleted(call.length());
-    } else if (call.length() > 0) {
+    file.links.wrote(call);
+    if (call.length() > 0) {
       file.family = family;
       file.wrote(call.endNs(), call.length());
       unsynced.add(file);
     }
     return file.syncedSince(call.startNs());
+  }
+
+  /** Adds a write that syncs itself. */
+  void wroteSynced(FileCall call, Family family) {
+    WrittenFile file = file(call.file());
+    file.family = family;
+    file.links.wrote(call);
+    file.links.synced(call, family);
   }
 
   /** Notes that a sync has begun: of one file, or of all if the number is 0. */
@@ -58,6 +67,7 @@ final class UnsyncedFiles {
   long synced(FileCall call, Family family, SyncMethod method) {
     WrittenFile file = file(call.file());
     file.syncEnded(call.endNs());
+    file.links.synced(call, family);
     long bytes = call.failed() ? 0 : file.madeDurable(call.startNs(), call.endNs());
     if (bytes > 0 && !file.family.equals(family)) { // it was written under another name
       file.family.madeDurable(method);
@@ -73,7 +83,8 @@ final class UnsyncedFiles {
     long total = 0;
     Set<Family> covered = new HashSet<>();
     for (WrittenFile file : unsynced) {
-      if (!call.failed() && (disk == null || disk.equals(file.family.disk))) {
+      // The sync is probably meant for other files than those without a name.
+      if (!call.failed() && !file.links.none() && (disk == null || disk.equals(file.family.disk))) {
         long bytes = file.madeDurable(call.startNs(), call.endNs());
         if (bytes > 0 && covered.add(file.family)) {
           file.family.madeDurable(method);
@@ -92,13 +103,20 @@ final class UnsyncedFiles {
 
   void linked(FileCall call) {
     WrittenFile file = file(call.file());
-    file.links++;
+    file.links.add(1, call.endNs());
+    if (file.family == null) {
+      unknownLinkNs = call.endNs();
+    }
+  }
+
+  void linksCounted(long number, int links, long ns) {
+    file(number).links.set(links, ns);
   }
 
   void unlinked(long number, long ns) {
     WrittenFile file = file(number);
-    file.links = Math.max(0, file.links - 1);
-    if (file.links == 0) {
+    file.links.add(-1, ns);
+    if (file.links.none()) {
       emptied(number, ns);
     }
   }
@@ -111,8 +129,11 @@ final class UnsyncedFiles {
     }
   }
 
-  /** Ends the watch. */
-  void end(long ns) {
+  /**
+   * Ends the watch. A temporary file that was first synced after {@code untilNs} may yet be linked.
+   */
+  void end(long ns, long untilNs) {
+    files.forEach(file -> file.links.end(untilNs, unknownLinkNs));
     unsynced.forEach(file -> file.leave(ns));
     unsynced.clear();
   }

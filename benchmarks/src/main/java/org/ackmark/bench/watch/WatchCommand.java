@@ -27,6 +27,7 @@ import org.ackmark.results.json.Redactor;
 import org.ackmark.results.report.Report;
 import org.ackmark.results.watch.WatchResult;
 import org.ackmark.results.watch.WatchText;
+import org.ackmark.results.watch.WatchVerdict;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
@@ -48,7 +49,7 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {
       "0:watched",
       "2:invalid option, process or directory, or no permission to trace",
-      "3:the kernel dropped trace events, so the counts are too low",
+      "3:not judged: events were lost, or the program writes in a way that can't be traced",
       "5:tracing or the given command failed",
       "130:interrupted; partial results are saved"
     },
@@ -169,7 +170,8 @@ public final class WatchCommand extends ResultCommand {
     if (result.ending() == WatchResult.Ending.INTERRUPTED) {
       return ExitCode.INTERRUPTED;
     }
-    return result.lostEvents() > 0 ? ExitCode.INCONCLUSIVE : ExitCode.OK;
+    // Data at risk is no failure, because the trace does not show what the program guarantees.
+    return ExitCode.of(WatchVerdict.of(result), ExitCode.OK);
   }
 
   private void store(WatchResult result) {

@@ -24,8 +24,8 @@ final class WatchResultBuilder {
   /** Raise it if a change alters what a figure means. */
   private static final int METHOD_VERSION = 1;
 
-  /** A running program gets this long to sync the directory of a rename. */
-  private static final long RENAME_GRACE_NS = 1_000_000_000L;
+  /** A running program gets this long to sync the directory of a rename, or to link a file. */
+  private static final long GRACE_NS = 1_000_000_000L;
 
   /** How a trace ended; {@code ns} is on the clock of its calls. */
   record End(Ending ending, long ns, long processes, long lostEvents, long forgottenFiles) {}
@@ -45,8 +45,9 @@ final class WatchResultBuilder {
 
   WatchResult result(String program, End end) {
     long watchedNs = end.ns() - ledger.startNs;
-    ledger.unsynced.end(end.ns());
-    long graceNs = end.ending() == Ending.PROGRAM_ENDED ? 0 : RENAME_GRACE_NS;
+
+    long graceNs = end.ending() == Ending.PROGRAM_ENDED ? 0 : GRACE_NS;
+    ledger.unsynced.end(end.ns(), end.ns() - graceNs);
     return new WatchResult(
         SchemaVersion.CURRENT.toString(),
         METHOD_VERSION,

@@ -27,8 +27,7 @@ final class WrittenFile {
   /** The family of its last write; null before the first. */
   Family family;
 
-  /** Its number of names, as far as it was seen. Without any, its data no longer matters. */
-  int links = 1;
+  final FileLinks links = new FileLinks();
 
   private final Deque<Batch> batches = new ArrayDeque<>(2); // oldest first
   private long syncBeganNs = Long.MIN_VALUE;
@@ -80,7 +79,10 @@ final class WrittenFile {
 
   /** Notes that its data is followed no further. */
   void leave(long ns) {
-    if (unsynced()) {
+    if (links.none()) { // such data waits for nothing
+      batches.forEach(batch -> family.deleted(batch.bytes));
+      batches.clear();
+    } else if (unsynced()) {
       family.left(remove(OPEN, ns, false));
     }
   }

@@ -65,6 +65,9 @@ class WatchedWorkloadTest {
         syncs / 20,
         concurrent,
         null,
+        null,
+        null,
+        null,
         List.of());
   }
 

@@ -63,6 +63,7 @@ final class WatchPage {
         .ifPresent(lost -> header.add(warning("Trace events were lost", List.of(lost))));
     Element conclusions = Element.of("div", "conclusions");
     Conclusions.of(result).forEach(text -> conclusions.add(Html.text("p", Words.unbroken(text))));
+    conclusions.add(Html.text("p", words.verdict()));
     header.add(conclusions);
     List<String> failures = words.failures();
     return failures.isEmpty() ? header : header.add(warning("System calls failed", failures));

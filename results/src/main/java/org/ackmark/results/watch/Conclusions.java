@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.watch.FileFamily.Kind;
@@ -53,14 +52,18 @@ public final class Conclusions {
   }
 
   private List<String> all() {
-    List<FileFamily> synced = onDisk(family -> !family.methods().isEmpty());
+    HiddenRisks risks = new HiddenRisks(result);
+    sentences.addAll(risks.syncsInVain());
+    List<FileFamily> synced = result.onDisk(family -> !family.methods().isEmpty());
     long leaderNs = synced.stream().mapToLong(f -> f.syncs().totalNs()).max().orElse(0);
     synced.stream()
         .filter(family -> family.syncs().totalNs() >= MINOR * leaderNs || lags(family))
         .sorted(Comparator.comparing(family -> family.kind() == Kind.FOLDERS))
         .limit(MAX_SYNCED)
         .forEach(family -> sentences.add(synced(family, synced) + failures(family) + "."));
+    risks.ownBuffer().ifPresent(sentences::add);
     neverSynced();
+    risks.writeBackOnly().ifPresent(sentences::add);
     renamedUnsynced();
     if (warnedOfLoss && result.mayHaveMissedSyncs()) {
       long unnamed = result.unnamedSyncs();
@@ -75,10 +78,6 @@ public final class Conclusions {
       sentences.add(nothingKept());
     }
     return List.copyOf(sentences);
-  }
-
-  private List<FileFamily> onDisk(Predicate<FileFamily> wanted) {
-    return result.families().stream().filter(f -> !result.inMemory(f)).filter(wanted).toList();
   }
 
   private String synced(FileFamily family, List<FileFamily> all) {
@@ -111,7 +110,7 @@ public final class Conclusions {
   }
 
   /** Returns whether written data was left to wait, beyond a sync in progress and its own. */
-  private static boolean lags(FileFamily family) {
+  static boolean lags(FileFamily family) {
     if (!family.unsyncedKnown()) {
       return false;
     }
@@ -178,7 +177,8 @@ public final class Conclusions {
 
   private void neverSynced() {
     List<FileFamily> left =
-        onDisk(f -> f.methods().isEmpty() && f.unsyncedKnown() && f.unsynced().leftBytes() > 0)
+        result
+            .onDisk(f -> f.methods().isEmpty() && f.unsyncedKnown() && f.unsynced().leftBytes() > 0)
             .stream()
             .sorted(Comparator.comparingLong(family -> -family.unsynced().leftBytes()))
             .toList();
@@ -199,7 +199,8 @@ public final class Conclusions {
               .strip());
     }
     // Beside a durable file, an unsynced mapping is mostly shared memory, such as SQLite's -shm.
-    List<FileFamily> mapped = onDisk(family -> family.methods().isEmpty() && family.mapped());
+    List<FileFamily> mapped =
+        result.onDisk(family -> family.methods().isEmpty() && family.mapped());
     if (sentences.isEmpty() && !mapped.isEmpty()) {
       sentences.add(notSynced(mapped) + "; memory-mapped writes can't be traced.");
     }
@@ -247,7 +248,7 @@ public final class Conclusions {
     } else if (result.families().stream().anyMatch(family -> family.writtenBytes() > 0)) {
       return "No sync was seen %s; the data that %s wrote was later deleted."
           .formatted(during, program);
-    } else if (result.mayHaveMissedSyncs()) {
+    } else if (!WatchVerdict.of(result).passed()) {
       return "No write or sync by %s was seen %s, but some calls may have been missed."
           .formatted(program, during);
     } else if (result.families().stream().anyMatch(family -> family.writes().failed() > 0)) {
@@ -257,7 +258,7 @@ public final class Conclusions {
         .formatted(program, during);
   }
 
-  private static String names(List<FileFamily> families) {
+  static String names(List<FileFamily> families) {
     List<String> names = new ArrayList<>();
     int named = families.size() > MAX_NAMES ? MAX_NAMES - 1 : families.size();
     families.subList(0, named).forEach(family -> names.add(Names.shown(family.name())));

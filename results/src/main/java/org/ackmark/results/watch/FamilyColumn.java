@@ -5,6 +5,7 @@ import java.util.stream.Collectors;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.text.Columns;
+import org.ackmark.results.verdict.Verdict;
 import org.ackmark.results.watch.FileFamily.Calls;
 
 /**
@@ -46,7 +47,7 @@ public enum FamilyColumn {
       case METHOD -> null;
       case SYNCS -> result.perSecond(family.syncs().count());
       case SYNC_BYTES -> family.syncBytes();
-      case UNSYNCED -> family.unsyncedKnown() ? family.unsynced().longestNs() : null;
+      case UNSYNCED -> showsUnsynced(result, family) ? family.unsynced().longestNs() : null;
       case WRITTEN -> family.writtenBytes();
       case WRITE_P50 -> time(family.writes(), Latency::p50Ns);
       case WRITE_P99 -> time(family.writes(), Latency::p99Ns);
@@ -113,12 +114,20 @@ public enum FamilyColumn {
   private static String unsynced(WatchResult result, FileFamily family) {
     if (family.unsynced() == null && !family.mapped()) {
       return NOTHING;
-    } else if (result.inMemory(family)) {
-      return "in memory";
-    } else if (!family.unsyncedKnown()) {
+    } else if (WatchVerdict.of(result, family) instanceof Verdict.Failed(String cell)) {
+      return cell;
+    } else if (!showsUnsynced(result, family)) {
       return UNKNOWN;
     }
     long ns = family.unsynced().longestNs();
     return ns == 0 ? "0" : (family.unsynced().stillWaiting() ? ">" : "") + Quantities.time(ns);
+  }
+
+  /** A long wait is a warning, and is shown even if evidence is missing. */
+  private static boolean showsUnsynced(WatchResult result, FileFamily family) {
+    return family.unsyncedKnown()
+        && (WatchVerdict.of(result, family).passed()
+            || family.unsynced().stillWaiting()
+            || Conclusions.lags(family));
   }
 }

@@ -26,6 +26,10 @@ import org.ackmark.results.Latency;
  * @param concurrentSyncs the mean number of concurrent syncs, over the time in which at least one
  *     was in progress; 0 without syncs
  * @param unsynced how long written data waited for a sync; absent if nothing was written
+ * @param syncIntervalNs the time between its syncs; absent unless they seem to follow a timer
+ * @param namelessSyncs the syncs of files that had no name, and got none later; absent if there
+ *     were none
+ * @param writeBackNs the time in {@code sync_file_range}; absent without such calls
  * @param steps time series with a bucket width of {@link WatchResult#stepNs}
  */
 public record FileFamily(
@@ -43,6 +47,9 @@ public record FileFamily(
     long peakSyncsPerSecond,
     double concurrentSyncs,
     Unsynced unsynced,
+    Long syncIntervalNs,
+    Long namelessSyncs,
+    Long writeBackNs,
     List<Step> steps) {
 
   /** The type of a family's members. */
@@ -119,6 +126,10 @@ public record FileFamily(
     Checks.present("syncs", syncs);
     methods = List.copyOf(Checks.present("methods", methods));
     steps = List.copyOf(Checks.present("steps", steps));
+  }
+
+  public boolean syncedBy(SyncMethod method) {
+    return methods.stream().anyMatch(used -> used.method() == method);
   }
 
   /** Returns whether {@link #unsynced} is present, and rests on all writes and their files. */

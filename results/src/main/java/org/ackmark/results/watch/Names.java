@@ -16,7 +16,7 @@ final class Names {
    * at both ends.
    */
   static String shown(String name, int maxLength, String ellipsis) {
-    String visible = name.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?");
+    String visible = visible(name);
     // A build server takes a line that begins with :: for a command.
     String safe = visible.strip().startsWith("::") ? "./" + visible : visible;
     if (safe.length() <= maxLength) {
@@ -26,5 +26,9 @@ final class Names {
     String cut =
         safe.substring(0, kept / 3) + ellipsis + safe.substring(safe.length() - kept + kept / 3);
     return cut.replaceAll("\\p{Cs}", "?"); // the halves of a character that was cut in two
+  }
+
+  static String visible(String text) {
+    return text.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?");
   }
 }

@@ -2,7 +2,9 @@ package org.ackmark.results.watch;
 
 import org.ackmark.results.Labelled;
 
-/** The system calls and flags with which a traced program can make written data durable. */
+/**
+ * The system calls, flags and settings with which a traced program can make written data durable.
+ */
 public enum SyncMethod implements Labelled {
   FSYNC,
   FDATASYNC,
@@ -10,10 +12,25 @@ public enum SyncMethod implements Labelled {
   DSYNC,
   MSYNC,
   SYNCFS,
-  SYNC;
+  SYNC,
+  /** The mount option {@code sync} syncs each write. */
+  SYNC_MOUNT,
+  /** The file's attribute {@code S} syncs each write. */
+  SYNC_ATTRIBUTE,
+  /** A mount option or an attribute syncs each change of a directory. */
+  DIRSYNC;
+
+  public boolean syncsOnWrite() {
+    return this == DSYNC || this == SYNC_MOUNT || this == SYNC_ATTRIBUTE;
+  }
 
   /** Returns its name in the manual of Linux. */
   public String call() {
-    return this == DSYNC ? "O_DSYNC" : label();
+    return switch (this) {
+      case DSYNC -> "O_DSYNC";
+      case SYNC_MOUNT -> "mount -o sync";
+      case SYNC_ATTRIBUTE -> "chattr +S";
+      default -> label();
+    };
   }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.ackmark.results.Checks;
 import org.ackmark.results.Labelled;
 import org.ackmark.results.json.JsonReader;
@@ -94,6 +95,11 @@ public record WatchResult(
     return disk(family).filter(WatchedDisk::memory).isPresent();
   }
 
+  /** Returns the wanted families, except for those in memory. */
+  List<FileFamily> onDisk(Predicate<FileFamily> wanted) {
+    return families.stream().filter(f -> !inMemory(f)).filter(wanted).toList();
+  }
+
   /** Returns the share of the watch in which the program waited for a sync on a disk. */
   public double syncingPercent(WatchedDisk disk) {
     return Math.min(100, 100.0 * disk.syncingNs() / Math.max(1, watchedNs));
@@ -103,9 +109,17 @@ public record WatchResult(
   boolean mayHaveMissedSyncs() {
     return lostEvents > 0
         || unnamedSyncs() > 0
-        || unseen.stream()
-            .map(BlindSpot::cause)
-            .anyMatch(c -> c == BlindSpot.Cause.ASYNC_IO || c == BlindSpot.Cause.OPEN_FLAGS);
+        || has(BlindSpot.Cause.ASYNC_IO)
+        || has(BlindSpot.Cause.OPEN_FLAGS);
+  }
+
+  public boolean has(BlindSpot.Cause cause) {
+    return unseen.stream().anyMatch(spot -> spot.cause() == cause);
+  }
+
+  /** Returns which layer drops the syncs of a family; empty if none does, or it was not synced. */
+  Optional<String> syncsDropped(FileFamily family) {
+    return disk(family).filter(_ -> !family.methods().isEmpty()).map(WatchedDisk::syncsDropped);
   }
 
   /** Returns the number of syncs that may have been those of any family. */

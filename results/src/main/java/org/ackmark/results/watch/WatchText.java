@@ -54,6 +54,7 @@ public final class WatchText {
     list("Not seen", words.unseen(), style::strong);
     lines.add("");
     Conclusions.of(result).forEach(sentence -> paragraph(sentence, style::strong));
+    paragraph(words.verdict(), WatchVerdict.of(result).passed() ? style::faint : style::warning);
     return String.join(System.lineSeparator(), lines) + System.lineSeparator();
   }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.text.Phrases;
+import org.ackmark.results.verdict.Verdict;
 import org.ackmark.results.watch.FileFamily.Calls;
 
 /**
@@ -37,6 +38,12 @@ public record WatchWords(WatchResult result) {
   static String span(long ns) {
     boolean round = ns >= 1e9 && ns % 1_000_000_000 < 50_000_000;
     return round || ns >= 1e10 ? Quantities.duration(ns) : Quantities.time(ns);
+  }
+
+  /** Returns what was traced, or which evidence is missing. */
+  public String verdict() {
+    Verdict verdict = WatchVerdict.of(result);
+    return (verdict.passed() ? "" : "Not judged: ") + Names.visible(verdict.sentence()) + ".";
   }
 
   /** Returns a warning if the kernel dropped events. */
@@ -121,7 +128,7 @@ public record WatchWords(WatchResult result) {
         switch (call.waited()) {
           case WRITE -> "write to " + name;
           case SYNC -> "sync of " + name;
-          case SYNCED_WRITE -> "O_DSYNC write to " + name;
+          case SYNCED_WRITE -> "synchronous write to " + name;
           case OTHER -> system + " of " + name;
         };
     String details =

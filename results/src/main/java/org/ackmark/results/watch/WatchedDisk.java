@@ -1,6 +1,7 @@
 package org.ackmark.results.watch;
 
 import org.ackmark.results.Checks;
+import org.ackmark.results.verdict.Gap;
 
 /**
  * A file system, or a block device, that a watched program wrote to. Immutable.
@@ -9,9 +10,22 @@ import org.ackmark.results.Checks;
  * @param fileSystem its type, such as {@code ext4}; absent if it has none or it is not known
  * @param memory whether it keeps its files only in memory, so that no sync makes them durable
  * @param syncingNs the time in which the program waited for at least one sync on it
+ * @param syncsDropped which layer drops its syncs, as a clause; absent if none is known to
+ * @param syncsUnproven why its syncs could not be followed to a durable device; absent if they
+ *     could, or were not followed
  */
-public record WatchedDisk(String name, String fileSystem, boolean memory, long syncingNs) {
+public record WatchedDisk(
+    String name,
+    String fileSystem,
+    boolean memory,
+    long syncingNs,
+    String syncsDropped,
+    Gap syncsUnproven) {
   public WatchedDisk {
     Checks.present("name", name);
+  }
+
+  public WatchedDisk(String name, String fileSystem, boolean memory, long syncingNs) {
+    this(name, fileSystem, memory, syncingNs, null, null);
   }
 }

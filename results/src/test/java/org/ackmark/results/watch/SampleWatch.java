@@ -86,6 +86,9 @@ public final class SampleWatch {
           peak,
           syncs == 0 ? 0 : 1,
           unsynced,
+          null,
+          null,
+          null,
           steps);
     }
 

@@ -20,6 +20,11 @@ record IoctlNumbers(String architecture) {
     return request(isPowerPc() ? 2L << 29 : 2L << 30, 'X', 125, Integer.BYTES);
   }
 
+  /** Returns {@code FS_IOC_GETFLAGS}, which is {@code _IOR('f', 1, long)}. */
+  long inodeFlags() {
+    return request(isPowerPc() ? 2L << 29 : 2L << 30, 'f', 1, Long.BYTES);
+  }
+
   private boolean isPowerPc() {
     return architecture.startsWith("ppc");
   }

@@ -48,6 +48,8 @@ public final class SystemCalls {
 
   private static final int O_CLOEXEC = 0x80000;
   private static final int MFD_CLOEXEC = 1;
+  private static final long SYS_FILE_GETATTR = 468;
+  private static final long AT_FDCWD = -100;
 
   /** {@code FALLOC_FL_KEEP_SIZE | FALLOC_FL_PUNCH_HOLE}. */
   private static final int PUNCH_HOLE = 3;
@@ -73,6 +75,12 @@ public final class SystemCalls {
       link("write", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG));
   private static final MethodHandle IOCTL =
       link("ioctl", 2, FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG));
+  private static final MethodHandle FILE_GETATTR =
+      link(
+          "syscall",
+          1,
+          FunctionDescriptor.of(
+              JAVA_LONG, JAVA_LONG, JAVA_LONG, ADDRESS, ADDRESS, JAVA_LONG, JAVA_LONG));
   private static final MethodHandle LSEEK =
       link("lseek", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_INT));
   private static final MethodHandle FALLOCATE =
@@ -147,6 +155,12 @@ public final class SystemCalls {
   /** {@code argument} is a number, or the address of native memory. */
   public static int ioctl(int fd, long request, long argument) {
     return (int) call(IOCTL, fd, request, argument);
+  }
+
+  /** Calls {@code file_getattr}, which Linux has from 6.17 on. */
+  static int fileAttributes(String path, MemorySegment target) {
+    return (int)
+        call(FILE_GETATTR, SYS_FILE_GETATTR, AT_FDCWD, path, target, target.byteSize(), 0L);
   }
 
   static long lseek(int fd, long offset, int whence) {

@@ -135,7 +135,14 @@ final class Call {
     listener.syncBegan(name == null ? 0 : name.inode.number, enter.ns());
   }
 
-  /** Notifies the listener that the call has unlinked a file by replacing it. */
+  /** Notifies the listener that the call uses the descriptor in its first argument. */
+  void announceUse() {
+    if (file(0) != null) {
+      listener.used(enter.thread(), task.descriptors, intArgument(0), enter.ns());
+    }
+  }
+
+  /** Notifies the listener that the call has replaced a file, or created one without a name. */
   void announceDisplaced(Name name) {
     listener.displaced(name.inode.number, exit.ns());
   }

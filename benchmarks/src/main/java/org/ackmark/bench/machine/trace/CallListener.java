@@ -16,4 +16,7 @@ interface CallListener {
 
   /** Notes that a file has lost a name without a call on it, as by a rename of another. */
   default void displaced(long file, long ns) {}
+
+  /** Notes that a write or a sync begins on a descriptor that is known. */
+  default void used(int thread, DescriptorTable table, int descriptor, long ns) {}
 }

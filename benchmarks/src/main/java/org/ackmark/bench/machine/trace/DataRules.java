@@ -79,6 +79,7 @@ final class DataRules {
   private static void sync(Call call) {
     Name name = synced(call);
     if (name != null) {
+      call.announceUse();
       call.announceSync(name);
       call.onReturn(_ -> call.report(Kind.SYNC, name));
     }
@@ -138,6 +139,7 @@ final class DataRules {
     if (file.name.equals(call.names.output())) {
       return result -> call.report(Kind.OUTPUT, Math.max(0, result));
     }
+    call.announceUse();
     return result -> {
       long written = Math.max(0, result);
       boolean appends = // on Linux, O_APPEND overrides the offset of pwrite too

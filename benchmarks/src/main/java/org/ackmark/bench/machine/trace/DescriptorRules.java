@@ -27,6 +27,7 @@ final class DescriptorRules {
   private static final int F_SETFL = 4;
   static final int F_DUPFD_CLOEXEC = 1030;
   private static final int FD_CLOEXEC = 1;
+  private static final int MFD_CLOEXEC = 1;
   private static final int FIONCLEX = 0x5450;
   private static final int FIOCLEX = 0x5451;
   private static final int CLOSE_RANGE_UNSHARE = 2;
@@ -40,6 +41,7 @@ final class DescriptorRules {
     rules.put("creat", c -> c.onSuccess(fd -> open(c, NO_FOLDER, O_CREAT | O_TRUNC, fd)));
     rules.put("openat", c -> c.onSuccess(fd -> open(c, 0, c.intArgument(2), fd)));
     rules.put("openat2", c -> c.onSuccess(fd -> openWithHiddenFlags(c, fd)));
+    rules.put("memfd_create", c -> c.onSuccess(fd -> openInMemory(c, fd)));
     // Another thread may get the number before close returns.
     rules.put("close", c -> c.task.descriptors.put(c.intArgument(0), null, false));
     rules.put("close_range", c -> c.onSuccess(_ -> closeRange(c)));
@@ -69,6 +71,7 @@ final class DescriptorRules {
       Name unnamed = call.names.unknown(new Name.Place(call.names.keep(name), "(unnamed)"));
       unnamed.known = true;
       unnamed.inode.resize(0);
+      call.announceDisplaced(unnamed);
       return unnamed;
     }
     if ((flags & O_CREAT) != 0 && (call.names.isAbsent(name) || (flags & O_EXCL) != 0)) {
@@ -93,6 +96,12 @@ final class DescriptorRules {
       file.flagsHidden = true;
       file.position = file.name.inode.sizeBytes == 0 ? 0 : FileCall.UNKNOWN; // it may append
     }
+  }
+
+  private static void openInMemory(Call call, long descriptor) {
+    Name name = call.names.inMemory();
+    OpenFile file = name == null ? null : new OpenFile(name, 0);
+    call.task.descriptors.put(descriptor, file, (call.intArgument(1) & MFD_CLOEXEC) != 0);
   }
 
   private static void closeRange(Call call) {

@@ -18,6 +18,14 @@ final class DescriptorTable {
     return slot == null ? null : slot.file();
   }
 
+  /** Returns the highest descriptor of a file that is in this table. */
+  long highest(OpenFile file) {
+    return slots.descendingKeySet().stream()
+        .filter(each -> file.equals(get(each)))
+        .findFirst()
+        .orElseThrow();
+  }
+
   /** Gives a descriptor a file, or null for one that is not known. */
   void put(long descriptor, OpenFile file, boolean closesOnExec) {
     if (file == null) {

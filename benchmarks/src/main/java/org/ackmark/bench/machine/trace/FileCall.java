@@ -1,5 +1,6 @@
 package org.ackmark.bench.machine.trace;
 
+import java.util.EnumSet;
 import java.util.Set;
 
 /**
@@ -88,7 +89,16 @@ public record FileCall(
     /** The kernel truncated the path, so the file may also appear under another ID. */
     CUT_NAME,
     /** The file was opened by {@code openat2}, whose flags the kernel does not show. */
-    HIDDEN_FLAGS
+    HIDDEN_FLAGS,
+    /**
+     * The write was synced by the mount option {@code sync}. Only a {@link ProgramTrace} sets this
+     * and the next two.
+     */
+    SYNC_MOUNT,
+    /** The write was synced because of {@code chattr +S}. */
+    SYNC_ATTRIBUTE,
+    /** The change of a name was synced, as with {@code dirsync} or {@code chattr +D}. */
+    SYNC_DIRECTORY
   }
 
   public FileCall {
@@ -119,5 +129,20 @@ public record FileCall(
 
   public boolean has(Flag flag) {
     return flags.contains(flag);
+  }
+
+  /** Returns the same call with a further flag. */
+  FileCall with(Flag flag) {
+    Set<Flag> all = EnumSet.of(flag);
+    all.addAll(flags);
+    return new FileCall(
+        kind, name, path, newPath, file, offset, length, all, startNs, endNs, thread, result);
+  }
+
+  /** Returns the directory of its new path, or else of its path. */
+  public String directory() {
+    String last = newPath.isEmpty() ? path : newPath;
+    int slash = last.lastIndexOf('/');
+    return slash <= 0 ? "/" : last.substring(0, slash);
   }
 }

@@ -5,11 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import org.ackmark.bench.machine.Mount;
 import org.ackmark.bench.machine.device.Holes;
 import org.ackmark.results.watch.FileFamily.Blocks;
 
@@ -38,13 +35,12 @@ final class LiveFiles implements NameTree.Examiner {
 
   private final RunningProcess program;
   private final Path root;
-  private final Path mountinfo;
-  private final Map<Long, Optional<Disk>> disks = new HashMap<>(); // by the number of the device
+  private final LiveMounts mounts;
 
-  LiveFiles(RunningProcess program) {
+  LiveFiles(RunningProcess program, LiveMounts mounts) {
     this.program = program;
     root = program.root();
-    mountinfo = program.mountinfo();
+    this.mounts = mounts;
   }
 
   @Override
@@ -86,8 +82,9 @@ final class LiveFiles implements NameTree.Examiner {
     Map<String, Object> stat =
         Files.readAttributes(path, "unix:mode,dev,rdev,size", LinkOption.NOFOLLOW_LINKS);
     int type = (int) stat.get("mode") & TYPE;
-    // A subvolume of btrfs has a number that no mount has. It is on the disk of its directory.
-    inode.disk = disks.computeIfAbsent((long) stat.get("dev"), this::mounted).orElse(inode.disk);
+    if (type != LINK) { // a link is on the disk of its directory, wherever it leads
+      inode.disk = mounts.disk((long) stat.get("dev"), path).orElse(inode.disk);
+    }
     inode.special = inode.disk != null && isKernels(inode.disk);
     switch (type) {
       case FOLDER -> inode.folder = true;
@@ -98,8 +95,7 @@ final class LiveFiles implements NameTree.Examiner {
         inode.mayBeReserved = inode.sizeBytes >= MIN_RESERVED_BYTES;
       }
       case BLOCK_DEVICE -> {
-        String device = number((long) stat.get("rdev"));
-        inode.disk = new Disk(deviceName(device).orElse(device), null, false);
+        inode.disk = LiveMounts.blockDevice((long) stat.get("rdev"));
         inode.sizeBytes = Long.MAX_VALUE;
         inode.writtenBytes = Long.MAX_VALUE;
       }
@@ -109,37 +105,5 @@ final class LiveFiles implements NameTree.Examiner {
 
   private static boolean isKernels(Disk disk) {
     return disk.fileSystem() != null && KERNEL_FILE_SYSTEMS.contains(disk.fileSystem());
-  }
-
-  private Optional<Disk> mounted(long dev) {
-    String device = number(dev);
-    return Mount.in(mountinfo).stream()
-        .filter(mount -> mount.device().equals(device))
-        .findFirst()
-        .map(mount -> new Disk(name(mount), mount.type(), mount.memory()));
-  }
-
-  /** The source of a mount is used only if it is a device, since others may name a host. */
-  private static String name(Mount mount) {
-    String source = mount.source();
-    return deviceName(mount.device())
-        .orElse(
-            source.startsWith("/dev/")
-                ? source.substring(source.lastIndexOf('/') + 1)
-                : mount.type() + "-" + mount.device());
-  }
-
-  private static Optional<String> deviceName(String device) {
-    try {
-      return Optional.of(
-          Files.readSymbolicLink(Path.of("/sys/dev/block", device)).getFileName().toString());
-    } catch (IOException e) {
-      return Optional.empty(); // it is no block device
-    }
-  }
-
-  /** Returns a device as {@code major:minor}, as makedev(3) has packed it. */
-  private static String number(long dev) {
-    return ((dev >> 8) & 0xfff) + ":" + ((dev & 0xff) | ((dev >> 12) & 0xffffff00L));
   }
 }

@@ -68,6 +68,8 @@ final class NameRules {
       if (name != null && target != null) {
         call.names.create(target).inode = call.names.keep(name).inode;
         call.report(Kind.LINK, name, target);
+      } else if (!call.showsPaths()) {
+        call.report(Kind.LINK, FileCall.UNKNOWN);
       }
     });
   }

@@ -85,6 +85,16 @@ final class NameTree {
     return name;
   }
 
+  /** Returns a new file of memfd_create(2); null without an examiner. */
+  Name inMemory() {
+    Name name = unnamed();
+    if (name != null) {
+      name.text = "/memfd";
+      name.inode.disk = new Disk("memfd", "tmpfs", true);
+    }
+    return name;
+  }
+
   /** Returns how many files were forgotten after a call on them, and may get a second number. */
   long forgotten() {
     return forgotten;
@@ -177,6 +187,11 @@ final class NameTree {
   /** Returns a name of a new file in the place of this one, which open files may still have. */
   Name create(Name name) {
     return keep(name.known && name.place != null ? unknown(name.place) : name);
+  }
+
+  /** Notes that a name no longer leads to its file. Another file may have taken its place. */
+  void detach(Name name) {
+    names.remove(name.place, name);
   }
 
   void remove(Name name) {

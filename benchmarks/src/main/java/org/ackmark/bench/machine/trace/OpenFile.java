@@ -16,6 +16,9 @@ final class OpenFile {
   /** The offset of the next read or write, or {@link FileCall#UNKNOWN}. */
   long position;
 
+  /** The last check whether it was deleted; null before the first. */
+  DeletedFiles.Check lastCheck;
+
   OpenFile(Name name, int flags) {
     this.name = name;
     this.flags = flags;

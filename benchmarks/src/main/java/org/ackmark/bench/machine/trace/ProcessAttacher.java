@@ -49,6 +49,9 @@ record ProcessAttacher(CallResolver resolver, NameTree names, CallListener liste
   }
 
   private Name name(Target target) {
+    if (target.isMemfd()) {
+      return names.inMemory();
+    }
     Path path = target.path();
     if (!target.deleted() || path.getParent() == null) {
       return DirectoryListing.add(names, names.root(), path);

@@ -19,9 +19,13 @@ public interface ProgramListener {
   void syncBegan(long file, long ns);
 
   /**
-   * Called when a rename has replaced a file, or an open file was deleted before tracing started.
+   * Called when a rename has replaced a file, a file was created without a name, or an open file
+   * was deleted before tracing started.
    */
   void displaced(long file, long ns);
+
+  /** Notes how many names a file really had at a time, which may be before the latest calls. */
+  void linksCounted(long file, int links, long ns);
 
   /**
    * Takes a call that has returned. If its path is empty although it has a file, or is a rename or

@@ -42,9 +42,15 @@ public final class ProgramTrace implements AutoCloseable {
     this.first = first;
     this.owned = owned;
     instance = owned.instance();
-    LiveFiles files = new LiveFiles(first);
+    LiveMounts mounts = new LiveMounts(first.mountinfo());
+    LiveFiles files = new LiveFiles(first, mounts);
     names = new NameTree(MAX_NAMES, files);
-    calls = new StorageCalls(files, listener);
+    calls =
+        new StorageCalls(
+            files,
+            new ImplicitSyncs(first, mounts),
+            new DeletedFiles(first, names, listener),
+            listener);
     paths = new OpenedPaths(first::opened, System::nanoTime);
     resolver = new CallResolver(names, instance.architecture(), calls);
     adoption = new ProcessAttacher(resolver, names, calls);

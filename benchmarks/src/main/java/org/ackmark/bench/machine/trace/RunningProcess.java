@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ackmark.bench.machine.KernelFiles;
@@ -27,10 +28,14 @@ record RunningProcess(Path proc, int pid, Path jail) {
       Pattern.compile("(\\p{XDigit}+)-(\\p{XDigit}+) .(.).s (\\p{XDigit}+) \\S+ \\d+ +(.*)");
 
   /** Shared memory, which the kernel shows as deleted files. */
-  private static final Pattern MEMORY = Pattern.compile("/(memfd:|dev/zero|SYSV|\\[|anon_).*");
+  private static final Pattern MEMORY = Pattern.compile("/(dev/zero|SYSV|\\[|anon_).*");
 
   /** A path of an open file, which is no longer in its directory if it is deleted. */
-  record Target(Path path, boolean deleted) {}
+  record Target(Path path, boolean deleted) {
+    boolean isMemfd() {
+      return deleted && path.toString().startsWith("/memfd:");
+    }
+  }
 
   /** An open file, with the flags of open(2). */
   record Descriptor(int number, Target target, int flags, long position) {}
@@ -74,7 +79,22 @@ record RunningProcess(Path proc, int pid, Path jail) {
 
   /** Returns the path of a descriptor of any thread; empty if it is closed or has none. */
   Optional<Path> opened(int thread, long descriptor) {
-    return link(proc.resolve(thread + "/fd/" + descriptor)).flatMap(this::target).map(Target::path);
+    return link(proc.resolve(thread + "/fd/" + descriptor))
+        .flatMap(this::target)
+        .filter(target -> !target.isMemfd())
+        .map(Target::path);
+  }
+
+  /** Returns how many names the file of a descriptor has; empty unless its own name is deleted. */
+  OptionalInt linksIfDeleted(int thread, long descriptor) {
+    Path file = proc.resolve(thread + "/fd/" + descriptor);
+    try {
+      return link(file).filter(to -> to.toString().endsWith(DELETED)).isPresent()
+          ? OptionalInt.of((int) Files.getAttribute(file, "unix:nlink"))
+          : OptionalInt.empty();
+    } catch (IOException e) {
+      return OptionalInt.empty(); // it is closed by now
+    }
   }
 
   /** Returns whether a descriptor of any thread has this path and no lease (fcntl(2)). */

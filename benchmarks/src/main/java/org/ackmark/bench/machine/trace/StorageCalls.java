@@ -14,13 +14,18 @@ final class StorageCalls implements CallListener {
   private static final long EINVAL = -22;
 
   private final LiveFiles files;
+  private final ImplicitSyncs implicit;
+  private final DeletedFiles deleted;
   private final ProgramListener listener;
   private final List<Runnable> earlier = new ArrayList<>();
   private boolean begun;
   private long beganNs;
 
-  StorageCalls(LiveFiles files, ProgramListener listener) {
+  StorageCalls(
+      LiveFiles files, ImplicitSyncs implicit, DeletedFiles deleted, ProgramListener listener) {
     this.files = files;
+    this.implicit = implicit;
+    this.deleted = deleted;
     this.listener = listener;
   }
 
@@ -50,9 +55,17 @@ final class StorageCalls implements CallListener {
   }
 
   @Override
+  public void used(int thread, DescriptorTable table, int descriptor, long ns) {
+    if (begun) {
+      deleted.used(thread, table, descriptor, ns);
+    }
+  }
+
+  @Override
   public void returned(FileCall call, Inode file) {
     boolean noFile = call.path().isEmpty() && (call.result() == EBADF || call.result() == EINVAL);
-    if (noFile || (file != null && file.special)) {
+    // A link from a path in /proc gives a stored file its name.
+    if (noFile || (file != null && file.special && call.kind() != Kind.LINK)) {
       return;
     }
     Disk disk = file == null ? null : file.disk;
@@ -61,7 +74,8 @@ final class StorageCalls implements CallListener {
       earlier.add(() -> listener.returned(call, disk, null));
     } else if (lasting || (begun && call.endNs() >= beganNs)) {
       boolean wrote = call.kind() == Kind.WRITE && call.result() > 0;
-      listener.returned(call, disk, wrote ? files.blocks(call, file) : null);
+      FileCall flagged = file == null ? call : implicit.flagged(call, file);
+      listener.returned(flagged, disk, wrote ? files.blocks(call, file) : null);
     }
   }
 }

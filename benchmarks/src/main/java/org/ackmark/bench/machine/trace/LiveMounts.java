@@ -1,0 +1,115 @@
+package org.ackmark.bench.machine.trace;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.Mount;
+import org.ackmark.bench.machine.device.MountId;
+
+/** Finds the file systems of a traced program's files, and their options. Not thread-safe. */
+final class LiveMounts {
+  /** A file system may be remounted during the trace. */
+  private static final long MAX_AGE_NS = 1_000_000_000;
+
+  private static final String UPPER = "upperdir=";
+
+  private final Path mountinfo;
+  private final Map<Long, Optional<Disk>> disks = new HashMap<>(); // by st_dev
+  private final Map<String, Disk> byDevice = new HashMap<>(); // as in mountinfo
+  private final Map<Disk, Mount> stores = new HashMap<>();
+  private long readNs = System.nanoTime();
+
+  LiveMounts(Path mountinfo) {
+    this.mountinfo = mountinfo;
+  }
+
+  /** Returns the file system of a file that has this {@code st_dev}; empty if it is not found. */
+  Optional<Disk> disk(long dev, Path file) {
+    return disks.computeIfAbsent(
+        dev,
+        _ ->
+            holding(mountinfo, file)
+                .or(() -> withDevice(mountinfo, number(dev)))
+                .map(mount -> byDevice.computeIfAbsent(mount.device(), _ -> add(mount))));
+  }
+
+  private Disk add(Mount mount) {
+    Disk disk = new Disk(name(mount), mount.type(), mount.memory());
+    stores.put(disk, storeOf(mount));
+    return disk;
+  }
+
+  static Disk blockDevice(long rdev) {
+    String device = number(rdev);
+    return new Disk(deviceName(device).orElse(device), null, false);
+  }
+
+  /**
+   * Returns the mount that stores the files of a disk, with its current options; empty if there is
+   * none.
+   */
+  Optional<Mount> store(Disk disk) {
+    if (System.nanoTime() - readNs > MAX_AGE_NS) {
+      Map<Disk, Mount> current = new HashMap<>();
+      for (Mount mount : Mount.in(mountinfo)) {
+        if (byDevice.containsKey(mount.device())) {
+          current.computeIfAbsent(byDevice.get(mount.device()), _ -> storeOf(mount));
+        }
+      }
+      stores.putAll(current);
+      readNs = System.nanoTime();
+    }
+    return Optional.ofNullable(stores.get(disk));
+  }
+
+  /** An overlay writes to its upper directory, whose path is that on the host. */
+  private static Mount storeOf(Mount mount) {
+    return mount.options().stream()
+        .filter(option -> option.startsWith(UPPER + "/"))
+        .findFirst()
+        .flatMap(upper ->
+            holding(
+                Path.of("/proc/self/mountinfo"), KernelFiles.path(upper.substring(UPPER.length()))))
+        .orElse(mount);
+  }
+
+  /** Goes by the mount's ID, because on btrfs and overlays no mount has a file's {@code st_dev}. */
+  private static Optional<Mount> holding(Path table, Path file) {
+    return MountId.of(file)
+        .flatMap(id ->
+            KernelFiles.lines(table).stream().filter(line -> line.startsWith(id + " ")).findFirst())
+        .flatMap(line -> withDevice(table, line.split(" ", -1)[2]));
+  }
+
+  private static Optional<Mount> withDevice(Path table, String device) {
+    return Mount.in(table).stream().filter(mount -> mount.device().equals(device)).findFirst();
+  }
+
+  /** The source of a mount is used only if it is a device, since others may name a host. */
+  private static String name(Mount mount) {
+    String source = mount.source();
+    return deviceName(mount.device())
+        .orElse(
+            source.startsWith("/dev/")
+                ? source.substring(source.lastIndexOf('/') + 1)
+                : mount.type() + "-" + mount.device());
+  }
+
+  private static Optional<String> deviceName(String device) {
+    try {
+      return Optional.of(
+          Files.readSymbolicLink(Path.of("/sys/dev/block", device)).getFileName().toString());
+    } catch (IOException e) {
+      return Optional.empty(); // it is no block device
+    }
+  }
+
+  /** Returns a device as {@code major:minor}, as makedev(3) has packed it. */
+  private static String number(long dev) {
+    return ((dev >> 8) & 0xfff) + ":" + ((dev & 0xff) | ((dev >> 12) & 0xffffff00L));
+  }
+}
