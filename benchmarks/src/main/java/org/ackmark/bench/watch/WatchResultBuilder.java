@@ -9,6 +9,7 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.json.Redactor;
+import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.watch.BlindSpot;
 import org.ackmark.results.watch.FileFamily;
 import org.ackmark.results.watch.SlowCall;
@@ -91,8 +92,14 @@ final class WatchResultBuilder {
 
   private WatchedDisk disk(Disk disk) {
     SyncingTime time = ledger.syncing.get(disk.name());
+    Gap gap = disk.unproven();
     return new WatchedDisk(
-        disk.name(), disk.fileSystem(), disk.memory(), time == null ? 0 : time.totalNs());
+        disk.name(),
+        disk.fileSystem(),
+        disk.memory(),
+        time == null ? 0 : time.totalNs(),
+        disk.dropped() == null ? null : redactor.redact(disk.dropped()),
+        gap == null ? null : new Gap(redactor.redact(gap.reason()), gap.remedy()));
   }
 
   private SlowCall slowCall(SlowCalls.Entry entry) {

@@ -75,7 +75,7 @@ class CallAggregatorTest {
             endNs,
             1,
             result),
-        new Disk(path.startsWith("/mnt") ? "sdb" : "sda", "ext4", false),
+        new Disk(path.startsWith("/mnt") ? "sdb" : "sda", "ext4", false, null, null),
         null);
   }
 

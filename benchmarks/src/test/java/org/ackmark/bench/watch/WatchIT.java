@@ -2,19 +2,23 @@ package org.ackmark.bench.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.cli.Program;
 import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.bench.machine.Mount;
 import org.ackmark.bench.machine.trace.NoTraceException;
 import org.ackmark.bench.machine.trace.ProgramTrace;
+import org.ackmark.bench.machine.trace.TraceInstances;
 import org.ackmark.bench.profile.WatchedWorkload;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.watch.FileFamily;
@@ -61,19 +65,6 @@ class WatchIT {
         .orElseThrow(() -> new AssertionError(name + " is not in " + result));
   }
 
-  private static List<Path> instancesOf(long pid) {
-    Path tracefs =
-        Mount.all(KernelFiles.live()).stream()
-            .filter(mount -> mount.type().equals("tracefs"))
-            .findFirst()
-            .orElseThrow()
-            .point();
-    return KernelFiles.names(tracefs.resolve("instances")).stream()
-        .filter(name -> name.matches("ackmark-\\d+-" + pid + "-.*"))
-        .map(tracefs.resolve("instances")::resolve)
-        .toList();
-  }
-
   @Test
   void shouldKnowTheFilesAndChildrenThatAProcessHadBefore() throws Exception {
     Files.createSymbolicLink(folder.resolve("link"), Files.createDirectory(folder.resolve("wal")));
@@ -109,9 +100,56 @@ class WatchIT {
   }
 
   @Test
+  void shouldSeeWhatMountsAttributesAndOtherProgramsDoToAFile() throws Exception {
+    String script =
+        """
+        truncate -s 16M image; mkfs.ext4 -q image; mkdir sync ram upper work top
+        mount -o loop,sync image sync; mount -t tmpfs none ram
+        mount -t overlay -o "volatile,lowerdir=ram,upperdir=$PWD/upper,workdir=work" none top
+        exec 3>sync/mounted 4>marked 5>sync/gone 6>linked 7>top/dropped 8>plain
+        chattr +S marked linked; ln linked kept
+        echo ready; read go; rm linked
+        while :; do for fd in 3 4 5 6 7 8; do echo a >&$fd; done; sleep 0.02; done
+        """;
+    Process server =
+        new ProcessBuilder("unshare", "-m", "sh", "-ec", script)
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .start();
+    left = server.toHandle();
+    String first = server.inputReader().readLine();
+    assumeTrue("ready".equals(first), "SKIPPED: " + first);
+
+    AtomicInteger polls = new AtomicInteger(); // a count, so that a slow machine gets more time
+    Watch watch =
+        new Watch(
+            "sh",
+            (int) server.pid(),
+            Long.MAX_VALUE,
+            () -> polls.incrementAndGet() > 20 && folder.resolve("plain").toFile().length() > 50,
+            _ -> {});
+    WatchResult result =
+        watch.run(
+            () -> {
+              Files.delete(Path.of("/proc/" + server.pid() + "/cwd/sync/gone"));
+              server.outputWriter().append('\n').flush();
+            },
+            Redactor.none());
+    server.destroyForcibly().waitFor();
+
+    assertTrue(family(result, "mounted").syncedBy(SyncMethod.SYNC_MOUNT));
+    assertTrue(family(result, "marked").syncedBy(SyncMethod.SYNC_ATTRIBUTE));
+    assertEquals(List.of(), family(result, "plain").methods());
+    assertNotNull(family(result, "gone").namelessSyncs());
+    assertNull(family(result, "linked").namelessSyncs());
+    assertTrue(
+        result.disk(family(result, "dropped")).orElseThrow().syncsDropped().contains("volatile"));
+  }
+
+  @Test
   void shouldLeaveTheCommandRunningButNoTraceAfterCtrlCOrAfterTheNextRun() throws Exception {
     Process killed = watchSleeper("killed");
-    List<Path> leftovers = instancesOf(killed.pid());
+    List<Path> leftovers = TraceInstances.of(killed.pid());
     assertEquals(1, leftovers.size());
     killed.destroyForcibly().waitFor();
     assertTrue(left.isAlive());
@@ -119,11 +157,11 @@ class WatchIT {
 
     Process stopped = watchSleeper("stopped");
     assertFalse(Files.exists(leftovers.getFirst()));
-    assertEquals(1, instancesOf(stopped.pid()).size());
+    assertEquals(1, TraceInstances.of(stopped.pid()).size());
     new ProcessBuilder("sh", "-c", "kill -INT " + stopped.pid()).start().waitFor();
 
     assertEquals(130, stopped.waitFor());
-    assertEquals(List.of(), instancesOf(stopped.pid()));
+    assertEquals(List.of(), TraceInstances.of(stopped.pid()));
     assertTrue(left.isAlive());
     WatchResult result = WatchResult.read(folder.resolve("stopped"));
     assertEquals(Ending.INTERRUPTED, result.ending());

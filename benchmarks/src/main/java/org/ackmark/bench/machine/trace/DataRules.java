@@ -149,7 +149,7 @@ final class DataRules {
           appends ? file.name.inode.sizeBytes : offset == POSITION ? file.position : offset;
       if (written > 0) {
         file.name.inode.write(start, written);
-        file.name.inode.lastDescriptor = call.intArgument(0);
+        file.name.inode.lastDescriptor = call.task.descriptors.lasting(call.intArgument(0));
         if (offset == POSITION) {
           file.moveBehind(start, written);
         }

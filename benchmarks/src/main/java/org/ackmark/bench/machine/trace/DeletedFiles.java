@@ -12,7 +12,6 @@ import java.util.OptionalInt;
  */
 final class DeletedFiles {
   private static final long INTERVAL_NS = 50_000_000;
-  private static final int STANDARD_ERROR = 2;
 
   /** The answer of {@link RunningProcess#linksIfDeleted} at a time. */
   record Check(DescriptorTable table, long descriptor, OptionalInt links, long ns) {}
@@ -40,8 +39,7 @@ final class DeletedFiles {
       names.detach(file.name);
       listener.linksCounted(file.name.inode.number, last.links().getAsInt(), last.ns());
     }
-    // A shell redirects a standard stream only for the moment of the write.
-    long lasting = descriptor > STANDARD_ERROR ? descriptor : table.highest(file);
+    int lasting = table.lasting(descriptor);
     OptionalInt links = program.linksIfDeleted(thread, lasting);
     file.lastCheck = new Check(table, lasting, links, System.nanoTime());
   }

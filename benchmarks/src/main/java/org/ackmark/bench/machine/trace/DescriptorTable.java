@@ -8,6 +8,9 @@ import java.util.TreeMap;
  * thread-safe.
  */
 final class DescriptorTable {
+  private static final int STANDARD_ERROR = 2;
+  private static final long SHELL_DESCRIPTORS = 32;
+
   private record Slot(OpenFile file, boolean closesOnExec) {}
 
   private final NavigableMap<Long, Slot> slots = new TreeMap<>();
@@ -18,12 +21,19 @@ final class DescriptorTable {
     return slot == null ? null : slot.file();
   }
 
-  /** Returns the highest descriptor of a file that is in this table. */
-  long highest(OpenFile file) {
-    return slots.descendingKeySet().stream()
-        .filter(each -> file.equals(get(each)))
-        .findFirst()
-        .orElseThrow();
+  /**
+   * Returns a descriptor of the same file that is likely to stay open. A shell redirects a standard
+   * stream only for the moment of a write.
+   */
+  int lasting(int descriptor) {
+    OpenFile file = descriptor > STANDARD_ERROR ? null : get(descriptor);
+    return file == null
+        ? descriptor
+        : slots.headMap(SHELL_DESCRIPTORS, false).descendingKeySet().stream()
+            .filter(each -> file.equals(get(each)))
+            .findFirst()
+            .orElseThrow()
+            .intValue();
   }
 
   /** Gives a descriptor a file, or null for one that is not known. */

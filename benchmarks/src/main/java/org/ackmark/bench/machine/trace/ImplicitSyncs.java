@@ -71,15 +71,20 @@ final class ImplicitSyncs {
     return synced ? call.with(Flag.SYNC_ATTRIBUTE) : call;
   }
 
-  /** A file that can't be asked has probably inherited the attribute, except on btrfs. */
+  /**
+   * Prefers the descriptor, which also leads to a deleted file. A file that could never be asked
+   * has probably inherited the attribute, except on btrfs.
+   */
   private InodeFlags ofFile(FileCall write, Inode file, Mount mount) {
-    Path path = reach(write.path());
-    return InodeFlags.byName(path)
-        .or(() ->
-            program.isOpenWithoutLease(write.thread(), file.lastDescriptor, write.path())
-                ? InodeFlags.byOpening(path)
-                : Optional.empty())
-        .orElseGet(() -> mount.type().equals("btrfs") ? InodeFlags.NONE : ofDirectory(write));
+    boolean open = program.isOpenWithoutLease(write.thread(), file.lastDescriptor, write.path());
+    Path named = reach(write.path());
+    InodeFlags.byName(open ? program.descriptorLink(write.thread(), file.lastDescriptor) : named)
+        .or(() -> open ? InodeFlags.byOpening(named) : Optional.empty())
+        .ifPresent(flags -> file.attributes = flags);
+    if (file.attributes != null) {
+      return file.attributes;
+    }
+    return mount.type().equals("btrfs") ? InodeFlags.NONE : ofDirectory(write);
   }
 
   private boolean syncsName(FileCall call, Mount mount) {

@@ -1,5 +1,6 @@
 package org.ackmark.bench.machine.trace;
 
+import org.ackmark.bench.machine.device.InodeFlags;
 import org.ackmark.results.watch.FileFamily.Blocks;
 
 /**
@@ -32,7 +33,10 @@ final class Inode {
   /** Whether {@link #writtenBytes} is only a guess from its size. */
   boolean mayBeReserved;
 
-  /** The first argument of its last write, which is its descriptor unless that was a copy. */
+  /** Its attributes as they were last read; null if they never were. */
+  InodeFlags attributes;
+
+  /** A descriptor of its last write, unless that was a copy. */
   int lastDescriptor = -1;
 
   /** The state of the blocks before the last write; null if that is not known. */

@@ -95,7 +95,7 @@ final class LiveFiles implements NameTree.Examiner {
         inode.mayBeReserved = inode.sizeBytes >= MIN_RESERVED_BYTES;
       }
       case BLOCK_DEVICE -> {
-        inode.disk = LiveMounts.blockDevice((long) stat.get("rdev"));
+        inode.disk = mounts.blockDevice((long) stat.get("rdev"));
         inode.sizeBytes = Long.MAX_VALUE;
         inode.writtenBytes = Long.MAX_VALUE;
       }

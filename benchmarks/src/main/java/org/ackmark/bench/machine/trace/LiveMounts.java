@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.Mount;
+import org.ackmark.bench.machine.SyncPath;
 import org.ackmark.bench.machine.device.MountId;
 
 /** Finds the file systems of a traced program's files, and their options. Not thread-safe. */
@@ -38,14 +40,21 @@ final class LiveMounts {
   }
 
   private Disk add(Mount mount) {
-    Disk disk = new Disk(name(mount), mount.type(), mount.memory());
+    Disk disk = Disk.of(name(mount), mount.type(), mount.memory(), syncPath(mount));
     stores.put(disk, storeOf(mount));
     return disk;
   }
 
-  static Disk blockDevice(long rdev) {
+  Disk blockDevice(long rdev) {
     String device = number(rdev);
-    return new Disk(deviceName(device).orElse(device), null, false);
+    String name = deviceName(device).orElse(device);
+    Mount raw = new Mount(device, "/", Path.of("/dev", name), "device", "/dev/" + name, List.of());
+    return Disk.of(name, null, false, syncPath(raw));
+  }
+
+  /** Is called as soon as a disk appears, because a container's mounts end with it. */
+  private SyncPath syncPath(Mount mount) {
+    return SyncPath.of(mount, mountinfo.getParent(), KernelFiles.live());
   }
 
   /**

@@ -77,9 +77,13 @@ record RunningProcess(Path proc, int pid, Path jail) {
     return proc.resolve(pid + "/task/" + thread);
   }
 
+  Path descriptorLink(int thread, long descriptor) {
+    return proc.resolve(thread + "/fd/" + descriptor);
+  }
+
   /** Returns the path of a descriptor of any thread; empty if it is closed or has none. */
   Optional<Path> opened(int thread, long descriptor) {
-    return link(proc.resolve(thread + "/fd/" + descriptor))
+    return link(descriptorLink(thread, descriptor))
         .flatMap(this::target)
         .filter(target -> !target.isMemfd())
         .map(Target::path);
@@ -87,7 +91,7 @@ record RunningProcess(Path proc, int pid, Path jail) {
 
   /** Returns how many names the file of a descriptor has; empty unless its own name is deleted. */
   OptionalInt linksIfDeleted(int thread, long descriptor) {
-    Path file = proc.resolve(thread + "/fd/" + descriptor);
+    Path file = descriptorLink(thread, descriptor);
     try {
       return link(file).filter(to -> to.toString().endsWith(DELETED)).isPresent()
           ? OptionalInt.of((int) Files.getAttribute(file, "unix:nlink"))

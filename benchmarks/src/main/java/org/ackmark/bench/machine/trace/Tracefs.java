@@ -91,7 +91,7 @@ record Tracefs(Path root, Architecture architecture) {
         : Optional.empty();
   }
 
-  private Path instances() {
+  Path instances() {
     return root.resolve("instances");
   }
 
