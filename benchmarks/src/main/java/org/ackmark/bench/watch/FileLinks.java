@@ -26,10 +26,14 @@ final class FileLinks {
   private Family family;
   private long syncs;
   private long firstSyncNs;
-  private long usedNs;
 
   boolean none() {
     return count == 0;
+  }
+
+  /** Returns whether it was used without a name, and can still get one. */
+  boolean linkable() {
+    return temporary;
   }
 
   void add(int difference, long ns) {
@@ -75,19 +79,15 @@ final class FileLinks {
 
   private void used(FileCall first) {
     temporary = TEMPORARY.matcher(NamePattern.fileName(first.path())).matches();
-    usedNs = first.startNs();
   }
 
   /**
    * Adds the syncs that were in vain to their family.
    *
    * @param untilNs a temporary file that was first synced later may be about to get its name
-   * @param unknownLinkNs the time of the last link whose file is not known, and may be this one
    */
-  void end(long untilNs, long unknownLinkNs) {
-    if (temporary && unknownLinkNs >= usedNs) {
-      add(1, unknownLinkNs);
-    } else if ((syncedData || syncs > MAX_CLOSING_SYNCS) && !(temporary && firstSyncNs > untilNs)) {
+  void end(long untilNs) {
+    if ((syncedData || syncs > MAX_CLOSING_SYNCS) && !(temporary && firstSyncNs > untilNs)) {
       family.syncedWithoutName(syncs);
     }
   }

@@ -2,6 +2,7 @@ package org.ackmark.bench.watch;
 
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 import java.util.Set;
 import org.ackmark.bench.machine.trace.Disk;
 import org.ackmark.bench.machine.trace.FileCall;
@@ -17,16 +18,25 @@ final class UnsyncedFiles {
 
   private final LruMap<Long, WrittenFile> files = new LruMap<>(MAX_FILES, this::forget);
   private final Set<WrittenFile> unsynced = new LinkedHashSet<>();
+  private final SequencedSet<FileLinks> linkable = new LinkedHashSet<>(); // by last use
   private long lastWriteNs;
   private long forgotten;
-  private long unknownLinkNs = Long.MIN_VALUE;
 
   private WrittenFile file(long number) {
     return files.getOrCreate(number, _ -> new WrittenFile());
   }
 
+  private void used(WrittenFile file) {
+    if (file.links.linkable()) {
+      linkable.addLast(file.links);
+    } else {
+      linkable.remove(file.links);
+    }
+  }
+
   private void forget(WrittenFile file) {
-    file.links.end(Long.MAX_VALUE, unknownLinkNs);
+    file.links.end(Long.MAX_VALUE);
+    linkable.remove(file.links);
     if (unsynced.remove(file)) {
       file.leave(lastWriteNs);
       forgotten += file.links.none() ? 0 : 1;
@@ -38,6 +48,7 @@ final class UnsyncedFiles {
     lastWriteNs = call.endNs();
     WrittenFile file = file(call.file());
     file.links.wrote(call);
+    used(file);
     if (call.length() > 0) {
       file.family = family;
       file.wrote(call.endNs(), call.length());
@@ -52,6 +63,7 @@ final class UnsyncedFiles {
     file.family = family;
     file.links.wrote(call);
     file.links.synced(call, family);
+    used(file);
   }
 
   /** Notes that a sync has begun: of one file, or of all if the number is 0. */
@@ -68,6 +80,7 @@ final class UnsyncedFiles {
     WrittenFile file = file(call.file());
     file.syncEnded(call.endNs());
     file.links.synced(call, family);
+    used(file);
     long bytes = call.failed() ? 0 : file.madeDurable(call.startNs(), call.endNs());
     if (bytes > 0 && !file.family.equals(family)) { // it was written under another name
       file.family.madeDurable(method);
@@ -104,13 +117,17 @@ final class UnsyncedFiles {
   void linked(FileCall call) {
     WrittenFile file = file(call.file());
     file.links.add(1, call.endNs());
-    if (file.family == null) {
-      unknownLinkNs = call.endNs();
+    used(file);
+    // The trace does not show the source of every link. It is most likely the latest temporary
+    // file.
+    if (file.family == null && !linkable.isEmpty()) {
+      linkable.removeLast().add(1, call.endNs());
     }
   }
 
   void linksCounted(long number, int links, long ns) {
     file(number).links.set(links, ns);
+    used(file(number));
   }
 
   void unlinked(long number, long ns) {
@@ -133,7 +150,7 @@ final class UnsyncedFiles {
    * Ends the watch. A temporary file that was first synced after {@code untilNs} may yet be linked.
    */
   void end(long ns, long untilNs) {
-    files.forEach(file -> file.links.end(untilNs, unknownLinkNs));
+    files.forEach(file -> file.links.end(untilNs));
     unsynced.forEach(file -> file.leave(ns));
     unsynced.clear();
   }

@@ -67,6 +67,10 @@ class HiddenRisksTest {
         path = "/d/(unnamed)";
         ledger.displaced(FILE, nowNs);
       }
+      case "other-tmpfile" -> {
+        ledger.displaced(FILE + 1, nowNs);
+        call(Kind.WRITE, "write", FILE + 1);
+      }
       case "nlink=0" -> ledger.linksCounted(FILE, 0, nowNs);
       case "nlink=1" -> ledger.linksCounted(FILE, 1, nowNs);
       case "stale-nlink=0" -> ledger.linksCounted(FILE, 0, 0);
@@ -94,6 +98,7 @@ class HiddenRisksTest {
     "mmap unlink msync msync msync, true",
     "unlink commit unknown-link, true",
     "tmpfile commit, true",
+    "tmpfile commit other-tmpfile unknown-link, true",
     "tmpfile commit 2000 running, true",
     "commit unlink, false",
     "write unlink fsync, false",

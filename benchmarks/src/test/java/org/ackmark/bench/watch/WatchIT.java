@@ -54,6 +54,7 @@ class WatchIT {
   @AfterEach
   void endWhatIsLeft() {
     if (left != null) {
+      left.descendants().forEach(ProcessHandle::destroyForcibly);
       left.destroyForcibly();
     }
   }
@@ -109,6 +110,7 @@ class WatchIT {
         exec 3>sync/mounted 4>marked 5>sync/gone 6>linked 7>top/dropped 8>plain
         chattr +S marked linked; ln linked kept
         echo ready; read go; rm linked
+        unshare -m sh -c 'mount -t tmpfs none sync; while echo a; do sleep 0.02; done >sync/inner' &
         while :; do for fd in 3 4 5 6 7 8; do echo a >&$fd; done; sleep 0.02; done
         """;
     Process server =
@@ -135,11 +137,11 @@ class WatchIT {
               server.outputWriter().append('\n').flush();
             },
             Redactor.none());
-    server.destroyForcibly().waitFor();
 
     assertTrue(family(result, "mounted").syncedBy(SyncMethod.SYNC_MOUNT));
     assertTrue(family(result, "marked").syncedBy(SyncMethod.SYNC_ATTRIBUTE));
     assertEquals(List.of(), family(result, "plain").methods());
+    assertTrue(result.inMemory(family(result, "inner")));
     assertNotNull(family(result, "gone").namelessSyncs());
     assertNull(family(result, "linked").namelessSyncs());
     assertTrue(

@@ -86,7 +86,7 @@ public final class Conclusions {
     if (lags(family) && !(rate >= FREQUENT && steady(family))) {
       warnedOfLoss = true;
       boolean mayBeCovered = all.stream().anyMatch(other -> mayBeLogOf(other, family));
-      return "%s %s: %s of writes can be lost on power loss%s"
+      return "%s %s: a power loss can take %s of writes%s"
           .formatted(
               name,
               howOften(family),

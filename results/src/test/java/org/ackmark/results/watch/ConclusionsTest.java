@@ -33,7 +33,7 @@ class ConclusionsTest {
   @Test
   void shouldSayWhatATimerPutsAtRisk() {
     assertEquals(
-        "appendonly.aof is synced once a second: 1.00 s of writes can be lost on power loss.",
+        "appendonly.aof is synced once a second: a power loss can take 1.00 s of writes.",
         said(SampleWatch.redisEverySecond()));
   }
 
@@ -41,7 +41,7 @@ class ConclusionsTest {
   void shouldNotLetOneSlowSyncHideATimer() {
     SampleWatch redis = SampleWatch.redisEverySecond();
     redis.files.getFirst().slowestSyncNs = 900 * MS;
-    assertTrue(said(redis).contains(": 1.00 s of writes can be lost"), said(redis));
+    assertTrue(said(redis).contains(": a power loss can take 1.00 s of writes"), said(redis));
   }
 
   @Test
@@ -55,7 +55,7 @@ class ConclusionsTest {
     watch.add("wal", 3000, 3000, MS);
     watch.add("table", 900, 30, 25_000 * MS).peak = 30;
     assertEquals(
-        "table was synced 30 times in the 30 s trace: 25.0 s of writes can be lost on power loss,"
+        "table was synced 30 times in the 30 s trace: a power loss can take 25.0 s of writes,"
             + " unless they are also in a synced log.",
         Conclusions.of(watch.result()).getLast());
   }

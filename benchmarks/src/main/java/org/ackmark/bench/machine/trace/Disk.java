@@ -15,6 +15,8 @@ import org.ackmark.results.verdict.Verdict;
  * @param unproven why its syncs can't be followed to a disk; null if they can
  */
 public record Disk(String name, String fileSystem, boolean memory, String dropped, Gap unproven) {
+  static final Disk MEMFD = new Disk("memfd", "tmpfs", true, null, null);
+
   static Disk of(String name, String fileSystem, boolean memory, SyncPath path) {
     return switch (path.verdict()) {
       case Verdict.Passed _ -> new Disk(name, fileSystem, memory, null, null);

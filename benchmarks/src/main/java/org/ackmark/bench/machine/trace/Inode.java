@@ -24,6 +24,9 @@ final class Inode {
   /** Its file system; null if that is not known. */
   Disk disk;
 
+  /** Whether {@link #disk} was checked from the point of view of a thread that uses it. */
+  boolean located;
+
   /** Whether it stores nothing, like a terminal, a pipe or a file in {@code /proc}. */
   boolean special;
 

@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.ackmark.bench.machine.device.Holes;
 import org.ackmark.results.watch.FileFamily.Blocks;
@@ -35,11 +37,13 @@ final class LiveFiles implements NameTree.Examiner {
 
   private final RunningProcess program;
   private final Path root;
+  private final List<Path> view;
   private final LiveMounts mounts;
 
   LiveFiles(RunningProcess program, LiveMounts mounts) {
     this.program = program;
     root = program.root();
+    view = program.view(program.pid()).orElse(List.of());
     this.mounts = mounts;
   }
 
@@ -50,6 +54,32 @@ final class LiveFiles implements NameTree.Examiner {
       return true;
     } catch (IOException | InvalidPathException e) {
       return false; // it is gone by now, and was on the disk of its directory
+    }
+  }
+
+  /** Corrects the disk of a file if its first user has entered a container during the trace. */
+  void locate(FileCall call, Inode inode) {
+    if (inode.located
+        || inode.disk == null
+        || inode.disk.fileSystem() == null
+        || inode.disk.equals(Disk.MEMFD)) {
+      return;
+    }
+    inode.located = true;
+    if (program.view(call.thread()).filter(other -> !other.equals(view)).isPresent()) {
+      Path thread = program.proc().resolve(Integer.toString(call.thread()));
+      inode.disk =
+          seenBy(thread, call.path()).or(() -> seenBy(thread, call.directory())).orElse(null);
+    }
+  }
+
+  private Optional<Disk> seenBy(Path thread, String path) {
+    try {
+      Path file = thread.resolve("root" + path);
+      return mounts.disk(
+          (long) Files.getAttribute(file, "unix:dev"), file, thread.resolve("mountinfo"));
+    } catch (IOException | InvalidPathException e) {
+      return Optional.empty(); // it is gone by now
     }
   }
 

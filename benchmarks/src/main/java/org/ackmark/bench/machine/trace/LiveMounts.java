@@ -31,16 +31,21 @@ final class LiveMounts {
 
   /** Returns the file system of a file that has this {@code st_dev}; empty if it is not found. */
   Optional<Disk> disk(long dev, Path file) {
+    return disk(dev, file, mountinfo);
+  }
+
+  /** Does the same for a process with another mount table. */
+  Optional<Disk> disk(long dev, Path file, Path table) {
     return disks.computeIfAbsent(
         dev,
         _ ->
-            holding(mountinfo, file)
-                .or(() -> withDevice(mountinfo, number(dev)))
-                .map(mount -> byDevice.computeIfAbsent(mount.device(), _ -> add(mount))));
+            holding(table, file)
+                .or(() -> withDevice(table, number(dev)))
+                .map(mount -> byDevice.computeIfAbsent(mount.device(), _ -> add(mount, table))));
   }
 
-  private Disk add(Mount mount) {
-    Disk disk = Disk.of(name(mount), mount.type(), mount.memory(), syncPath(mount));
+  private Disk add(Mount mount, Path table) {
+    Disk disk = Disk.of(name(mount), mount.type(), mount.memory(), syncPath(mount, table));
     stores.put(disk, storeOf(mount));
     return disk;
   }
@@ -49,12 +54,12 @@ final class LiveMounts {
     String device = number(rdev);
     String name = deviceName(device).orElse(device);
     Mount raw = new Mount(device, "/", Path.of("/dev", name), "device", "/dev/" + name, List.of());
-    return Disk.of(name, null, false, syncPath(raw));
+    return Disk.of(name, null, false, syncPath(raw, mountinfo));
   }
 
   /** Is called as soon as a disk appears, because a container's mounts end with it. */
-  private SyncPath syncPath(Mount mount) {
-    return SyncPath.of(mount, mountinfo.getParent(), KernelFiles.live());
+  private static SyncPath syncPath(Mount mount, Path table) {
+    return SyncPath.of(mount, table.getParent(), KernelFiles.live());
   }
 
   /**

@@ -90,7 +90,7 @@ final class NameTree {
     Name name = unnamed();
     if (name != null) {
       name.text = "/memfd";
-      name.inode.disk = new Disk("memfd", "tmpfs", true, null, null);
+      name.inode.disk = Disk.MEMFD;
     }
     return name;
   }

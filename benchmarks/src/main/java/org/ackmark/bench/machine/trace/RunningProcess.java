@@ -180,6 +180,15 @@ record RunningProcess(Path proc, int pid, Path jail) {
     return sameMounts ? jail : proc.resolve(pid + "/root");
   }
 
+  /**
+   * Returns what gives a thread's paths their meaning: its mounts and its root. Empty if it has
+   * ended.
+   */
+  Optional<List<Path>> view(int thread) {
+    return link(proc.resolve(thread + "/ns/mnt"))
+        .flatMap(mounts -> link(proc.resolve(thread + "/root")).map(top -> List.of(mounts, top)));
+  }
+
   /** Returns its mount table, if possible one that is there after it has ended. */
   Path mountinfo() {
     return proc.resolve((root().equals(jail) ? "self" : pid) + "/mountinfo");

@@ -68,6 +68,9 @@ final class StorageCalls implements CallListener {
     if (noFile || (file != null && file.special && call.kind() != Kind.LINK)) {
       return;
     }
+    if (file != null) {
+      files.locate(call, file);
+    }
     Disk disk = file == null ? null : file.disk;
     boolean lasting = call.kind() == Kind.MAP || call.kind() == Kind.ASYNC_SETUP;
     if (lasting && !begun) {
