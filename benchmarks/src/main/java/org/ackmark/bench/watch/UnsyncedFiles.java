@@ -2,6 +2,7 @@ package org.ackmark.bench.watch;
 
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 import java.util.Set;
 import org.ackmark.bench.machine.trace.Disk;
 import org.ackmark.bench.machine.trace.FileCall;
@@ -17,6 +18,7 @@ final class UnsyncedFiles {
 
   private final LruMap<Long, WrittenFile> files = new LruMap<>(MAX_FILES, this::forget);
   private final Set<WrittenFile> unsynced = new LinkedHashSet<>();
+  private final SequencedSet<FileLinks> linkable = new LinkedHashSet<>(); // by last use
   private long lastWriteNs;
   private long forgotten;
 
@@ -24,10 +26,20 @@ final class UnsyncedFiles {
     return files.getOrCreate(number, _ -> new WrittenFile());
   }
 
+  private void used(WrittenFile file) {
+    if (file.links.linkable()) {
+      linkable.addLast(file.links);
+    } else {
+      linkable.remove(file.links);
+    }
+  }
+
   private void forget(WrittenFile file) {
+    file.links.end(Long.MAX_VALUE);
+    linkable.remove(file.links);
     if (unsynced.remove(file)) {
       file.leave(lastWriteNs);
-      forgotten++;
+      forgotten += file.links.none() ? 0 : 1;
     }
   }
 
@@ -35,14 +47,23 @@ final class UnsyncedFiles {
   boolean wrote(FileCall call, Family family) {
     lastWriteNs = call.endNs();
     WrittenFile file = file(call.file());
-    if (call.length() > 0 && file.links == 0) {
-      family.deleted(call.length());
-    } else if (call.length() > 0) {
+    file.links.wrote(call);
+    used(file);
+    if (call.length() > 0) {
       file.family = family;
       file.wrote(call.endNs(), call.length());
       unsynced.add(file);
     }
     return file.syncedSince(call.startNs());
+  }
+
+  /** Adds a write that syncs itself. */
+  void wroteSynced(FileCall call, Family family) {
+    WrittenFile file = file(call.file());
+    file.family = family;
+    file.links.wrote(call);
+    file.links.synced(call, family);
+    used(file);
   }
 
   /** Notes that a sync has begun: of one file, or of all if the number is 0. */
@@ -58,6 +79,8 @@ final class UnsyncedFiles {
   long synced(FileCall call, Family family, SyncMethod method) {
     WrittenFile file = file(call.file());
     file.syncEnded(call.endNs());
+    file.links.synced(call, family);
+    used(file);
     long bytes = call.failed() ? 0 : file.madeDurable(call.startNs(), call.endNs());
     if (bytes > 0 && !file.family.equals(family)) { // it was written under another name
       file.family.madeDurable(method);
@@ -73,7 +96,8 @@ final class UnsyncedFiles {
     long total = 0;
     Set<Family> covered = new HashSet<>();
     for (WrittenFile file : unsynced) {
-      if (!call.failed() && (disk == null || disk.equals(file.family.disk))) {
+      // The sync is probably meant for other files than those without a name.
+      if (!call.failed() && !file.links.none() && (disk == null || disk.equals(file.family.disk))) {
         long bytes = file.madeDurable(call.startNs(), call.endNs());
         if (bytes > 0 && covered.add(file.family)) {
           file.family.madeDurable(method);
@@ -92,13 +116,24 @@ final class UnsyncedFiles {
 
   void linked(FileCall call) {
     WrittenFile file = file(call.file());
-    file.links++;
+    file.links.add(1, call.endNs());
+    used(file);
+    // The trace does not show the source of every link. It is most likely the latest temporary
+    // file.
+    if (file.family == null && !linkable.isEmpty()) {
+      linkable.removeLast().add(1, call.endNs());
+    }
+  }
+
+  void linksCounted(long number, int links, long ns) {
+    file(number).links.set(links, ns);
+    used(file(number));
   }
 
   void unlinked(long number, long ns) {
     WrittenFile file = file(number);
-    file.links = Math.max(0, file.links - 1);
-    if (file.links == 0) {
+    file.links.add(-1, ns);
+    if (file.links.none()) {
       emptied(number, ns);
     }
   }
@@ -111,8 +146,11 @@ final class UnsyncedFiles {
     }
   }
 
-  /** Ends the watch. */
-  void end(long ns) {
+  /**
+   * Ends the watch. A temporary file that was first synced after {@code untilNs} may yet be linked.
+   */
+  void end(long ns, long untilNs) {
+    files.forEach(file -> file.links.end(untilNs));
     unsynced.forEach(file -> file.leave(ns));
     unsynced.clear();
   }

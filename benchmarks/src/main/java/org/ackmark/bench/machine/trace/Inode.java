@@ -1,5 +1,6 @@
 package org.ackmark.bench.machine.trace;
 
+import org.ackmark.bench.machine.device.InodeFlags;
 import org.ackmark.results.watch.FileFamily.Blocks;
 
 /**
@@ -23,6 +24,9 @@ final class Inode {
   /** Its file system; null if that is not known. */
   Disk disk;
 
+  /** Whether {@link #disk} was checked from the point of view of a thread that uses it. */
+  boolean located;
+
   /** Whether it stores nothing, like a terminal, a pipe or a file in {@code /proc}. */
   boolean special;
 
@@ -32,7 +36,10 @@ final class Inode {
   /** Whether {@link #writtenBytes} is only a guess from its size. */
   boolean mayBeReserved;
 
-  /** The first argument of its last write, which is its descriptor unless that was a copy. */
+  /** Its attributes as they were last read; null if they never were. */
+  InodeFlags attributes;
+
+  /** A descriptor of its last write, unless that was a copy. */
   int lastDescriptor = -1;
 
   /** The state of the blocks before the last write; null if that is not known. */

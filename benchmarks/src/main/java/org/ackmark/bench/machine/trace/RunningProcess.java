@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ackmark.bench.machine.KernelFiles;
@@ -27,10 +28,14 @@ record RunningProcess(Path proc, int pid, Path jail) {
       Pattern.compile("(\\p{XDigit}+)-(\\p{XDigit}+) .(.).s (\\p{XDigit}+) \\S+ \\d+ +(.*)");
 
   /** Shared memory, which the kernel shows as deleted files. */
-  private static final Pattern MEMORY = Pattern.compile("/(memfd:|dev/zero|SYSV|\\[|anon_).*");
+  private static final Pattern MEMORY = Pattern.compile("/(dev/zero|SYSV|\\[|anon_).*");
 
   /** A path of an open file, which is no longer in its directory if it is deleted. */
-  record Target(Path path, boolean deleted) {}
+  record Target(Path path, boolean deleted) {
+    boolean isMemfd() {
+      return deleted && path.toString().startsWith("/memfd:");
+    }
+  }
 
   /** An open file, with the flags of open(2). */
   record Descriptor(int number, Target target, int flags, long position) {}
@@ -72,9 +77,28 @@ record RunningProcess(Path proc, int pid, Path jail) {
     return proc.resolve(pid + "/task/" + thread);
   }
 
+  Path descriptorLink(int thread, long descriptor) {
+    return proc.resolve(thread + "/fd/" + descriptor);
+  }
+
   /** Returns the path of a descriptor of any thread; empty if it is closed or has none. */
   Optional<Path> opened(int thread, long descriptor) {
-    return link(proc.resolve(thread + "/fd/" + descriptor)).flatMap(this::target).map(Target::path);
+    return link(descriptorLink(thread, descriptor))
+        .flatMap(this::target)
+        .filter(target -> !target.isMemfd())
+        .map(Target::path);
+  }
+
+  /** Returns how many names the file of a descriptor has; empty unless its own name is deleted. */
+  OptionalInt linksIfDeleted(int thread, long descriptor) {
+    Path file = descriptorLink(thread, descriptor);
+    try {
+      return link(file).filter(to -> to.toString().endsWith(DELETED)).isPresent()
+          ? OptionalInt.of((int) Files.getAttribute(file, "unix:nlink"))
+          : OptionalInt.empty();
+    } catch (IOException e) {
+      return OptionalInt.empty(); // it is closed by now
+    }
   }
 
   /** Returns whether a descriptor of any thread has this path and no lease (fcntl(2)). */
@@ -154,6 +178,15 @@ record RunningProcess(Path proc, int pid, Path jail) {
     boolean sameMounts =
         link(proc.resolve(pid + "/ns/mnt")).equals(link(proc.resolve("self/ns/mnt")));
     return sameMounts ? jail : proc.resolve(pid + "/root");
+  }
+
+  /**
+   * Returns what gives a thread's paths their meaning: its mounts and its root. Empty if it has
+   * ended.
+   */
+  Optional<List<Path>> view(int thread) {
+    return link(proc.resolve(thread + "/ns/mnt"))
+        .flatMap(mounts -> link(proc.resolve(thread + "/root")).map(top -> List.of(mounts, top)));
   }
 
   /** Returns its mount table, if possible one that is there after it has ended. */
