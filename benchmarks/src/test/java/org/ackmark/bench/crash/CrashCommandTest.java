@@ -1,15 +1,18 @@
 package org.ackmark.bench.crash;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.crash.CrashAnswer;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashControl;
 import org.ackmark.results.crash.CrashOutcome;
@@ -25,12 +28,16 @@ class CrashCommandTest {
 
   /** Returns the result of power cuts for a variant. */
   private static CrashRow row(Variant variant, long lost) {
+    return row(variant, lost, 800);
+  }
+
+  private static CrashRow row(Variant variant, long lost, long states) {
     Spread records = new Spread(0, 0, lost);
     CrashOutcome outcome =
         new CrashOutcome(
             3,
             900,
-            800,
+            states,
             new Spread(500, 500, 500),
             Math.min(1, lost),
             records,
@@ -50,6 +57,12 @@ class CrashCommandTest {
   }
 
   private static ExitCode code(CrashRow row, boolean controlAsIntended, RunStatus status) {
+    return CrashCommand.code(
+        new CrashAnswer(result(row, controlAsIntended), Set.of(), status == RunStatus.COMPLETE),
+        false);
+  }
+
+  private static CrashResult result(CrashRow row, boolean controlAsIntended) {
     Run run =
         Run.started(
             "crash",
@@ -63,17 +76,37 @@ class CrashCommandTest {
             START);
     CrashControl control =
         new CrashControl("a", CrashClass.POWER, "ext4", "loses", "lost", controlAsIntended);
-    return CrashCommand.code(
-        CrashResult.of(
-            run,
-            "Linux",
-            START,
-            Parameters.none(),
-            List.of(row),
-            List.of(control),
-            List.of(),
-            List.of()),
-        status);
+    return CrashResult.of(
+        run,
+        "Linux",
+        START,
+        Parameters.none(),
+        List.of(row),
+        List.of(control),
+        List.of(),
+        List.of());
+  }
+
+  @Test
+  void shouldAcceptTooFewStatesOnlyIfTheUserAskedForThem() {
+    CrashRow few = row(Variant.GROUP, 0, 10);
+    CrashAnswer answer = new CrashAnswer(result(few, true), Set.of(), true);
+    assertFalse(answer.verdict().passed());
+    assertEquals(ExitCode.INCONCLUSIVE, CrashCommand.code(answer, false));
+    assertEquals(ExitCode.OK, CrashCommand.code(answer, true));
+    CrashAnswer blind = new CrashAnswer(result(few.notJudged("blind"), true), Set.of(), true);
+    assertEquals(ExitCode.INCONCLUSIVE, CrashCommand.code(blind, true));
+  }
+
+  @Test
+  void shouldNotPassAGuaranteeForPowerLossOnKillsAloneUnlessOnlyThoseWereAskedFor() {
+    CrashRow kept = row(Variant.GROUP, 0);
+    CrashResult killed =
+        result(CrashRow.of(kept.log(), CrashClass.KILL, "ext4", kept.outcome()), true);
+    assertFalse(new CrashAnswer(killed, Set.of(), true).verdict().passed());
+    assertEquals(
+        "group kept its guarantee in all 800 crash states (kill)",
+        new CrashAnswer(killed, Set.of(CrashClass.KILL), true).verdict().sentence());
   }
 
   @Test

@@ -179,7 +179,8 @@ public final class CrashSamples {
         result.controls(),
         result.failures(),
         List.of(costs),
-        result.warnings());
+        result.warnings(),
+        result.answer());
   }
 
   /** A result with those rows, and controls for ext4 as they should be. */

@@ -60,10 +60,10 @@ class LossTableTest {
         acknowledged writes lost in a crash · 106,830 crash states
                                     kill      power   power
           variant   may lose        ext4       ext4     xfs
-          ── survives power loss ──────────────────────────
+          ── must survive power loss ──────────────────────
           sync      nothing         none       none  n/a[1]
         x group     nothing         none     BROKEN       -
-          ── survives process crash ───────────────────────
+          ── must survive process crash ───────────────────
           async     20 ms, 4 MiB    none    18.0 ms       -
           buffered  anything        none  unbounded       -
           ─────────────────────────────────────────────────
@@ -135,7 +135,7 @@ class LossTableTest {
         """
                                                  power
           variant  may lose  commits/s     p99    ext4
-          ── survives power loss ─────────────────────
+          ── must survive power loss ─────────────────
           sync     nothing       2,710  720 µs    none
           ────────────────────────────────────────────
           runs     each                             24

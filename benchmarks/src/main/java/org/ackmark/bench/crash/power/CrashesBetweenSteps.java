@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -11,6 +12,7 @@ import java.util.stream.IntStream;
 import org.ackmark.bench.crash.driver.RehearsedDriver;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.verdict.Gap;
 
 /**
@@ -18,7 +20,7 @@ import org.ackmark.results.verdict.Gap;
  *
  * @param maxCommits the most journal commits in the run of a command
  */
-record CrashesBetweenSteps(DriverRuns runs, PowerTally tally, long maxCommits) {
+record CrashesBetweenSteps(DriverRuns runs, PowerTally tally, long maxCommits, long seed) {
   /** This many states take about two minutes, and their recording some 200 MiB. */
   static final long MAX_COMMITS = 5_000;
 
@@ -26,6 +28,7 @@ record CrashesBetweenSteps(DriverRuns runs, PowerTally tally, long maxCommits) {
   private static final int ATTEMPTS = 3;
 
   private static final int MAX_OLDER_OF_COMMAND = 8;
+  private static final int MAX_WITHIN_SYNCS = 60;
 
   /**
    * Blocks until all states are checked, or one has failed, or the time is over.
@@ -46,6 +49,9 @@ record CrashesBetweenSteps(DriverRuns runs, PowerTally tally, long maxCommits) {
                     _ -> new Writeback.Journal(driver.sample(), driver.ends() ? maxCommits : 0)),
             overdue);
     Optional<Gap> gap = first.isPresent() ? first : writeBack(journal.get().maxOlder(), overdue);
+    if (driver.ends() && !tally.isSettled()) {
+      withinSyncs(overdue);
+    }
     long required = journal.get().required();
     return driver
         .unfinished()
@@ -56,6 +62,24 @@ record CrashesBetweenSteps(DriverRuns runs, PowerTally tally, long maxCommits) {
                 "the command makes %s file calls, and was crashed after only some"
                     .formatted(Quantities.number(required)),
                 "use --states %s, or let it do less".formatted(required)));
+  }
+
+  /** A command makes each sync only once, so that a small sample may never interrupt it. */
+  private void withinSyncs(BooleanSupplier overdue) throws IOException, InterruptedException {
+    DriverRun run = runs.beside(BackgroundSyncer.Habit.ABSENT);
+    if (run.reachedTheDevice()) {
+      Set<CrashState.Shape> partial =
+          Set.of(
+              CrashState.Shape.ONE_DROPPED,
+              CrashState.Shape.TORN_BLOCKS,
+              CrashState.Shape.TORN_SECTORS);
+      tally.beginRun();
+      tally.check(
+          run,
+          StateSelection.ofShapes(run.trace(), MAX_WITHIN_SYNCS, seed, partial),
+          () -> tally.isBroken(CrashClass.POWER) || overdue.getAsBoolean());
+      tally.endRun();
+    }
   }
 
   private Optional<Gap> writeBack(int maxOlder, BooleanSupplier overdue)

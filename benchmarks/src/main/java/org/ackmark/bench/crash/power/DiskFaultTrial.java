@@ -138,7 +138,13 @@ final class DiskFaultTrial {
   private DiskFault choose(CrashTally tally) {
     plannedTurn =
         hasPlanned() && (!plannedTurn || tally.isTelling() || uncountedInARow >= MAX_UNCOUNTED);
-    return plannedTurn ? planned.remove() : moments.any(fault, random);
+    if (plannedTurn) {
+      return planned.remove();
+    }
+    // A program that needs only a block or two is missed by most amounts of free space.
+    return fault == CrashClass.FULL && uncountedInARow % 2 == 1
+        ? FullDisk.atStart(0)
+        : moments.any(fault, random);
   }
 
   /** Returns the states of another run; none if it is no evidence. */

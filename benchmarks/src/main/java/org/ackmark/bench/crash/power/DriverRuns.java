@@ -120,7 +120,11 @@ record DriverRuns(
 
   @Override
   public DriverRun next() throws IOException, InterruptedException {
-    BackgroundSyncer.Habit habit = BackgroundSyncer.Habit.inRun(recorded.getAndIncrement());
+    return beside(BackgroundSyncer.Habit.inRun(recorded.getAndIncrement()));
+  }
+
+  /** Records a run at full speed. */
+  DriverRun beside(BackgroundSyncer.Habit habit) throws IOException, InterruptedException {
     return record((directory, recording, history, traced) -> {
       try (BackgroundSyncer neighbour = new BackgroundSyncer(habit, directory, prepared.type())) {
         Runnable cutPower =

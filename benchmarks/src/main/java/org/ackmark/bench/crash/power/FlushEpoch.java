@@ -76,6 +76,8 @@ final class FlushEpoch {
       if (i > 0) {
         states.add(new CrashState(Shape.KEPT, from, pending.get(i), List.of()));
         states.add(state(Shape.PREFIX, pending.subList(i, pending.size())));
+      }
+      if (pending.size() > 1) {
         states.add(state(Shape.ONE_DROPPED, List.of(pending.get(i))));
       }
     }

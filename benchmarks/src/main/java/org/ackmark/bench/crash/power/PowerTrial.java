@@ -3,6 +3,7 @@ package org.ackmark.bench.crash.power;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToIntFunction;
@@ -109,7 +110,8 @@ final class PowerTrial {
     Optional<DriverRuns> program = runs.steppable();
     if (program.isPresent() && !tally.isSettled()) {
       notes.progress(where(runs) + "between system calls");
-      gap = new CrashesBetweenSteps(program.get(), tally, maxCommits).run(overdue);
+      gap =
+          new CrashesBetweenSteps(program.get(), tally, maxCommits, random.nextLong()).run(overdue);
     }
   }
 
@@ -162,7 +164,8 @@ final class PowerTrial {
         if (!enoughOfKernel.getAsBoolean()) {
           tally.check(
               run,
-              StateSelection.ofKernel(trace, KERNEL_OF_A_RUN, random.nextLong()),
+              StateSelection.ofShapes(
+                  trace, KERNEL_OF_A_RUN, random.nextLong(), Set.of(CrashState.Shape.KEPT)),
               enoughOfKernel);
         }
         failures.warnOf(run, harness.lanes().first());

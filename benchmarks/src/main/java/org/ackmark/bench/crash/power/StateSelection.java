@@ -34,15 +34,14 @@ final class StateSelection {
     return spreadOver(trace, count, epoch -> epoch.states(seed));
   }
 
-  /** Like {@link #of}, but returns only kernel crashes, which are a small part of all states. */
-  static List<Chosen> ofKernel(BlockTrace trace, int count, long seed) {
+  /** Like {@link #of}, but returns only states of these shapes. */
+  static List<Chosen> ofShapes(
+      BlockTrace trace, int count, long seed, Set<CrashState.Shape> shapes) {
     return spreadOver(
         trace,
         count,
         epoch ->
-            epoch.states(seed).stream()
-                .filter(state -> state.crashClass() == CrashClass.KERNEL)
-                .toList());
+            epoch.states(seed).stream().filter(state -> shapes.contains(state.shape())).toList());
   }
 
   private static List<Chosen> spreadOver(

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,8 @@ import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.CrashVerdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,6 +87,46 @@ class CommandsIT {
     StateVerdict damaged = driver.judge(folder, history, endNs);
     assertEquals(ContentFault.REFUSED, damaged.found().fault());
     assertNull(damaged.oldestLost());
+  }
+
+  private CrashNotes killed(Driver driver) throws Exception {
+    assumeTrue(
+        RehearsedDriver.obstacle().isEmpty(), () -> "SKIPPED: " + RehearsedDriver.obstacle());
+    CrashNotes notes = new CrashNotes(_ -> {}, _ -> {});
+    new DriverKills(folder.resolve("killed"), "any", 1, StateBudget.ofStates(1))
+        .run(List.of(driver), notes);
+    return notes;
+  }
+
+  @Test
+  void shouldKillACommandBetweenTwoCallsThatAreMicrosecondsApart() throws Exception {
+    assertTrue(
+        killed(commands("echo old >f", ": >lock; echo new >f", "test -s f", MINUTE_NS))
+            .rows()
+            .getFirst()
+            .broken());
+    assertEquals(
+        CrashVerdict.KEPT,
+        killed(commands("echo old >f", "echo new >t; mv t f", "test -s f", MINUTE_NS))
+            .rows()
+            .getFirst()
+            .verdict());
+  }
+
+  @Test
+  void shouldNotPassACommandThatWritesOnlyOutsideTheTestDirectory() throws Exception {
+    CrashRow row = killed(commands("", "echo new >../f", "true", MINUTE_NS)).rows().getFirst();
+    assertEquals(CrashVerdict.NOT_JUDGED, row.verdict());
+    assertTrue(row.reason().contains("changed no file"), row.reason());
+  }
+
+  @Test
+  void shouldNotPassAnUnfinishedCommandUnlessTheUserChoseTheCut() {
+    Driver chosen = commands("", "sleep 86400", "true", MINUTE_NS);
+    Driver byDefault = chosen.with(new Commands("", "true", Commands.CUT_AFTER_NS, false));
+    assertTrue(new RehearsedDriver(byDefault, false).unfinished().isPresent());
+    assertTrue(new RehearsedDriver(byDefault, true).unfinished().isEmpty());
+    assertTrue(new RehearsedDriver(chosen, false).unfinished().isEmpty());
   }
 
   @Test

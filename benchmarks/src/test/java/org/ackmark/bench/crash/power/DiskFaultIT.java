@@ -10,8 +10,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.ackmark.bench.crash.driver.Commands;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.DriverGuarantee;
+import org.ackmark.bench.crash.driver.RehearsedDriver;
 import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.CrashTally;
@@ -103,6 +105,34 @@ class DiskFaultIT {
     assertEquals(CrashVerdict.KEPT, row.verdict(), () -> notes.failures() + " seed=" + SEED);
   }
 
+  /** Returns the verdict once a command has met the faults that are planned for its steps. */
+  private CrashVerdict fullAtSteps(String run, String check) throws Exception {
+    Driver driver =
+        Driver.of(run, "", DriverGuarantee.POWER, Driver.UNLESS_HUNG)
+            .with(new Commands("echo old >f", check, 60_000_000_000L, true));
+    DriverRuns runs = DriverRuns.of(driver, harness);
+    DiskFaultTrial trial =
+        new DiskFaultTrial(
+            harness, runs, CrashClass.FULL, runs.moments(STALL_NS), new SplittableRandom(SEED));
+    CrashTally tally = new CrashTally();
+    trial.planSteps();
+    trial.run(tally, () -> !trial.hasPlanned(), (_, _) -> {});
+    return trial.row(tally).verdict();
+  }
+
+  @Test
+  void shouldTakeTheSpaceThatASaveInPlaceHasFreed() throws Exception {
+    assertEquals(CrashVerdict.BROKEN, fullAtSteps("echo new >f", "test -s f"));
+    assertEquals(CrashVerdict.KEPT, fullAtSteps("echo new >t && mv t f", "test -s f"));
+  }
+
+  @Test
+  void shouldFindAProgramThatIgnoresOnlyAShortWrite() throws Exception {
+    String run = "dd if=/dev/zero of=t bs=3000000 count=1 || test -s t && mv t f";
+    assertEquals(
+        CrashVerdict.BROKEN, fullAtSteps(run, "grep -q old f || test $(wc -c <f) = 3000000"));
+  }
+
   @Test
   void shouldNotBlameALogThatFailsAtTheError() throws Exception {
     TestedLog group = KillLab.small(TestedLog.of(WalOptions.of(Variant.GROUP)));
@@ -136,7 +166,7 @@ class DiskFaultIT {
             .withOperations(CAREFUL.operations());
     DriverRuns hanging =
         new DriverRuns(
-            late,
+            new RehearsedDriver(late, false),
             runs.recorder(),
             runs.tracer(),
             runs.prepared(),

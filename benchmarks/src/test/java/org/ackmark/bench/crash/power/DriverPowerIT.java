@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.ackmark.bench.crash.driver.Commands;
 import org.ackmark.bench.crash.driver.Driver;
@@ -22,8 +23,10 @@ import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.machine.device.FileSystemLike;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.device.LabRequirements;
+import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.CrashVerdict;
 import org.ackmark.results.crash.Diagnosis;
 import org.ackmark.results.crash.FailingState;
 import org.junit.jupiter.api.AfterAll;
@@ -199,7 +202,8 @@ class DriverPowerIT {
   void shouldFindNoLossInADriverThatSyncsBeforeItAcknowledges(Language language) throws Exception {
     CrashNotes notes = crash(language, Mistake.NONE);
     assertEquals(List.of(), notes.failures(), () -> "seed=" + SEED);
-    assertFalse(notes.rows().getLast().broken(), () -> notes.rows() + " seed=" + SEED);
+    assertEquals(
+        CrashVerdict.KEPT, notes.rows().getLast().verdict(), () -> notes.rows() + " seed=" + SEED);
   }
 
   @ParameterizedTest
@@ -233,7 +237,7 @@ class DriverPowerIT {
                 DriverGuarantee.POWER,
                 Driver.UNLESS_HUNG)
             .withOperations(100);
-    DriverRun run = (DriverRun) DriverRuns.of(driver, harness).next();
+    DriverRun run = DriverRuns.of(driver, harness).next();
     assumeTrue(run.calls().missing().isEmpty(), "SKIPPED: " + run.calls().missing());
 
     assertEquals(syncs, run.warning(harness.lanes().first()).isEmpty());
@@ -262,38 +266,84 @@ class DriverPowerIT {
     Driver driver =
         command(ends ? "true" : "sleep 60")
             .with(new Commands("", "true", ends ? 60_000_000_000L : 50_000_000, true));
-    DriverRun run = (DriverRun) DriverRuns.of(driver, harness).next();
+    DriverRun run = DriverRuns.of(driver, harness).next();
     assumeTrue(run.calls().missing().isEmpty(), "SKIPPED: " + run.calls().missing());
     assertEquals(ends, run.warning(harness.lanes().first()).isEmpty());
   }
 
   @Test
   void shouldNotPassSilentlyWithoutATrace() throws Exception {
-    DriverRun run = (DriverRun) DriverRuns.of(command("true"), harness).next();
+    DriverRun run = DriverRuns.of(command("true"), harness).next();
     DriverRun untraced =
         new DriverRun.Printed(run.driver(), run.held(), run.history().lines(), 0, null, null)
             .on(run.testedFs(), run.trace());
-    assertTrue(
-        untraced.warning(harness.lanes().first()).orElseThrow().contains("may go undetected"));
+    assertTrue(untraced.warning(harness.lanes().first()).orElseThrow().contains("were not tested"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"f", "spare"})
-  void shouldFindAFileThatIsEmptyOnlyForMicroseconds(String rewritten) throws Exception {
+  void shouldStillReplayASavedTruncation(String rewritten) throws Exception {
     Driver driver =
-        command("echo new >" + rewritten + "; sync " + rewritten)
+        command("echo new >" + rewritten)
             .with(new Commands("echo old >f; echo old >spare", "test -s f", 60_000_000_000L, true));
-    DriverRun run = (DriverRun) DriverRuns.of(driver, harness).next();
+    DriverRun run = DriverRuns.of(driver, harness).next();
     assumeTrue(run.calls().missing().isEmpty(), "SKIPPED: " + run.calls().missing());
-    CrashState state = run.unrecorded().getFirst();
-    RecoveryLane lane = harness.lanes().first();
-
-    var verdict = lane.judge(run, state, new TracePlayer(run.trace()).image(state)).orElseThrow();
-
+    FileCall call =
+        run.calls().list().stream()
+            .filter(c -> c.kind() == FileCall.Kind.TRUNCATE)
+            .findFirst()
+            .orElseThrow();
+    int cut = run.trace().firstAfter(call.startNs());
+    CrashState state =
+        new CrashState(CrashState.Shape.TRUNCATED, run.trace().durable(cut), cut, List.of());
+    var verdict =
+        harness
+            .lanes()
+            .first()
+            .judge(run, state, new TracePlayer(run.trace()).image(state))
+            .orElseThrow();
     assertEquals(rewritten.equals("f"), verdict.breaks(run.log(), CrashClass.POWER));
-    if (rewritten.equals("f")) {
-      assertEquals("f", run.diagnose(state, verdict, lane).proved().getFirst().file());
-    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"echo new >f", ": >lock; echo new >f; rm lock", "echo new >g; echo new >f"})
+  void shouldFindAFileThatIsEmptyOnlyForMicroseconds(String run) throws Exception {
+    Commands commands =
+        new Commands("echo old >f; echo old >g", "test -s f", 60_000_000_000L, true);
+    assertCaught(crash(command(run).with(commands)), "`f` was truncated by `open");
+  }
+
+  private static PowerTally newTally() {
+    return new PowerTally(harness, new SmallestFailures(folder, 0), new SplittableRandom(SEED));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldFindAMarkerThatIsWrittenBackBeforeItsData(boolean ordered) throws Exception {
+    String run =
+        "date >a; date >b; %s date >done; sync a b done".formatted(ordered ? "sync b;" : "");
+    Driver driver =
+        command(run).with(new Commands("", "test ! -s done -o -s b", 60_000_000_000L, true));
+    PowerTally tally = newTally();
+    assertEquals(
+        Optional.empty(),
+        new CrashesBetweenSteps(DriverRuns.of(driver, harness), tally, 100, SEED).run(() -> false));
+    assertEquals(!ordered, tally.isBroken(CrashClass.KERNEL));
+  }
+
+  @Test
+  void shouldNotPassACommandWhoseStepsWereNotAllTried() throws Exception {
+    DriverRuns runs = DriverRuns.of(command("mkdir a b c"), harness);
+    assertTrue(
+        new CrashesBetweenSteps(runs, newTally(), 1, SEED)
+            .run(() -> false)
+            .orElseThrow()
+            .remedy()
+            .contains("--states 2"));
+    assertEquals(
+        Optional.of(StateBudget.OUT_OF_TIME),
+        new CrashesBetweenSteps(runs, newTally(), 2, SEED).run(() -> true));
   }
 
   private static Driver command(String run) {
