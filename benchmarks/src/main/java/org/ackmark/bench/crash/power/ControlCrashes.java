@@ -32,6 +32,9 @@ record ControlCrashes(PowerHarness harness, SplittableRandom random) {
    */
   private static final Load LOAD = new Load(300, 1, 8, 0, 100_000);
 
+  /** A load for a control that one state decides. It still fills more than one segment. */
+  private static final Load SHORT_LOAD = new Load(100, 1, 8, 0, 100_000);
+
   private static final int VALUE_BYTES = 200;
 
   /**
@@ -58,16 +61,16 @@ record ControlCrashes(PowerHarness harness, SplittableRandom random) {
   private void runControls(CrashNotes notes) throws IOException, InterruptedException {
     TestedFileSystem testedFs = harness.testedFs();
     notes.progress("controls on " + testedFs.type().text());
-    RecordedRun group = record(Variant.GROUP, testedFs);
+    RecordedRun group = record(Variant.GROUP, testedFs, LOAD);
     notes.add(control("group, lying flush", CrashClass.POWER, true, lying(group)));
     notes.add(control("group, cache kept", CrashClass.KERNEL, false, group));
     if (testedFs.type() == FileSystemType.EXT4) {
-      RecordedRun unordered = record(Variant.GROUP, testedFs.mounted("barrier=0"));
+      RecordedRun unordered = record(Variant.GROUP, testedFs.mounted("barrier=0"), SHORT_LOAD);
       notes.add(control("group, barrier=0", CrashClass.POWER, true, unordered));
     }
     if (testedFs.type()
         != FileSystemType.BTRFS) { // btrfs is copy-on-write: data needs a metadata update
-      RecordedRun direct = record(Variant.DIRECT_UNSYNCED, testedFs);
+      RecordedRun direct = record(Variant.DIRECT_UNSYNCED, testedFs, LOAD);
       notes.add(control("direct writes, cache kept", CrashClass.KERNEL, false, direct));
       notes.add(control("direct writes, cache lost", CrashClass.POWER, true, direct));
       RecordedRun synced = stopped(Variant.GROUP);
@@ -77,11 +80,11 @@ record ControlCrashes(PowerHarness harness, SplittableRandom random) {
     }
   }
 
-  private RecordedRun record(Variant variant, TestedFileSystem on)
+  private RecordedRun record(Variant variant, TestedFileSystem on, Load load)
       throws IOException, InterruptedException {
     TestedLog subject = KillLab.small(TestedLog.of(WalOptions.of(variant)));
     RecordScript script = new RecordScript(random.nextLong(), VALUE_BYTES);
-    return harness.recorder().record(subject, on, script, 0, LOAD);
+    return harness.recorder().record(subject, on, script, 0, load);
   }
 
   /** Returns the same run on a device that ignores flushes from the middle on. */
@@ -113,7 +116,7 @@ record ControlCrashes(PowerHarness harness, SplittableRandom random) {
                     subject,
                     volume.folder().resolve(TestedFileSystem.DIRECTORY),
                     acks,
-                    LOAD,
+                    SHORT_LOAD,
                     volume::shutDown);
       }
       BlockTrace trace = new BlockTrace(device.contents(), List.of(new DeviceEvent.Cut(stoppedNs)));
