@@ -1,8 +1,5 @@
 package org.ackmark.results;
 
-import java.util.List;
-import java.util.Optional;
-
 /**
  * The result of one environment check by {@code ackmark doctor}, such as whether the directory is
  * on a real disk.
@@ -14,8 +11,6 @@ import java.util.Optional;
  * @param fix what to do about it; absent if there is nothing to do
  */
 public record Finding(String id, Severity severity, String title, String evidence, String fix) {
-
-  private static final String SYNCS_REACH_THE_DEVICE = "D14";
 
   public enum Severity {
     /** No problem was found. */
@@ -31,16 +26,5 @@ public record Finding(String id, Severity severity, String title, String evidenc
     Checks.present("severity", severity);
     Checks.text("title", title);
     Checks.text("evidence", evidence);
-  }
-
-  /**
-   * Returns the warning that syncs do not reach the device, if it is among these findings. Then
-   * every log loses acknowledged writes when the power fails.
-   */
-  public static Optional<Finding> ofIgnoredSyncs(List<Finding> findings) {
-    return findings.stream()
-        .filter(finding -> finding.id.equals(SYNCS_REACH_THE_DEVICE))
-        .filter(finding -> finding.severity == Severity.WARNING)
-        .findFirst();
   }
 }

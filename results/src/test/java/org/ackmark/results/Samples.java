@@ -115,4 +115,9 @@ public final class Samples {
         List.of(new NetworkInterface("eth0", true, "ena", null, 25_000, 9001, null)),
         Parameters.of(Map.of("dirtyRatioPercent", 20)));
   }
+
+  /** Returns the doctor's finding on a disk that receives its syncs. */
+  public static Finding durableSyncs() {
+    return new Finding("D14", Finding.Severity.OK, "syncs reach the device", "40 of 40", null);
+  }
 }

@@ -14,8 +14,8 @@ import org.ackmark.results.Metric;
 import org.ackmark.results.history.Annotation;
 import org.ackmark.results.history.History;
 import org.ackmark.results.history.HistoryTable;
-import org.ackmark.results.history.Series;
 import org.ackmark.results.json.JsonText;
+import org.ackmark.results.verdict.Verdict;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -125,13 +125,10 @@ final class HistoryCommand extends ResultCommand {
   }
 
   private ExitCode exitCode(History history) {
-    if (history.series().stream().anyMatch(Series::enough)) {
-      return ExitCode.OK;
+    Verdict verdict = history.judged();
+    if (!verdict.passed()) {
+      terminal.error(verdict.sentence());
     }
-    int longest = history.series().stream().mapToInt(s -> s.validSessions().size()).max().orElse(0);
-    terminal.error(
-        "detecting a change requires a series of %s comparable runs; the longest has %s"
-            .formatted(Series.MIN_RUNS, longest));
-    return ExitCode.INCONCLUSIVE;
+    return ExitCode.of(verdict, ExitCode.NOT_MET);
   }
 }

@@ -1,11 +1,13 @@
 package org.ackmark.bench.floor;
 
 import java.util.List;
-import java.util.Locale;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Quartiles;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.verdict.Evidence;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.Verdict;
 
 /**
  * The result of comparing the write throughput measured by Ackmark's disk probe and by fio.
@@ -19,10 +21,33 @@ record FioReport(String unavailable, List<FioComparison> comparisons) {
     comparisons = List.copyOf(comparisons);
   }
 
-  /** Returns whether all differences are within {@link #AGREEMENT_PERCENT}; false without any. */
-  boolean agrees() {
-    return !comparisons.isEmpty()
-        && comparisons.stream().allMatch(c -> c.agrees(AGREEMENT_PERCENT));
+  private enum Needed implements Evidence {
+    COMPARISON,
+    AGREEMENT
+  }
+
+  /** Returns whether the probe and fio agree within {@link #AGREEMENT_PERCENT}. */
+  Verdict judged() {
+    String limit = Math.round(AGREEMENT_PERCENT) + " %";
+    if (comparisons.stream().anyMatch(c -> c.differs(AGREEMENT_PERCENT))) {
+      return new Verdict.Failed("the probe and fio differ by more than " + limit);
+    }
+    return Verdict.passIf(
+        Needed.class,
+        needed ->
+            switch (needed) {
+              case COMPARISON ->
+                  Gap.unless(
+                      !comparisons.isEmpty(),
+                      "nothing was compared",
+                      "choose a method that fio supports");
+              case AGREEMENT ->
+                  Gap.unless(
+                      comparisons.stream().allMatch(c -> c.agrees(AGREEMENT_PERCENT)),
+                      "the disk's speed changed by more than " + limit,
+                      "retry when it is idle");
+            },
+        "the probe and fio agree within " + limit);
   }
 
   String text() {
@@ -37,7 +62,8 @@ record FioReport(String unavailable, List<FioComparison> comparisons) {
             .number("difference", c -> Quantities.change(c.differencePercent().median()))
             .text("quartiles", c -> quartiles(c.differencePercent()))
             .render(TableStyle.plain())
-        + String.format(Locale.ROOT, outcome(), AGREEMENT_PERCENT);
+        + outcome()
+        + System.lineSeparator();
   }
 
   private static String quartiles(Quartiles percent) {
@@ -45,12 +71,11 @@ record FioReport(String unavailable, List<FioComparison> comparisons) {
   }
 
   private String outcome() {
-    if (agrees()) {
-      return "verified: the probe and fio agree within %.0f %%%n";
-    }
-    return comparisons.stream().anyMatch(c -> c.differs(AGREEMENT_PERCENT))
-        ? "NOT verified: the probe and fio differ by more than %.0f %%%n"
-        : "inconclusive: the disk's speed changed by more than %.0f %%; retry when it is idle%n";
+    return switch (judged()) {
+      case Verdict.Passed passed -> "verified: " + passed.sentence();
+      case Verdict.Failed failed -> "NOT verified: " + failed.sentence();
+      case Verdict.NotJudged open -> "inconclusive: " + open.sentence();
+    };
   }
 
   /**

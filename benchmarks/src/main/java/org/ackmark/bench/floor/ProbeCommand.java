@@ -10,6 +10,7 @@ import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.SyncPath;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.machine.probe.Probe;
 import org.ackmark.bench.machine.probe.ProbePlan;
@@ -121,7 +122,7 @@ public final class ProbeCommand extends ResultCommand {
 
   private ExitCode verify(FioReport report) {
     print(json ? JsonText.pretty(report, Redactor.standard()) : report.text());
-    return report.agrees() ? ExitCode.OK : ExitCode.INCONCLUSIVE;
+    return ExitCode.of(report.judged(), ExitCode.INCONCLUSIVE);
   }
 
   private void probe(Path folder, ProbePlan plan) throws IOException, InterruptedException {
@@ -133,7 +134,7 @@ public final class ProbeCommand extends ResultCommand {
       List<ProbePoint> all = Stream.concat(result.points().stream(), network.stream()).toList();
       print(JsonText.pretty(all, Redactor.standard()));
     } else {
-      print(ProbeText.render(measured, result, terminal.style()));
+      print(ProbeText.render(measured, SyncPath.of(folder), result, terminal.style()));
       if (!network.isEmpty()) {
         print(NicText.render("loopback", network, terminal.style()));
       }

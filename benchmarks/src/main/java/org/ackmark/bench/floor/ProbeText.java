@@ -6,6 +6,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.SyncPath;
 import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.bench.machine.probe.ProbePlan;
 import org.ackmark.bench.machine.probe.ProbeResult;
@@ -32,7 +33,8 @@ final class ProbeText {
     this.text = new Paragraphs(style);
   }
 
-  static String render(MeasuredDirectory directory, ProbeResult result, TableStyle style) {
+  static String render(
+      MeasuredDirectory directory, SyncPath path, ProbeResult result, TableStyle style) {
     ProbeText screen = new ProbeText(result, style);
     screen.text.paragraph(directory.path().toString());
     screen.text.paragraph(directory.describe());
@@ -42,7 +44,7 @@ final class ProbeText {
     screen.sizes();
     screen.depths(usualBytes);
     screen.text.line("");
-    ProbeVerdict.sentences(directory, result)
+    ProbeVerdict.sentences(directory, path, result)
         .forEach(sentence -> screen.text.paragraph("verdict: " + sentence));
     return screen.text.shown();
   }

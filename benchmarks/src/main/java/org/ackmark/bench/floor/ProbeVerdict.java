@@ -7,11 +7,15 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.SyncPath;
 import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.bench.machine.probe.ProbePlan;
 import org.ackmark.bench.machine.probe.ProbeResult;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.verdict.Evidence;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.Verdict;
 
 /**
  * Summarises a disk probe in sentences: whether syncs reach the device, which I/O method is
@@ -24,15 +28,26 @@ final class ProbeVerdict {
   /** If rounds differ by more than this, the machine is not quiet enough. */
   private static final double STEADY_PERCENT = 10;
 
+  private enum Needed implements Evidence {
+    EVERY_LAYER,
+    FLUSH_COUNTER
+  }
+
   private ProbeVerdict() {}
 
-  static List<String> sentences(MeasuredDirectory directory, ProbeResult result) {
+  static List<String> sentences(MeasuredDirectory directory, SyncPath path, ProbeResult result) {
     Optional<ProbePoint> sync = reference(result);
     if (sync.isEmpty()) {
       return List.of("no durable write was measured");
     }
     int sizeBytes = sync.get().sizeBytes();
-    return Stream.of(proof(sync.get(), directory), fastest(result, sizeBytes), steadiness(result))
+    String proof =
+        switch (proof(sync.get(), directory, path)) {
+          case Verdict.Passed passed -> passed.sentence();
+          case Verdict.Failed failed -> "NOT TO BE TRUSTED: " + failed.sentence();
+          case Verdict.NotJudged open -> "no proof that syncs reach the device: " + open.sentence();
+        };
+    return Stream.of(proof, fastest(result, sizeBytes), steadiness(result))
         .filter(sentence -> !sentence.isEmpty())
         .toList();
   }
@@ -47,22 +62,31 @@ final class ProbeVerdict {
                 .thenComparing(p -> p.sizeBytes() != ProbePlan.USUAL_SIZE_BYTES));
   }
 
-  private static String proof(ProbePoint sync, MeasuredDirectory directory) {
-    Double flushes = sync.deviceFlushesPerSync();
+  private static Verdict proof(ProbePoint sync, MeasuredDirectory directory, SyncPath path) {
+    if (path.dropped().isPresent()) {
+      return new Verdict.Failed(path.dropped().get().text());
+    }
     if (directory.isImplausiblyFast(1e9 / sync.opsPerSecond())) {
       String time = Quantities.time(1e9 / sync.opsPerSecond());
-      return "NOT TO BE TRUSTED: " + time + " per sync is faster than any device";
+      return new Verdict.Failed(time + " per sync is faster than any device");
     }
-    if (flushes == null) {
-      return "flush counter unavailable: no proof that syncs reach the device";
-    }
+    boolean counted = sync.deviceFlushesPerSync() != null;
+    double flushes = counted ? sync.deviceFlushesPerSync() : 0;
     String each = Quantities.ratio(flushes) + " device flushes per " + sync.method();
-    if (flushes >= MIN_FLUSHES_PER_SYNC) {
-      return "syncs reach the device: " + each;
+    if (counted && flushes < MIN_FLUSHES_PER_SYNC && !directory.isWriteThrough()) {
+      return new Verdict.Failed(each + "; some syncs did not reach the device");
     }
-    return directory.isWriteThrough()
-        ? each + "; the device reports that it has no volatile cache"
-        : "NOT TO BE TRUSTED: " + each + "; some syncs did not reach the device";
+    return Verdict.passIf(
+        Needed.class,
+        needed ->
+            switch (needed) {
+              case EVERY_LAYER -> path.lost();
+              case FLUSH_COUNTER ->
+                  Gap.unless(counted, "the flush counter is unavailable", "run ackmark doctor");
+            },
+        flushes >= MIN_FLUSHES_PER_SYNC
+            ? "syncs reach the device: " + each
+            : each + "; the device reports that it has no volatile cache");
   }
 
   private static String fastest(ProbeResult result, int sizeBytes) {

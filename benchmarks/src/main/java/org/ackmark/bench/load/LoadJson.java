@@ -30,7 +30,7 @@ final class LoadJson {
     }
     outcome.slo().ifPresent(slo -> tree.put("slo", slo.toString()));
     outcome.objective().ifPresent(objective -> tree.put("outcome", objective.outcome()));
-    outcome.foundPerSecond().ifPresent(rate -> tree.put("highestPerSecond", rate));
+    outcome.highestPerSecond().ifPresent(rate -> tree.put("highestPerSecond", rate));
     return tree;
   }
 

@@ -257,7 +257,8 @@ public record LoadPlan(
 
   /** Returns how long to measure a rate: longer than asked if the objective needs more values. */
   long windowNs(long ratePerSecond) {
-    long values = slo.map(Slo::minCount).orElse(0L);
+    long fewest = 2 * VariantOutcome.MIN_COMMITS; // so few random arrivals vary widely
+    long values = slo.map(bounds -> Math.max(fewest, bounds.minCount())).orElse(0L);
     long neededNs = (long) (1.1e9 * values / ratePerSecond);
     return Math.clamp(neededNs, windowNs, MAX_WINDOWS * windowNs);
   }

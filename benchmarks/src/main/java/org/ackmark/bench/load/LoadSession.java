@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.objective.Slo;
@@ -17,6 +18,8 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.SyncDoubts;
 
 /**
  * Runs an open-loop load test: measures each log in sequence at several target rates. Not
@@ -74,11 +77,13 @@ public final class LoadSession implements Experiment {
     int rates = searches ? 0 : plan.subjects().size() * plan.ratesPerVariant();
     ProgressLine progress = new ProgressLine(recording.console(), rates, plan.timeNs());
     observer = new RateObserver(plan, probe, recording, progress);
+    Optional<Gap> dropped = SyncDoubts.of(recording.results().findings()).dropped();
     try (RateObserver _ = observer) {
       for (LogSpec subject : plan.subjects()) {
         OptionalLong capacity = observer.capacity(subject);
         if (capacity.isPresent()) {
-          tryRates(subject, capacity.getAsLong());
+
+          tryRates(subject, capacity.getAsLong(), dropped.filter(_ -> subject.syncs()));
         }
       }
     } finally {
@@ -88,7 +93,8 @@ public final class LoadSession implements Experiment {
     return ExperimentEnd.of(outcome.observations()).with(outcome.objectives());
   }
 
-  private void tryRates(LogSpec subject, long capacity) throws IOException, InterruptedException {
+  private void tryRates(LogSpec subject, long capacity, Optional<Gap> droppedSyncs)
+      throws IOException, InterruptedException {
     Rates rates = plan.rates(capacity);
     Slo slo = plan.slo().orElse(null);
     List<RateTrial> trials = new ArrayList<>();
@@ -101,7 +107,8 @@ public final class LoadSession implements Experiment {
       // after each rate, so that an interrupted load has the outcome so far
       variants.removeIf(earlier -> earlier.subject().equals(subject));
       variants.add(
-          new VariantOutcome(subject, capacity, List.copyOf(trials), plan.slo(), rates.found()));
+          new VariantOutcome(
+              subject, capacity, List.copyOf(trials), plan.slo(), rates.found(), droppedSyncs));
       // a failed log would fail at other rates too
       boolean failed = trial.observation().status() == Status.FAILED;
       rate = failed && plan.needsCapacity() ? OptionalLong.empty() : rates.next();

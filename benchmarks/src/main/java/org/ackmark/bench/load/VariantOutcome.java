@@ -3,6 +3,7 @@ package org.ackmark.bench.load;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.objective.Interference;
@@ -13,6 +14,9 @@ import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
+import org.ackmark.results.verdict.Evidence;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.Verdict;
 
 /**
  * The load test results of one log variant at all tested rates. The log may be replicated.
@@ -22,13 +26,24 @@ import org.ackmark.results.Status;
  * @param foundPerSecond the highest rate that the log sustained while meeting the latency
  *     objective, if one was given. Empty if no such rate has been found, or if a stall in another
  *     test shows that the log could exceed the maximum allowed latency at that rate
+ * @param droppedSyncs why the log's syncs did not wait for a device; empty if they did
  */
 record VariantOutcome(
     LogSpec subject,
     long capacityPerSecond,
     List<RateTrial> trials,
     Optional<Slo> slo,
-    OptionalLong foundPerSecond) {
+    OptionalLong foundPerSecond,
+    Optional<Gap> droppedSyncs) {
+  /** A maximum exists for a single commit, but needs as many as a median to mean anything. */
+  static final long MIN_COMMITS = Slo.Statistic.P50.minCount();
+
+  private enum Needed implements Evidence {
+    PASSED_RATE,
+    ENOUGH_COMMITS,
+    REAL_SYNCS
+  }
+
   VariantOutcome {
     if (foundPerSecond.isPresent() && stall(trials, slo, foundPerSecond.getAsLong()).isPresent()) {
       foundPerSecond = OptionalLong.empty();
@@ -60,7 +75,8 @@ record VariantOutcome(
   /** Returns a copy whose rates are marked if their conditions were unusual for the run. */
   VariantOutcome marked(UsualConditions usual) {
     List<RateTrial> judged = trials.stream().map(trial -> trial.marked(usual)).toList();
-    return new VariantOutcome(subject, capacityPerSecond, judged, slo, foundPerSecond);
+    return new VariantOutcome(
+        subject, capacityPerSecond, judged, slo, foundPerSecond, droppedSyncs);
   }
 
   /**
@@ -68,7 +84,7 @@ record VariantOutcome(
    * the easiest, certainly fails, and no rate has passed even once.
    */
   Outcome outcome() {
-    if (foundPerSecond.isPresent()) {
+    if (judged().passed()) {
       return Outcome.MET;
     }
     long lowest = trials.stream().mapToLong(RateTrial::ratePerSecond).min().orElse(0);
@@ -81,13 +97,40 @@ record VariantOutcome(
     return sure && !metOnce ? Outcome.NOT_MET : Outcome.INCONCLUSIVE;
   }
 
+  private Verdict judged() {
+    long commits =
+        confirmations().stream()
+            .mapToLong(
+                trial -> Objects.requireNonNullElse(trial.observation().cost().commits(), 0L))
+            .sum();
+    return Verdict.passIf(
+        Needed.class,
+        needed ->
+            switch (needed) {
+              case PASSED_RATE ->
+                  Gap.unless(foundPerSecond.isPresent(), "no rate passed", "repeat the load");
+              case ENOUGH_COMMITS ->
+                  Gap.unless(
+                      commits >= MIN_COMMITS,
+                      "the test had only " + Quantities.count(commits, "commit"),
+                      "increase --time");
+              case REAL_SYNCS -> droppedSyncs;
+            },
+        confirmations().size() > 1 ? "measured twice" : "measured once");
+  }
+
+  /** Returns the rate that was found, unless it lacks the evidence to meet the objective. */
+  OptionalLong highestPerSecond() {
+    return slo.isEmpty() || judged().passed() ? foundPerSecond : OptionalLong.empty();
+  }
+
   Optional<Objective> objective() {
     return slo.map(bounds ->
         new Objective(
             subject.label(),
             bounds.toString(),
             outcome(),
-            foundPerSecond.isPresent() ? foundPerSecond.getAsLong() : null,
+            judged().passed() ? foundPerSecond.getAsLong() : null,
             sentence(bounds)));
   }
 
@@ -96,11 +139,11 @@ record VariantOutcome(
       case MET ->
           String.format(
               Locale.ROOT,
-              "%s meets the response time objective %s at up to %,d/s here%s%s%s.",
+              "%s meets the response time objective %s at up to %,d/s here, %s%s%s.",
               subject.label(),
               bounds,
               foundPerSecond.getAsLong(),
-              confirmations().size() > 1 ? ", measured twice" : ", measured once",
+              judged().sentence(),
               confirmations().stream().anyMatch(RateTrial::disturbed)
                   ? ", despite interference on the machine"
                   : "",
@@ -121,6 +164,9 @@ record VariantOutcome(
   }
 
   private String why() {
+    if (foundPerSecond.isPresent()) {
+      return judged().sentence();
+    }
     OptionalLong passed =
         trials.stream()
             .filter(trial -> trial.passed(slo.orElse(null)))

@@ -16,6 +16,9 @@ import org.ackmark.quorum.amnesia.BlackoutCell;
 import org.ackmark.quorum.amnesia.BlackoutTable;
 import org.ackmark.quorum.amnesia.BlackoutText;
 import org.ackmark.results.json.JsonText;
+import org.ackmark.results.verdict.Evidence;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.Verdict;
 import org.ackmark.wal.Level;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -65,10 +68,30 @@ final class AmnesiaCommand extends ResultCommand {
       amnesia.forEach((each, cells) -> print(AmnesiaText.render(each, cells)));
       print(BlackoutText.render(blackout));
     }
-    boolean asPredicted =
-        amnesia.values().stream().flatMap(List::stream).allMatch(AmnesiaCell::asPredicted)
-            && blackout.stream().allMatch(BlackoutCell::asPredicted);
-    return asPredicted ? ExitCode.OK : ExitCode.DATA_LOST;
+    List<AmnesiaCell> restarts = amnesia.values().stream().flatMap(List::stream).toList();
+    return ExitCode.of(judged(restarts, blackout), ExitCode.DATA_LOST);
+  }
+
+  private enum Needed implements Evidence {
+    CASES
+  }
+
+  private static Verdict judged(List<AmnesiaCell> restarts, List<BlackoutCell> blackouts) {
+    if (!restarts.stream().allMatch(AmnesiaCell::asPredicted)
+        || !blackouts.stream().allMatch(BlackoutCell::asPredicted)) {
+      return new Verdict.Failed("an outcome differed from the prediction");
+    }
+    boolean tried =
+        restarts.stream().allMatch(cell -> cell.tried() > 0)
+            && blackouts.stream().allMatch(cell -> cell.tried() > 0);
+    return Verdict.passIf(
+        Needed.class,
+        needed ->
+            switch (needed) {
+              case CASES ->
+                  Gap.unless(tried, "a prediction was not tested", "report this as a bug");
+            },
+        "every combination of replicas behaved as predicted");
   }
 
   private static Map<String, Object> tree(

@@ -22,8 +22,8 @@ import org.ackmark.quorum.check.History;
 import org.ackmark.quorum.check.HistoryJson;
 import org.ackmark.quorum.check.RegisterChecker;
 import org.ackmark.quorum.check.Staleness;
-import org.ackmark.quorum.check.Verdict;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.verdict.Verdict;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.PosixDisk;
@@ -44,6 +44,7 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {
       "0:linearizable, or the protocol does not guarantee linearizability",
       "1:the history in the file HISTORY is not linearizable",
+      "3:not judged: no written key was read, or the leader never changed",
       "6:not linearizable, although the protocol guarantees linearizability"
     },
     footer = {
@@ -120,10 +121,12 @@ final class CheckCommand extends AckmarkCommand {
               + " read.")
   private Path out;
 
+  private boolean lacksFailover;
+
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
     if (file != null) {
-      return report(read()) ? ExitCode.OK : ExitCode.NOT_MET;
+      return ExitCode.of(report(read()), ExitCode.NOT_MET);
     }
     try {
       return check();
@@ -152,12 +155,12 @@ final class CheckCommand extends AckmarkCommand {
       if (out != null) {
         HistoryJson.write(history, out);
       }
-      boolean linearizable = report(history);
+      Verdict verdict = report(history);
       if (asked.linearizable()) {
-        return linearizable ? ExitCode.OK : ExitCode.DATA_LOST;
+        return ExitCode.of(verdict, ExitCode.DATA_LOST);
       }
       terminal.out().println("(" + asked.label() + " does not guarantee linearizability.)");
-      return ExitCode.OK;
+      return ExitCode.of(verdict, ExitCode.OK);
     }
   }
 
@@ -184,6 +187,7 @@ final class CheckCommand extends AckmarkCommand {
     try {
       History history = history(asked, workload, store);
       terminal.out().printf(Locale.ROOT, "%,d leader changes%n", store.changes());
+      lacksFailover = store.changes() == 0;
       return history;
     } catch (IOException e) {
       throw store.failure().orElse(e); // the client's own error does not name the cause
@@ -229,22 +233,33 @@ final class CheckCommand extends AckmarkCommand {
     return history;
   }
 
-  private boolean report(History history) {
+  private Verdict report(History history) {
     long startNs = System.nanoTime();
-    Verdict verdict = new RegisterChecker().check(history);
+    var checked = new RegisterChecker().check(history);
     double seconds = (System.nanoTime() - startNs) / NS_PER_SECOND;
-    String found = verdict.linearizable() ? "linearizable" : "NOT linearizable";
-    print(
+    String tried =
         String.format(
             Locale.ROOT,
-            "%s: %,d operations on %,d keys, checked in %.2f s%n",
-            found,
-            verdict.operations(),
-            verdict.keys(),
-            seconds));
-    verdict.violations().stream().limit(MAX_EXPLAINED).forEach(terminal.out()::println);
-    terminal.out().println(terminal.style().shown(stale(Staleness.of(history))));
-    return verdict.linearizable();
+            "%,d operations on %,d keys, checked in %.2f s",
+            checked.operations(),
+            checked.keys(),
+            seconds);
+    Staleness staleness = Staleness.of(history);
+    Verdict verdict =
+        checked.linearizable()
+            ? HistoryEvidence.judged(history, staleness, lacksFailover, "linearizable: " + tried)
+            : new Verdict.Failed("NOT linearizable: " + tried);
+    if (verdict instanceof Verdict.NotJudged) {
+      terminal
+          .style()
+          .wrapped("not judged: " + verdict.sentence(), 2)
+          .forEach(terminal.out()::println);
+      return verdict;
+    }
+    terminal.out().println(verdict.sentence());
+    checked.violations().stream().limit(MAX_EXPLAINED).forEach(terminal.out()::println);
+    terminal.out().println(terminal.style().shown(stale(staleness)));
+    return verdict;
   }
 
   private static String stale(Staleness staleness) {

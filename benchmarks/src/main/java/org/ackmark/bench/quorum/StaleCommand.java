@@ -147,7 +147,7 @@ final class StaleCommand extends ResultCommand {
 
   private ExitCode show(StaleReport report) {
     print(json ? JsonText.pretty(report.tree()) : report.text(terminal.style()));
-    return report.broken() ? ExitCode.DATA_LOST : ExitCode.OK;
+    return ExitCode.of(report.judged(), ExitCode.DATA_LOST);
   }
 
   private StaleReport.Setting setting() {

@@ -15,6 +15,9 @@ import org.ackmark.results.stats.Interval;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.verdict.Evidence;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.Verdict;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.io.PosixDisk;
 
@@ -54,6 +57,30 @@ public record StaleReport(Setting setting, List<StaleStep> steps) {
   /** Returns whether a read missed a write although R + W &gt; N. */
   public boolean broken() {
     return quorum().meets() && steps.stream().anyMatch(step -> step.measured().hits() > 0);
+  }
+
+  private enum Needed implements Evidence {
+    READS
+  }
+
+  /** Returns whether the quorum kept its guarantee, if it gives one. */
+  Verdict judged() {
+    if (broken()) {
+      return new Verdict.Failed(
+          "R + W > N, but reads missed an acknowledged write: the quorum guarantee was violated");
+    }
+    long reads = steps.stream().mapToLong(step -> step.measured().trials()).sum();
+    return Verdict.passIf(
+        Needed.class,
+        needed ->
+            switch (needed) {
+              case READS ->
+                  Gap.unless(reads > 0, "No read was measured", "specify a delay with --after");
+            },
+        quorum().meets()
+            ? "R + W > N: read and write quorums overlap, and no read was stale in "
+                + Quantities.count(reads, "sample")
+            : "R + W <= N, so reads may be stale");
   }
 
   private Quorum quorum() {
@@ -144,12 +171,9 @@ public record StaleReport(Setting setting, List<StaleStep> steps) {
   }
 
   private String meaning() {
-    if (broken()) {
-      return "R + W > N, but reads missed an acknowledged write: the quorum guarantee was"
-          + " violated.";
-    }
-    if (quorum().meets()) {
-      return "R + W > N: read and write quorums overlap, and no read was stale.";
+    Verdict verdict = judged();
+    if (quorum().meets() || !verdict.passed()) {
+      return verdict.sentence() + ".";
     }
     BinomialShare atOnce = steps.getFirst().measured();
     if (steps.stream().allMatch(step -> step.measured().hits() == 0)) {

@@ -23,12 +23,13 @@ import org.ackmark.results.calibration.Calibrator;
 import org.ackmark.results.calibration.InstrumentCheck;
 import org.ackmark.results.calibration.InstrumentCheck.Checked;
 import org.ackmark.results.calibration.InstrumentCheck.Tally;
+import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Margins;
-import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Wrapping;
+import org.ackmark.results.verdict.Verdict;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -207,10 +208,9 @@ public final class CalibrateCommand extends ResultCommand {
     } else {
       print(calibration);
     }
-    if (!calibration.usable()) {
-      terminal.error(
-          "calibration not saved: its tolerance margin is too wide to detect a 20 % slowdown. Stop"
-              + " all other work on this machine, and calibrate again with --blocks 24.");
+    Verdict verdict = calibration.judged();
+    if (!verdict.passed()) {
+      terminal.error("calibration not saved: " + verdict.sentence());
       return ExitCode.INCONCLUSIVE;
     }
     if (dryRun) {
@@ -255,7 +255,7 @@ public final class CalibrateCommand extends ResultCommand {
   }
 
   private record Line(String arm, String effect, String blocks, Tally tally) {
-    String share(Verdict verdict) {
+    String share(ChangeKind verdict) {
       return Quantities.share(tally.share(verdict), tally.comparisons());
     }
   }
@@ -272,10 +272,10 @@ public final class CalibrateCommand extends ResultCommand {
         .text("over all blocks", Line::effect)
         .number("comparisons", line -> Quantities.number(line.tally.comparisons()))
         .text("of", Line::blocks)
-        .number("REGRESSED", line -> line.share(Verdict.REGRESSED))
-        .number("IMPROVED", line -> line.share(Verdict.IMPROVED))
-        .number("SAME", line -> line.share(Verdict.SAME))
-        .number("INCONCLUSIVE", line -> line.share(Verdict.INCONCLUSIVE))
+        .number("REGRESSED", line -> line.share(ChangeKind.REGRESSED))
+        .number("IMPROVED", line -> line.share(ChangeKind.IMPROVED))
+        .number("SAME", line -> line.share(ChangeKind.SAME))
+        .number("INCONCLUSIVE", line -> line.share(ChangeKind.INCONCLUSIVE))
         .number("no verdict", line -> Quantities.number(line.tally.noVerdict()))
         .render(terminal.style());
   }

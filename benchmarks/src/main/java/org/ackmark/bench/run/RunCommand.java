@@ -181,7 +181,7 @@ public class RunCommand extends RecordingCommand {
     RunDirectory directory = RunDirectory.open(results);
     ReplicaLosses ofReplicas = ReplicaLosses.read(directory);
     Answers answers =
-        Answers.of(directory.run(), observations, losses, ofReplicas).on(directory.findings());
+        Answers.of(directory.run(), observations, losses, ofReplicas, directory.findings());
     if (json) {
       Outcome outcome =
           new Outcome(

@@ -6,10 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.systems.MeasuredVariant.Load;
 import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.systems.MeasuredSetting;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.Verdict;
 
 /**
  * Determines which durability settings of a storage system meet the user's requirement. The
@@ -31,15 +35,30 @@ record Advice(StorageSystem system, String bounds, List<Judged> judged, int left
    * A setting and whether it meets the requirement.
    *
    * @param load the measured load that decided; absent if none was needed or measured
+   * @param reason why it is not judged although it is fast enough; absent otherwise
    */
-  record Judged(DurabilitySetting setting, Outcome outcome, Load load) {}
+  record Judged(DurabilitySetting setting, Outcome outcome, Load load, String reason) {
+    Judged(DurabilitySetting setting, Outcome outcome, Load load) {
+      this(setting, outcome, load, null);
+    }
+  }
 
-  static Advice of(StorageSystem system, Requirement asked, Map<String, MeasuredVariant> here) {
+  private enum Needed implements org.ackmark.results.verdict.Evidence {
+    SOURCE,
+    NO_COUNTEREXAMPLE,
+    REAL_SYNCS
+  }
+
+  static Advice of(
+      StorageSystem system,
+      Requirement asked,
+      Map<String, MeasuredVariant> here,
+      List<MeasuredSetting> tested) {
     List<Judged> judged =
         system.settings().stream()
             .filter(DurabilitySetting::advisable)
             .filter(each -> each.loses().bound(asked.crash()).within(asked.maxLoss()))
-            .map(each -> judged(each, asked, here.get(each.variant())))
+            .map(each -> judged(each, asked, here.get(each.variant()), tested))
             .sorted(
                 Comparator.comparing(Judged::outcome)
                     .thenComparing(each -> !each.setting().usual())
@@ -50,6 +69,46 @@ record Advice(StorageSystem system, String bounds, List<Judged> judged, int left
   }
 
   private static Judged judged(
+      DurabilitySetting setting,
+      Requirement asked,
+      MeasuredVariant measured,
+      List<MeasuredSetting> tested) {
+    Judged speed = bySpeed(setting, asked, measured);
+    if (speed.outcome() != Outcome.MET) {
+      return speed;
+    }
+    boolean refuted =
+        asked.crash() == CrashKind.POWER
+            && tested.stream()
+                .anyMatch(
+                    each -> each.setting().equals(setting.title()) && each.isBeyondDocumented());
+    Verdict verdict =
+        Verdict.passIf(
+            Needed.class,
+            needed ->
+                switch (needed) {
+                  case SOURCE ->
+                      Gap.unless(
+                          setting.evidence() != Evidence.UNVERIFIED,
+                          "its guarantee is unverified",
+                          "test it with ackmark crash");
+                  case NO_COUNTEREXAMPLE ->
+                      Gap.unless(
+                          !refuted,
+                          "a crash test contradicts its documentation",
+                          "see ackmark systems");
+                  case REAL_SYNCS ->
+                      Optional.ofNullable(speed.load())
+                          .filter(_ -> setting.loses().bound(CrashKind.POWER).isLimited())
+                          .map(_ -> measured.droppedSyncs());
+                },
+            "its documented loss is within the requirement");
+    return verdict.passed()
+        ? speed
+        : new Judged(setting, Outcome.INCONCLUSIVE, speed.load(), verdict.sentence());
+  }
+
+  private static Judged bySpeed(
       DurabilitySetting setting, Requirement asked, MeasuredVariant measured) {
     if (asked.slo().isEmpty() && asked.ratePerSecond().isEmpty()) {
       return new Judged(setting, Outcome.MET, null);
@@ -89,7 +148,7 @@ record Advice(StorageSystem system, String bounds, List<Judged> judged, int left
   /** Returns the settings that a new run on this machine would decide. */
   Stream<DurabilitySetting> unmeasured() {
     return judged.stream()
-        .filter(each -> each.outcome() == Outcome.INCONCLUSIVE)
+        .filter(each -> each.outcome() == Outcome.INCONCLUSIVE && each.reason() == null)
         .filter(each -> each.load() == null || each.load().predates(Slo.parse(bounds)))
         .map(Judged::setting)
         .filter(DurabilitySetting::costsAsVariant);

@@ -79,18 +79,27 @@ final class ExplainCommand extends ResultCommand {
   private String explained(StorageSystem system) {
     StorageSystem shown = asked.selected(system);
     Map<String, MeasuredVariant> here = here(List.of(shown));
-    List<MeasuredSetting> measured =
-        MeasuredSystems.in(SystemsCommand.folders()).settings(List.of()).stream()
-            .filter(each -> each.system().equalsIgnoreCase(system.name()))
-            .toList();
+    List<MeasuredSetting> measured = ofSystem(system, tested());
     return json
         ? json(Map.of(SYSTEMS, List.of(shown), "measuredHere", here.values(), "measured", measured))
         : ExplainText.system(system, shown, here, measured, terminal.style());
   }
 
+  private static List<MeasuredSetting> tested() {
+    return MeasuredSystems.in(SystemsCommand.folders()).settings(List.of());
+  }
+
+  private static List<MeasuredSetting> ofSystem(StorageSystem system, List<MeasuredSetting> all) {
+    return all.stream().filter(each -> each.system().equalsIgnoreCase(system.name())).toList();
+  }
+
   private ExitCode advise(List<StorageSystem> systems) {
     Map<String, MeasuredVariant> here = here(systems);
-    List<Advice> advice = systems.stream().map(each -> Advice.of(each, requirement, here)).toList();
+    List<MeasuredSetting> tested = tested();
+    List<Advice> advice =
+        systems.stream()
+            .map(each -> Advice.of(each, requirement, here, ofSystem(each, tested)))
+            .toList();
     print(
         json
             ? json(Map.of("for", requirement.toString(), SYSTEMS, advice))

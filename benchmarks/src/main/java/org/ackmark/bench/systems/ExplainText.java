@@ -3,6 +3,7 @@ package org.ackmark.bench.systems;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.ackmark.bench.systems.StorageSystem.Remark;
 import org.ackmark.results.Objective.Outcome;
@@ -199,7 +200,8 @@ final class ExplainText {
               .taken()
               .map(each -> each.title() + (each.usual() ? " (the default)" : ""))
               .orElse("");
-      case INCONCLUSIVE -> "not measured here";
+      case INCONCLUSIVE ->
+          Objects.requireNonNullElse(advice.judged().getFirst().reason(), "not measured here");
       case NOT_MET -> advice.judged().isEmpty() ? "each may lose more" : "too slow here";
     };
   }
@@ -214,6 +216,9 @@ final class ExplainText {
       if (each.load() != null) {
         text.out.beside(
             " ".repeat(COLUMN), each.setting().variant() + " here: " + advice.words(each.load()));
+      }
+      if (each.reason() != null) {
+        text.out.beside(" ".repeat(COLUMN), each.reason());
       }
     }
     text.out.paragraph(

@@ -23,6 +23,8 @@ import org.ackmark.results.crash.Losses;
 import org.ackmark.results.environment.Environment;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.SyncDoubts;
 
 /**
  * Looks up the saved performance and data loss results of Ackmark's log variants on this machine.
@@ -110,6 +112,7 @@ record LocalCosts(Path runs, Environment here) {
                           each.summary().latency())));
     }
     Losses losses = loads.isEmpty() ? Losses.unknown() : KnownLosses.stored().read(run.path());
+    Gap dropped = droppedSyncs(run);
     Map<String, MeasuredVariant> measured = new LinkedHashMap<>();
     loads.forEach((variant, each) ->
         measured.put(
@@ -118,7 +121,16 @@ record LocalCosts(Path runs, Environment here) {
                 variant,
                 run.run().id(),
                 each,
-                losses.of(variant).map(LossLabels::found).orElse(null))));
+                losses.of(variant).map(LossLabels::found).orElse(null),
+                dropped)));
     return measured;
+  }
+
+  private static Gap droppedSyncs(StoredRun run) {
+    try {
+      return SyncDoubts.of(RunDirectory.open(run.path())).dropped().orElse(null);
+    } catch (ResultsException e) {
+      return new Gap(e.getMessage(), "repeat the run");
+    }
   }
 }

@@ -189,8 +189,10 @@ final class LossRuns implements PowerLab.Schedule {
 
   private void keep() {
     List<CrashRow> all = notes.rows();
-    if (fault != null && all.getLast().outcome() == null) {
-      uncounted.put(running, all.getLast().reason());
+    List<CrashRow> ofRun = all.subList(rows, all.size());
+    Optional<String> unjudged = whyUncounted(ofRun);
+    if (unjudged.isPresent()) {
+      uncounted.put(running, unjudged.get());
       losses.remove(running);
       return;
     }
@@ -199,7 +201,7 @@ final class LossRuns implements PowerLab.Schedule {
         before.with(
             ackmark,
             notes.controls(),
-            RunLoss.of(Instant.now(), all.subList(rows, all.size())),
+            RunLoss.of(Instant.now(), ofRun),
             notes.failures().stream()
                 .filter(each -> each.variant().equals(subjects.get(running).label()))
                 .filter(each -> !before.failures().contains(each))
@@ -207,6 +209,18 @@ final class LossRuns implements PowerLab.Schedule {
     // A system that fails names its files.
     MeasuredSystems.write(folder, after, Redactor.standard().hiding(work, "target"));
     losses.put(running, after);
+  }
+
+  /** A stored run keeps no verdict, so one that was not judged would later count towards "none". */
+  private static Optional<String> whyUncounted(List<CrashRow> ofRun) {
+    if (ofRun.stream().anyMatch(CrashRow::broken)) {
+      return Optional.empty();
+    }
+    boolean skipped = ofRun.stream().allMatch(row -> row.outcome() == null);
+    return ofRun.stream()
+        .filter(row -> skipped || (row.outcome() != null && !row.hasVerdict()))
+        .map(CrashRow::reason)
+        .findFirst();
   }
 
   @Override

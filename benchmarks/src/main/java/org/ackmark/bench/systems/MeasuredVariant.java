@@ -4,14 +4,17 @@ import java.util.List;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.verdict.Gap;
 
 /**
  * The measured throughput, latency and crash data loss of a log variant on this machine. Immutable.
  *
  * @param loads the results for each number of concurrent writers, lowest first
  * @param lost a description of the data lost in crash tests; absent if not tested
+ * @param droppedSyncs why the syncs of that run did not wait for a device; absent if they did
  */
-record MeasuredVariant(String variant, String run, List<Load> loads, String lost) {
+record MeasuredVariant(
+    String variant, String run, List<Load> loads, String lost, Gap droppedSyncs) {
 
   MeasuredVariant {
     loads = List.copyOf(loads);

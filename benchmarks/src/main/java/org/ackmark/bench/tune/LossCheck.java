@@ -15,7 +15,9 @@ import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.simulated.SimulatedLab;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.session.Recording;
+import org.ackmark.results.answer.CrashEvidence;
 import org.ackmark.results.crash.CrashArchive;
+import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.LogInRun;
@@ -45,7 +47,7 @@ final class LossCheck {
   }
 
   /** Returns the settings that break their guarantee, each with what it lost. Blocks meanwhile. */
-  Map<Candidate, String> broken(List<Candidate> candidates)
+  Map<Candidate, String> broken(List<Candidate> candidates, CrashClass crash)
       throws IOException, InterruptedException {
     String fileSystem = recording.environment().targets().getFirst().fileSystem();
     List<LogInRun> logs =
@@ -60,13 +62,14 @@ final class LossCheck {
     List<Candidate> unknown =
         candidates.stream()
             .filter(each -> !each.isForeign()) // these open their files themselves
-            .filter(each -> recorded.of(each.log().name()).isEmpty())
+            .filter(each -> recorded.broken(each.log().name()).isEmpty())
+            .filter(each -> !CrashEvidence.exists(recorded, each.log().name(), crash))
             .filter(each ->
                 seen.add(
                     each.log().crashedLog().orElseThrow())) // a delay does not change what is lost
             .toList();
     if (!unknown.isEmpty()) {
-      results.addAll(new CrashArchive(List.of(simulated(unknown)), List.of()).of(logs));
+      results.addAll(0, new CrashArchive(List.of(simulated(unknown)), List.of()).of(logs));
     }
     CrashResult.write(recording.results(), results); // so that the run can be read without others
     known = new Losses(results);
@@ -81,7 +84,7 @@ final class LossCheck {
     Path failed = recording.results().file(FAILED);
     CrashNotes findings =
         new CrashNotes(recording.console()::overwrite, recording.console()::overwrite);
-    new SimulatedLab(recording.run().seed(), StateBudget.ofTime(SIMULATED_NS), failed)
+    new SimulatedLab(recording.run().seed(), new StateBudget(Long.MAX_VALUE, SIMULATED_NS), failed)
         .run(candidates.stream().map(each -> TestedLog.of(each.options())).toList(), findings);
     recording.throwIfStopped();
     return findings.result(recording.run(), recording.environment().kernel(), Instant.now());

@@ -21,6 +21,8 @@ import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TunedSetting;
 import org.ackmark.results.tune.TunedSetting.Place;
 import org.ackmark.results.tune.TunedSetting.Time;
+import org.ackmark.results.verdict.SyncDoubts;
+import org.ackmark.results.verdict.Verdict;
 import org.ackmark.wal.WalOptions;
 
 /** Converts the tuner's internal result into the {@link TuneResult} that is saved and displayed. */
@@ -40,8 +42,23 @@ final class TuneRecords {
     this.losses = losses;
   }
 
-  TuneResult of(TuningResult tuning) {
-    Outcome outcome = tuning.outcome();
+  TuneResult of(TuningResult tuning, SyncDoubts syncs) {
+    Verdict verdict = TuneEvidence.judged(tuning.best(), requirement, losses, syncs);
+    if (verdict.passed()) {
+      return of(tuning, Outcome.MET, null);
+    }
+    return switch (tuning.outcome()) {
+      case MET ->
+          of(
+              tuning,
+              Outcome.INCONCLUSIVE,
+              "The load tests passed, but " + verdict.sentence() + ".");
+      case INCONCLUSIVE -> of(tuning, Outcome.INCONCLUSIVE, openAnswer(tuning.best()));
+      case NOT_MET -> of(tuning, Outcome.NOT_MET, null);
+    };
+  }
+
+  private TuneResult of(TuningResult tuning, Outcome outcome, String settle) {
     List<TunedSetting> settings = new ArrayList<>();
     Place first = outcome == Outcome.MET ? Place.RECOMMENDED : Place.NEAREST;
     settings.add(verified(tuning.best(), first));
@@ -64,7 +81,7 @@ final class TuneRecords {
                     null)));
     return result(
         outcome,
-        outcome == Outcome.INCONCLUSIVE ? openAnswer(tuning.best()) : null,
+        settle,
         notes(tuning),
         settings,
         new CurveRecords(tuning.trials(), tuning.best().candidate()).all(),

@@ -11,8 +11,6 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.load.RateObserver;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.probe.ProbeMethod;
-import org.ackmark.bench.objective.CrashKind;
-import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.profile.TunedFile;
@@ -28,9 +26,10 @@ import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
-import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneWords;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.SyncDoubts;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
@@ -116,7 +115,10 @@ final class TuneSession implements Experiment {
         result = records.of(floor.get(), candidates);
         return stored(recording);
       }
-      Tuner.LossJudge judge = finalists -> trials.inTime(() -> losses.broken(finalists));
+      Tuner.LossJudge judge =
+          finalists ->
+              trials.inTime(
+                  () -> losses.broken(finalists, plan.requirement().crash().crashClass()));
       TuningResult tuning = new Tuner(candidates, trials, judge).tune();
       recording.throwIfStopped(); // Ctrl-C may have come together with the end of the budget
       Optional<String> failure = tuning.best().failure();
@@ -129,7 +131,7 @@ final class TuneSession implements Experiment {
       recording.throwIfStopped();
       result =
           new TuneRecords(candidates.space(), budget, losses.known())
-              .of(tuning)
+              .of(tuning, SyncDoubts.of(recording.results().findings()))
               .withNotes(zones)
               .withNotes(BottleneckNotes.of(tuning.best().blocks(), observations()));
       return stored(recording);
@@ -161,15 +163,12 @@ final class TuneSession implements Experiment {
    *     allowed
    */
   static void requireDurableSyncs(Requirement requirement, List<Finding> findings) {
-    boolean matters =
-        requirement.crash() == CrashKind.POWER
-            && !requirement.maxLoss().equals(LossBound.ANYTHING)
-            && requirement.replicas().filter(ReplicaTerms::leavesACopy).isEmpty();
-    Optional<Finding> ignored = Finding.ofIgnoredSyncs(findings).filter(finding -> matters);
+    boolean matters = TuneEvidence.needsSyncs(requirement);
+    Optional<Gap> ignored = SyncDoubts.of(findings).dropped().filter(_ -> matters);
     if (ignored.isPresent()) {
       throw new UsageException(
-          "every setting loses acknowledged writes when the power fails here: %s (%s); %s, or relax"
-                  .formatted(ignored.get().title(), ignored.get().evidence(), ignored.get().fix())
+          "every setting loses acknowledged writes when the power fails here: %s, or relax"
+                  .formatted(ignored.get().text())
               + " the requirement with --survive kernel");
     }
   }

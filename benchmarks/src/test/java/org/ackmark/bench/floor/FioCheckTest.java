@@ -47,7 +47,7 @@ class FioCheckTest {
             List.of(
                 new FioComparison("fdatasync", 4096, 6400, 6250, new Quartiles(-1, 2.4, 4)),
                 new FioComparison("direct-dsync", 4096, 6100, 6200, new Quartiles(-20, -1.6, 0))));
-    assertTrue(report.agrees());
+    assertTrue(report.judged().passed());
     assertEquals(
         """
         method         size  probe/s  fio/s  difference  quartiles
@@ -61,7 +61,7 @@ class FioCheckTest {
   @Test
   void shouldSayWhenTheTwoDiffer() {
     FioReport report = reportOf(new Quartiles(-55, -52, -11));
-    assertFalse(report.agrees());
+    assertFalse(report.judged().passed());
     assertTrue(
         report.text().endsWith("NOT verified: the probe and fio differ by more than 10 %\n"));
   }
@@ -74,14 +74,14 @@ class FioCheckTest {
   @Test
   void shouldNotTakeAMovingDiskForADifference() {
     FioReport report = reportOf(new Quartiles(-30, -16, 5));
-    assertFalse(report.agrees());
+    assertFalse(report.judged().passed());
     assertTrue(report.text().contains("inconclusive: the disk's speed changed by more than 10 %"));
   }
 
   @Test
   void shouldSayWhenFioIsMissing() {
     FioReport report = new FioReport("fio is not installed", List.of());
-    assertFalse(report.agrees());
+    assertFalse(report.judged().passed());
     assertEquals("not verified: fio is not installed\n", report.text());
   }
 

@@ -11,14 +11,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import org.ackmark.bench.machine.CannedTree;
 import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.SyncPath;
 import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.bench.machine.probe.ProbeResult;
 import org.ackmark.results.Latency;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.verdict.Gap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +29,7 @@ class ProbeTextTest {
   private static final Latency LATENCY = new Latency(166_000L, 736_000L, null, 1_900_000L, "few");
 
   @TempDir Path root;
+  private SyncPath path = new SyncPath("vda", List.of(), Optional.empty(), Optional.empty());
 
   private MeasuredDirectory directory(String tree) {
     return MeasuredDirectory.of(Path.of("/no/such/data"), CannedTree.load(tree, root));
@@ -57,7 +61,7 @@ class ProbeTextTest {
 
   @Test
   void shouldFillOneScreen() throws IOException {
-    String text = ProbeText.render(directory("ext4-virtio"), full(), TableStyle.plain());
+    String text = ProbeText.render(directory("ext4-virtio"), path, full(), TableStyle.plain());
     try (InputStream golden = getClass().getResourceAsStream("screen.txt")) {
       assertEquals(new String(golden.readAllBytes(), StandardCharsets.UTF_8), text);
     }
@@ -68,7 +72,7 @@ class ProbeTextTest {
   @Test
   void shouldFitATerminalOfEightyColumnsAndOneWithoutUnicode() {
     TableStyle narrow = TableStyle.plain().ascii().withWidth(80);
-    String text = ProbeText.render(directory("ext4-virtio"), full(), narrow);
+    String text = ProbeText.render(directory("ext4-virtio"), path, full(), narrow);
     text.lines().forEach(line -> assertTrue(line.length() <= 80, line));
     assertTrue(text.contains(" us") && !text.contains("µ"), text);
   }
@@ -77,10 +81,10 @@ class ProbeTextTest {
   void shouldReadTheSameInEveryCountry() {
     MeasuredDirectory directory = directory("ext4-virtio");
     Locale before = Locale.getDefault();
-    String here = ProbeText.render(directory, full(), TableStyle.plain());
+    String here = ProbeText.render(directory, path, full(), TableStyle.plain());
     try {
       Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
-      assertEquals(here, ProbeText.render(directory, full(), TableStyle.plain()));
+      assertEquals(here, ProbeText.render(directory, path, full(), TableStyle.plain()));
     } finally {
       Locale.setDefault(before);
     }
@@ -90,7 +94,7 @@ class ProbeTextTest {
   void shouldShowOneTableForOneSizeAndDepth() {
     ProbeResult small =
         new ProbeResult(List.of(point("fdatasync", 1024, 1, 6250)), OptionalDouble.empty());
-    String text = ProbeText.render(directory("ext4-virtio"), small, TableStyle.plain());
+    String text = ProbeText.render(directory("ext4-virtio"), path, small, TableStyle.plain());
     assertTrue(text.contains("1 KiB, one by one"), text);
     assertFalse(text.contains("mean by size"), text);
     assertFalse(text.contains("in flight"), text);
@@ -100,7 +104,7 @@ class ProbeTextTest {
   private String verdict(String tree, Double flushes, double perSecond, double drift) {
     ProbePoint point = ProbePoint.measured("fdatasync", 4096, 1, perSecond, LATENCY, flushes);
     ProbeResult result = new ProbeResult(List.of(point), OptionalDouble.of(drift));
-    return String.join("\n", ProbeVerdict.sentences(directory(tree), result));
+    return String.join("\n", ProbeVerdict.sentences(directory(tree), path, result));
   }
 
   @Test
@@ -140,6 +144,21 @@ class ProbeTextTest {
             List.of(ProbePoint.skipped("direct-dsync", 512, 1, "refused")), OptionalDouble.empty());
     assertEquals(
         List.of("no durable write was measured"),
-        ProbeVerdict.sentences(directory("ext4-virtio"), nothing));
+        ProbeVerdict.sentences(directory("ext4-virtio"), path, nothing));
+  }
+
+  @Test
+  void shouldNotTakeCountedFlushesAsProofOfTheLayersBelow() {
+    Optional<Gap> gap = Optional.of(new Gap("loop0 is in memory", "use a disk"));
+    MeasuredDirectory directory = directory("ext4-virtio");
+    assertTrue(proof(directory).startsWith("syncs reach the device"));
+    path = new SyncPath("loop0", List.of(), gap, Optional.empty());
+    assertTrue(proof(directory).startsWith("NOT TO BE TRUSTED: loop0"));
+    path = new SyncPath("loop0", List.of(), Optional.empty(), gap);
+    assertTrue(proof(directory).startsWith("no proof"));
+  }
+
+  private String proof(MeasuredDirectory directory) {
+    return ProbeVerdict.sentences(directory, path, full()).getFirst();
   }
 }

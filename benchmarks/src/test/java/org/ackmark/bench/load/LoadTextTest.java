@@ -109,7 +109,8 @@ class LoadTextTest {
 
   private String render(int width, OptionalLong found, RateTrial... trials) {
     VariantOutcome group =
-        new VariantOutcome(plan.subjects().getFirst(), 0, List.of(trials), plan.slo(), found);
+        new VariantOutcome(
+            plan.subjects().getFirst(), 0, List.of(trials), plan.slo(), found, Optional.empty());
     LoadOutcome outcome =
         new LoadOutcome(
             plan,
@@ -231,7 +232,12 @@ class LoadTextTest {
 
   private Outcome outcome(RateTrial... trials) {
     return new VariantOutcome(
-            plan.subjects().getFirst(), 0, List.of(trials), plan.slo(), OptionalLong.empty())
+            plan.subjects().getFirst(),
+            0,
+            List.of(trials),
+            plan.slo(),
+            OptionalLong.empty(),
+            Optional.empty())
         .outcome();
   }
 

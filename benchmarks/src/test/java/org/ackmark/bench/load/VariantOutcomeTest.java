@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Limit.Cause;
@@ -17,6 +18,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.verdict.Gap;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +32,7 @@ class VariantOutcomeTest {
     return new RateTrial(
         Observation.of(point, 0, 0)
             .time(Instant.EPOCH, 1)
+            .cost(new Cost(rate, (double) rate, null, null, null, null, null, null))
             .metric("responseMaxNs", 1e6 * maxMs)
             .limit(new Limit(cause, "Evidence.", null))
             .ok(),
@@ -37,8 +40,13 @@ class VariantOutcomeTest {
   }
 
   private static Outcome outcome(OptionalLong found, RateTrial... trials) {
+    return outcome(found, Optional.empty(), trials);
+  }
+
+  private static Outcome outcome(OptionalLong found, Optional<Gap> syncs, RateTrial... trials) {
     LogSpec log = LogSpec.of(WalOptions.of(Variant.GROUP));
-    return new VariantOutcome(log, 0, List.of(trials), Optional.of(Slo.parse("max<500ms")), found)
+    return new VariantOutcome(
+            log, 0, List.of(trials), Optional.of(Slo.parse("max<500ms")), found, syncs)
         .objective()
         .orElseThrow()
         .outcome();
@@ -60,5 +68,12 @@ class VariantOutcomeTest {
   @CsvSource({"COMPILER, INCONCLUSIVE", "SYNC_TIME, NOT_MET"})
   void shouldNotBlameTheLogForTheCompiler(Cause cause, Outcome expected) {
     assertEquals(expected, outcome(OptionalLong.empty(), trial(800, 900, cause)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20, true, MET", "3, true, INCONCLUSIVE", "20, false, INCONCLUSIVE"})
+  void shouldNeedEnoughCommitsAndRealSyncs(long commits, boolean real, Outcome expected) {
+    Optional<Gap> syncs = Gap.unless(real, "syncs end early", "mount it");
+    assertEquals(expected, outcome(OptionalLong.of(commits), syncs, trial(commits, 2, Cause.NONE)));
   }
 }

@@ -11,6 +11,7 @@ import org.ackmark.bench.systems.MeasuredVariant.Load;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.verdict.Gap;
 import org.junit.jupiter.api.Test;
 
 class AdviceTest {
@@ -50,10 +51,13 @@ class AdviceTest {
 
     Latency latency = new Latency(1_000L, 2_000L, 3_000L, 4_000L, 5_000L, 6_000L, null);
     MeasuredVariant group =
-        new MeasuredVariant("group", "run", List.of(new Load(1, 500, latency)), null);
+        new MeasuredVariant("group", "run", List.of(new Load(1, 500, latency)), null, null);
     Advice newer =
         Advice.of(
-            older.system(), Requirement.parse("p95<4us,lose nothing"), Map.of("group", group));
+            older.system(),
+            Requirement.parse("p95<4us,lose nothing"),
+            Map.of("group", group),
+            List.of());
     assertEquals(Outcome.MET, newer.outcome());
     text = ExplainText.advice(newer, TableStyle.plain());
     assertTrue(text.contains("p95 3.00 µs") && !text.contains("variants=group"), text);
@@ -85,6 +89,27 @@ class AdviceTest {
     assertTrue(text.endsWith("redis.conf:\n    appendonly yes\n    appendfsync always\n"), text);
   }
 
+  @Test
+  void shouldNotTrustTimesWhoseSyncsReachedNoDevice() {
+    MeasuredVariant fast =
+        new MeasuredVariant(
+            "group",
+            "run",
+            measured("group", 2_000).loads(),
+            null,
+            new Gap("syncs end early", "mount it"));
+    Advice advice =
+        Advice.of(
+            SYSTEMS.named("etcd").orElseThrow(),
+            Requirement.parse("100/s,lose nothing"),
+            Map.of("group", fast),
+            List.of());
+    assertEquals(Outcome.INCONCLUSIVE, advice.outcome());
+    assertTrue(
+        ExplainText.advice(advice, TableStyle.plain()).contains("syncs end early; mount it"));
+    assertEquals(Outcome.MET, advice("etcd", "100/s,lose nothing").outcome());
+  }
+
   private static Optional<String> taken(String system, String requirement) {
     return advice(system, requirement).taken().map(DurabilitySetting::title);
   }
@@ -93,11 +118,13 @@ class AdviceTest {
     return Advice.of(
         SYSTEMS.named(system).orElseThrow(),
         Requirement.parse(requirement),
-        Map.of("group", measured("group", 2_000_000), "async", measured("async", 20_000)));
+        Map.of("group", measured("group", 2_000_000), "async", measured("async", 20_000)),
+        List.of());
   }
 
   private static MeasuredVariant measured(String variant, long p99Ns) {
     Latency latency = new Latency(p99Ns / 2, p99Ns, p99Ns, p99Ns, null);
-    return new MeasuredVariant(variant, "run", List.of(new Load(1, 1e9 / p99Ns, latency)), null);
+    return new MeasuredVariant(
+        variant, "run", List.of(new Load(1, 1e9 / p99Ns, latency)), null, null);
   }
 }

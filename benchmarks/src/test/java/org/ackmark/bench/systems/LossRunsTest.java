@@ -66,12 +66,26 @@ class LossRunsTest {
 
   /** Adds the rows of a run whose crashes lost nothing, as the lab would. */
   private void crash(Lab.Subject subject) {
+    notes.add(row(subject));
+  }
+
+  private static CrashRow row(Lab.Subject subject) {
     CrashTally tally = new CrashTally();
     tally.addRun();
     for (int state = 0; state < SettingLoss.STATES; state++) {
       tally.add(state, new StateVerdict(new RecoveryFinding(5, ContentFault.NONE, "", 1), 5));
     }
-    notes.add(CrashRow.of(subject.log(), CrashClass.POWER, "ext4", tally.outcome(true)));
+    return CrashRow.of(subject.log(), CrashClass.POWER, "ext4", tally.outcome(true));
+  }
+
+  @Test
+  void shouldNotCountARunThatWasNotJudged() {
+    LossRuns runs = begin(Long.MAX_VALUE / 2);
+    crash(runs.next().orElseThrow());
+    notes.add(row(runs.next().orElseThrow()).notJudged("the trace has a gap"));
+    assertTrue(runs.next().isEmpty());
+    assertEquals(1, measured().losses().getFirst().runs().size());
+    assertEquals("the trace has a gap", runs.uncounted().get(GROUP));
   }
 
   @Test

@@ -16,7 +16,6 @@ import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.crash.Losses;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.latency.HistogramFiles;
@@ -26,6 +25,7 @@ import org.ackmark.results.latency.Timing;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneText;
+import org.ackmark.results.verdict.SyncDoubts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,8 +55,9 @@ class TailVerdictTest {
         Candidates.of(asked, new Candidates.Facts(200_000, null, 4096), Optional.empty());
     TimeBudget budget = new TimeBudget(asked, 1_200_000 * MS);
     SimulatedTrials machine = new SimulatedTrials(1, 0).model(_ -> 2e6).verifying(loads);
-    return new TuneRecords(all.space(), budget, Losses.unknown())
-        .of(machine.tune(all, budget.budgetNs(), Map.of()));
+    TuningResult tuning = machine.tune(all, budget.budgetNs(), Map.of());
+    return new TuneRecords(all.space(), budget, TuneRecordsTest.crashTested(tuning))
+        .of(tuning, SyncDoubts.NONE);
   }
 
   private static IntFunction<LoadTestResult> inFirstBlock(LoadTestResult load) {

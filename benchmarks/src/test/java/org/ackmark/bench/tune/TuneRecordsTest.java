@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.objective.Requirement;
@@ -18,10 +19,13 @@ import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Run;
+import org.ackmark.results.crash.CrashArchive;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.crash.LogInRun;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.Spread;
 import org.ackmark.results.text.TableStyle;
@@ -29,6 +33,8 @@ import org.ackmark.results.tune.KnobCurve;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneText;
 import org.ackmark.results.tune.TuneWords;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.SyncDoubts;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
@@ -43,16 +49,53 @@ class TuneRecordsTest {
 
   private static TuneResult tune(
       String requirement, SimulatedTrials trials, Optional<WalOptions> inUse) {
-    return tune(requirement, trials, inUse, Losses.unknown());
+    return tune(requirement, trials, inUse, TuneRecordsTest::crashTested, SyncDoubts.NONE);
   }
 
   private static TuneResult tune(
-      String requirement, SimulatedTrials trials, Optional<WalOptions> inUse, Losses losses) {
+      String requirement,
+      SimulatedTrials trials,
+      Optional<WalOptions> inUse,
+      Function<TuningResult, Losses> losses,
+      SyncDoubts syncs) {
     Requirement asked = Requirement.parse(requirement);
     Candidates.Facts facts = new Candidates.Facts(200_000, null, 4096, Optional.empty(), true);
     Candidates candidates = Candidates.of(asked, facts, inUse);
-    return new TuneRecords(candidates.space(), new TimeBudget(asked, BUDGET_NS), losses)
-        .of(trials.tune(candidates, BUDGET_NS, Map.of()));
+    TuningResult tuning = trials.tune(candidates, BUDGET_NS, Map.of());
+    return new TuneRecords(
+            candidates.space(), new TimeBudget(asked, BUDGET_NS), losses.apply(tuning))
+        .of(tuning, syncs);
+  }
+
+  /** Returns a simulation in which the best setting lost nothing. */
+  static Losses crashTested(TuningResult tuning) {
+    return crashTested(tuning, 800);
+  }
+
+  private static Losses crashTested(TuningResult tuning, int states) {
+    var best = tuning.best().candidate().log();
+    CrashedLog log = best.crashedLog().orElseThrow();
+    CrashArchive archive =
+        new CrashArchive(losses(log, new Spread(0, 0, 0), states).results(), List.of());
+    return new Losses(archive.of(List.of(new LogInRun(best.name(), log, "ext4"))));
+  }
+
+  @Test
+  void shouldRecommendNothingWithoutACrashTestAndDurableSyncs() {
+    SyncDoubts fine = SyncDoubts.NONE;
+    SyncDoubts unknown =
+        new SyncDoubts(Optional.empty(), Optional.of(new Gap("NFS", "use a disk")));
+    assertEquals(Outcome.MET, outcome("20k/s", it -> crashTested(it, 30), fine));
+    assertEquals(Outcome.INCONCLUSIVE, outcome("20k/s", it -> crashTested(it, 29), fine));
+    assertEquals(Outcome.INCONCLUSIVE, outcome("20k/s", _ -> Losses.unknown(), fine));
+    assertEquals(Outcome.INCONCLUSIVE, outcome("20k/s", it -> crashTested(it, 30), unknown));
+    assertEquals(Outcome.MET, outcome("20k/s,survive process", it -> crashTested(it, 30), unknown));
+  }
+
+  private static Outcome outcome(
+      String requirement, Function<TuningResult, Losses> losses, SyncDoubts syncs) {
+    SimulatedTrials trials = new SimulatedTrials(1, 0).log(Variant.GROUP, 1_000_000);
+    return tune(requirement, trials, Optional.empty(), losses, syncs).outcome();
   }
 
   private static String text(TuneResult result) {
@@ -73,7 +116,8 @@ class TuneRecordsTest {
             "Take mmap-group: p99 1.00 ms at 20,000/s (1.00 ms to 1.00 ms in "
                 + result.best().blocks()
                 + " blocks), with the upper confidence bound 50 % below the limit of p99<2ms; when"
-                + " the power fails it loses nothing (promised)."),
+                + " the power fails it loses nothing (simulated: lost nothing in 800 crash"
+                + " states)."),
         text);
     assertTrue(
         text.contains(
@@ -100,24 +144,30 @@ class TuneRecordsTest {
   @Test
   void shouldNotCallALossOfPowerTheLossOfAKilledProcess() {
     SimulatedTrials trials = new SimulatedTrials(7, 0).log(Variant.ASYNC, 1_000_000);
-    Losses losses = losses(Variant.ASYNC, new Spread(0, 10, 70));
+    Losses losses =
+        losses(TestedLog.of(WalOptions.of(Variant.ASYNC)).log(), new Spread(0, 10, 70), 800);
     String killed =
-        tune("20k/s,survive process", trials, Optional.empty(), losses).best().lossKnown();
+        tune("20k/s,survive process", trials, Optional.empty(), _ -> losses, SyncDoubts.NONE)
+            .best()
+            .lossKnown();
     assertEquals("promised", killed);
-    String cut = tune("20k/s,lose 50ms", trials, Optional.empty(), losses).best().lossKnown();
+    String cut =
+        tune("20k/s,lose 50ms", trials, Optional.empty(), _ -> losses, SyncDoubts.NONE)
+            .best()
+            .lossKnown();
     assertTrue(cut.startsWith("simulated: lost up to"), cut);
   }
 
   /** Returns the losses of a variant in simulated power cuts. */
-  private static Losses losses(Variant variant, Spread lost) {
+  private static Losses losses(CrashedLog log, Spread lost, int states) {
     Instant now = Instant.parse("2026-01-31T12:00:00Z");
     CrashOutcome outcome =
         new CrashOutcome(
             3,
             900,
-            800,
+            states,
             new Spread(500, 500, 500),
-            30,
+            lost.max() == 0 ? 0 : 30,
             lost,
             lost,
             null,
@@ -130,12 +180,7 @@ class TuneRecordsTest {
             0L,
             lost,
             null);
-    CrashRow row =
-        CrashRow.of(
-            TestedLog.of(WalOptions.of(variant)).log(),
-            CrashClass.SIMULATED,
-            "posix-worst",
-            outcome);
+    CrashRow row = CrashRow.of(log, CrashClass.SIMULATED, "posix-worst", outcome);
     Run run =
         Run.started(
             "crash",
@@ -211,7 +256,7 @@ class TuneRecordsTest {
     assertTrue(
         text(result)
             .startsWith(
-                "Inconclusive: the load tests did not show that a setting meets p99<2ms at"
+                "Inconclusive: the tests did not show that a setting meets p99<2ms at"
                     + " 20,000/s"));
   }
 

@@ -14,6 +14,7 @@ import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
+import org.ackmark.results.verdict.SyncDoubts;
 
 /**
  * The recommendations derived from a benchmark run. For each durability guarantee, one log is
@@ -36,11 +37,12 @@ public record Answers(List<Answer> all, List<String> notes) {
   }
 
   /** Returns the recommendations for single logs; none if it compares builds or has no commits. */
-  static Answers of(Run run, List<Observation> observations, Losses losses) {
+  private static Answers ofSingleLogs(
+      Run run, List<Observation> observations, Losses losses, AnswerJudge judge) {
     List<CandidateLog> contenders = run.arms() == null ? CandidateLog.of(observations) : List.of();
     return contenders.isEmpty()
         ? new Answers(List.of(), List.of())
-        : new Choices(run, contenders, losses).answers();
+        : new Choices(run, contenders, losses, judge).answers();
   }
 
   /**
@@ -48,7 +50,11 @@ public record Answers(List<Answer> all, List<String> notes) {
    * zones.
    */
   public static Answers of(
-      Run run, List<Observation> observations, Losses losses, ReplicaLosses ofReplicas) {
+      Run run,
+      List<Observation> observations,
+      Losses losses,
+      ReplicaLosses ofReplicas,
+      List<Finding> findings) {
     Set<Point> valid =
         observations.stream()
             .filter(o -> o.status() == Status.OK)
@@ -61,7 +67,8 @@ public record Answers(List<Answer> all, List<String> notes) {
             run,
             observations.stream().map(o -> standsIn.test(o) ? o.unmarked() : o).toList(),
             losses,
-            ofReplicas);
+            ofReplicas,
+            new AnswerJudge(run.status(), SyncDoubts.of(findings)));
     String cold =
         observations.stream()
             .filter(standsIn)
@@ -74,33 +81,25 @@ public record Answers(List<Answer> all, List<String> notes) {
           "The JIT compiler slowed a measurement of %s; a longer or automatic observation.warmUp may change this answer."
               .formatted(cold));
     }
+    notes.addAll(0, answers.all.stream().flatMap(it -> it.doubt().stream()).distinct().toList());
     return new Answers(answers.all, notes);
   }
 
   private static Answers ofValid(
-      Run run, List<Observation> observations, Losses losses, ReplicaLosses ofReplicas) {
-    Answers ofSingleLogs = of(run, observations, losses);
+      Run run,
+      List<Observation> observations,
+      Losses losses,
+      ReplicaLosses ofReplicas,
+      AnswerJudge judge) {
+    Answers ofSingleLogs = ofSingleLogs(run, observations, losses, judge);
     List<QuorumSetting> settings = QuorumChoice.candidates(observations);
     Answers ofLogs =
         settings.isEmpty() || !ofSingleLogs.all.isEmpty()
             ? ofSingleLogs
-            : new QuorumAnswers(settings, ofReplicas).answers();
+            : new QuorumAnswers(settings, ofReplicas, judge).answers();
     List<Answer> all = new ArrayList<>(ofLogs.all);
-    all.addAll(ZoneAnswers.of(observations, ofReplicas));
+    all.addAll(ZoneAnswers.of(observations, ofReplicas, judge));
     return new Answers(all, ofLogs.notes);
-  }
-
-  /** Returns a copy with a warning if a finding of the doctor invalidates the answers. */
-  public Answers on(List<Finding> findings) {
-    List<String> warned = new ArrayList<>();
-    Finding.ofIgnoredSyncs(findings)
-        .filter(ignored -> !all.isEmpty())
-        .ifPresent(ignored ->
-            warned.add(
-                "When the power fails, every log loses acknowledged writes here: %s (%s)."
-                    .formatted(ignored.title(), ignored.evidence())));
-    warned.addAll(notes);
-    return new Answers(all, warned);
   }
 
   /** Returns the answers for a terminal, between blank lines; empty if there are none. */

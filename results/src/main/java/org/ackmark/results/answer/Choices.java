@@ -20,6 +20,7 @@ import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.text.Phrases;
+import org.ackmark.results.verdict.Gap;
 
 /**
  * Selects the fastest log for each durability guarantee in a benchmark run, and formats the
@@ -37,11 +38,13 @@ final class Choices {
   private final Run run;
   private final List<CandidateLog> contenders;
   private final Losses losses;
+  private final AnswerJudge judge;
 
-  Choices(Run run, List<CandidateLog> contenders, Losses losses) {
+  Choices(Run run, List<CandidateLog> contenders, Losses losses, AnswerJudge judge) {
     this.run = run;
     this.contenders = contenders;
     this.losses = losses;
+    this.judge = judge;
   }
 
   /** The log chosen for one load, and the logs that are as fast. */
@@ -65,9 +68,7 @@ final class Choices {
       notes.add("Each log was measured only once, so small differences may be noise.");
     }
     leftOut().ifPresent(notes::add);
-    if (losses.results().isEmpty()) {
-      notes.add("Data loss is untested for these log versions and settings; run ackmark crash.");
-    }
+
     if (contenders.stream().anyMatch(this::hasSimulatedLoss)) {
       notes.add("Simulated crashes use scaled-down logs; sudo ackmark crash measures real loss.");
     }
@@ -136,19 +137,28 @@ final class Choices {
   private Answer answer(AnswerPromise promise, List<Choice> choices) {
     String need = promise.need();
     if (choices.isEmpty()) {
-      return new Answer(need, List.of(), "no log with this guarantee has reliable results.");
+      return new Answer(need, "no log with this guarantee has reliable results.");
     }
     List<Answer.Pick> picks =
         choices.stream()
             .map(choice -> new Answer.Pick(choice.taken.variant(), performance(choice)))
             .toList();
+    List<String> variants = picks.stream().map(Answer.Pick::variant).distinct().toList();
     String lost =
-        choices.stream()
-            .map(choice -> choice.taken.variant())
-            .distinct()
-            .map(variant -> lost(promise, variant))
-            .collect(Collectors.joining("; "));
-    return new Answer(need, picks, losses.results().isEmpty() ? "" : lost + ".");
+        variants.stream().map(variant -> lost(promise, variant)).collect(Collectors.joining("; "));
+    Optional<Gap> untested =
+        Gap.unless(
+            variants.stream().allMatch(it -> CrashEvidence.exists(losses, it, promise.crash())),
+            losses.results().isEmpty()
+                ? "data loss is untested for these log versions and settings"
+                : "a log has had too few crash tests",
+            "run ackmark crash");
+    return judge.answer(
+        need,
+        picks,
+        losses.results().isEmpty() ? "" : lost + ".",
+        promise.crash() == CrashClass.POWER,
+        untested);
   }
 
   private String performance(Choice choice) {
@@ -173,13 +183,11 @@ final class Choices {
 
   /** Describes a log's measured loss in the kind of crash that the guarantee covers. */
   private String lost(AnswerPromise promise, String variant) {
-    boolean ofPower = promise.survives() == Guarantee.POWER_LOSS || promise.statesWindow();
-    CrashClass crash =
-        promise.survives() == Guarantee.OS_CRASH ? CrashClass.KERNEL : CrashClass.KILL;
-    return (ofPower ? losses.of(variant) : conclusiveRow(variant, crash))
+    CrashClass crash = promise.crash();
+    return (crash == CrashClass.POWER ? losses.of(variant) : rowWithVerdict(variant, crash))
         .map(row -> "%s lost %s".formatted(variant, LossLabels.found(row)))
         .or(() ->
-            conclusiveRow(variant, CrashClass.SIMULATED).flatMap(row -> simulated(row, crash)))
+            rowWithVerdict(variant, CrashClass.SIMULATED).flatMap(row -> simulated(row, crash)))
         .orElse("data loss of " + variant + " was not measured");
   }
 
@@ -199,7 +207,7 @@ final class Choices {
         : Optional.empty();
   }
 
-  private Optional<CrashRow> conclusiveRow(String variant, CrashClass crash) {
+  private Optional<CrashRow> rowWithVerdict(String variant, CrashClass crash) {
     return losses.results().stream()
         .flatMap(result -> result.rows().stream())
         .filter(row -> row.log().variant().equals(variant))
@@ -250,6 +258,14 @@ final class Choices {
     /** Returns whether the other guarantee is at least as strict as this one. */
     boolean keptBy(AnswerPromise other) {
       return other.survives.compareTo(survives) >= 0 && other.window.within(window);
+    }
+
+    /** Returns the worst kind of crash in which it limits the loss. */
+    CrashClass crash() {
+      if (survives == Guarantee.POWER_LOSS || statesWindow()) {
+        return CrashClass.POWER;
+      }
+      return survives == Guarantee.OS_CRASH ? CrashClass.KERNEL : CrashClass.KILL;
     }
 
     boolean statesWindow() {

@@ -13,6 +13,7 @@ import org.ackmark.results.crash.ReplicaLoss;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Phrases;
+import org.ackmark.results.verdict.Gap;
 
 /**
  * Builds the text that recommends a quorum setting for the replicated log. The text also explains
@@ -20,7 +21,7 @@ import org.ackmark.results.text.Phrases;
  *
  * @param settings the quorum settings to compare, safest first; not empty
  */
-record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses) {
+record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses, AnswerJudge judge) {
   private static final int MAX_NAMED = 3;
   private static final String NEW_LEADER =
       "If the leader's machine fails, writes wait until you start another leader.";
@@ -52,13 +53,19 @@ record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses) {
         .anyMatch(ReplicaLoss::broken);
   }
 
-  private static Answer answer(String need, QuorumSetting taken, String... remarks) {
-    return new Answer(
-        need, List.of(new Answer.Pick(taken.label(), taken.cost())), Phrases.joined(" ", remarks));
+  private Answer answer(String need, QuorumSetting taken, String... remarks) {
+    boolean cut =
+        losses.ofOne(taken.point()).isPresent() && losses.ofAll(taken.point()).isPresent();
+    return judge.answer(
+        need,
+        List.of(new Answer.Pick(taken.label(), taken.cost())),
+        Phrases.joined(" ", remarks),
+        taken.survivesPowerLoss(),
+        Gap.unless(cut, "the replicas had no simulated power cuts", "add -p powerCuts=12s"));
   }
 
   private static Answer none(String need, String hint) {
-    return new Answer(need, List.of(), "no suitable setting has reliable results; " + hint + ".");
+    return new Answer(need, "no suitable setting has reliable results; " + hint + ".");
   }
 
   private String lost(QuorumSetting setting) {
@@ -73,7 +80,9 @@ record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses) {
   private static String amount(ReplicaLoss loss) {
     return loss.lost()
         ? "up to " + Quantities.count(loss.lostRecords().max(), "record")
-        : "nothing in " + Quantities.count(loss.cuts(), "cut");
+        : "nothing in "
+            + Quantities.count(loss.cuts(), "cut")
+            + (loss.promised() ? "" : " (not guaranteed)");
   }
 
   /** Says what the next lower level of the same quorum saves, and what it loses. */

@@ -17,6 +17,7 @@ import org.ackmark.results.Zoning;
 import org.ackmark.results.crash.ReplicaLoss;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.text.Phrases;
+import org.ackmark.results.verdict.Gap;
 
 /**
  * Recommends an availability zone for the leader of a replicated log, and reports the effect of a
@@ -47,7 +48,7 @@ final class ZoneAnswers {
   }
 
   /** Returns the answers for each log that was measured in zones; none for other runs. */
-  static List<Answer> of(List<Observation> observations, ReplicaLosses losses) {
+  static List<Answer> of(List<Observation> observations, ReplicaLosses losses, AnswerJudge judge) {
     List<Observation> zoned =
         observations.stream()
             .filter(each -> each.arm() == null && Zoning.of(each.point()).isPresent())
@@ -58,7 +59,7 @@ final class ZoneAnswers {
         .sorted(
             Comparator.comparing(
                 log -> Replication.of(log.getFirst().summary().point()).orElseThrow().label()))
-        .flatMap(log -> new ZoneAnswers(log, losses).answers().stream())
+        .flatMap(log -> new ZoneAnswers(log, losses).answers(judge).stream())
         .toList();
   }
 
@@ -68,11 +69,11 @@ final class ZoneAnswers {
         .values();
   }
 
-  private List<Answer> answers() {
-    return List.of(leader(), outage());
+  private List<Answer> answers(AnswerJudge judge) {
+    return List.of(leader(judge), outage());
   }
 
-  private Answer leader() {
+  private Answer leader(AnswerJudge judge) {
     String need =
         "For %s on %s in %s zones, with %s"
             .formatted(
@@ -86,7 +87,7 @@ final class ZoneAnswers {
             .sorted(NEAREST)
             .toList();
     if (places.isEmpty()) {
-      return new Answer(need, List.of(), "no leader zone was measured.");
+      return new Answer(need, "no leader zone was measured.");
     }
     ZonedPoint nearest = places.getFirst(); // the round trips decide, unless the times are clear
     ZonedPoint best =
@@ -100,9 +101,21 @@ final class ZoneAnswers {
             .map(each -> beside(each, best))
             .collect(Collectors.joining(" "));
     String place = "the leader in " + best.zones().places();
+    Optional<Gap> untested =
+        Gap.unless(
+            points.stream()
+                .filter(each -> each.zones().down() == null)
+                .allMatch(ZonedPoint::measured),
+            "a leader zone has no result",
+            "repeat the run");
     return zones.emulated()
-        ? new Answer(need, List.of(new Answer.Pick(place, best.cost())), others)
-        : new Answer(need + " and " + place, List.of(), best.cost() + ". " + Zoning.ONE_PLACE);
+        ? judge.answer(
+            need,
+            List.of(new Answer.Pick(place, best.cost())),
+            others,
+            /* needsSyncs= */ false,
+            untested)
+        : new Answer(need + " and " + place, best.cost() + ". " + Zoning.ONE_PLACE);
   }
 
   private static String beside(ZonedPoint other, ZonedPoint best) {
@@ -121,8 +134,7 @@ final class ZoneAnswers {
         zones.emulated() ? "While one zone is down (emulated)" : "While one zone is unreachable";
     int w = quorum.writeQuorum();
     String cost = zones.stop(quorum.replicas(), w).orElseGet(this::worstOutage);
-    return new Answer(
-        need, List.of(), Phrases.joined(" ", cost, zones.risk(w).orElse(""), loss().orElse("")));
+    return new Answer(need, Phrases.joined(" ", cost, zones.risk(w).orElse(""), loss().orElse("")));
   }
 
   private String worstOutage() {

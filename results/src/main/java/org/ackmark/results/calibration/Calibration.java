@@ -5,11 +5,15 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.ackmark.results.Point;
+import org.ackmark.results.Quantities;
 import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Margins;
 import org.ackmark.results.compare.Rules;
 import org.ackmark.results.stats.Power;
+import org.ackmark.results.verdict.Evidence;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.Verdict;
 
 /**
  * The measurement noise of a machine, as stored in a calibration file. The noise is estimated by
@@ -73,8 +77,26 @@ public record Calibration(
     }
   }
 
-  public boolean usable() {
-    return entries.stream().anyMatch(Entry::usable);
+  private enum Needed implements Evidence {
+    POWER
+  }
+
+  /**
+   * Returns whether it is worth saving. Few blocks widen the noise bound, and so lower the power.
+   */
+  public Verdict judged() {
+    long usable = entries.stream().filter(Entry::usable).count();
+    return Verdict.passIf(
+        Needed.class,
+        needed ->
+            switch (needed) {
+              case POWER ->
+                  Gap.unless(
+                      usable > 0,
+                      "its tolerance margin is too wide to detect a 20 % slowdown",
+                      "stop all other work on this machine, and calibrate again with --blocks 24");
+            },
+        "it can detect a 20 % slowdown of " + Quantities.count(usable, "benchmark"));
   }
 
   /**

@@ -13,10 +13,10 @@ import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Effect;
 import org.ackmark.results.compare.Margins;
 import org.ackmark.results.compare.PairedComparison;
-import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.files.StoredRun;
 
 /**
@@ -56,13 +56,13 @@ public final class InstrumentCheck {
       Tally drawn) {}
 
   /** The number of comparisons with each verdict, and of those without one. */
-  public record Tally(int comparisons, Map<Verdict, Integer> verdicts, int noVerdict) {
+  public record Tally(int comparisons, Map<ChangeKind, Integer> verdicts, int noVerdict) {
     public Tally {
       verdicts = Map.copyOf(verdicts);
     }
 
     /** Returns the share of comparisons with that verdict, from 0 to 1. */
-    public double share(Verdict verdict) {
+    public double share(ChangeKind verdict) {
       return (double) verdicts.getOrDefault(verdict, 0) / comparisons;
     }
   }
@@ -129,7 +129,7 @@ public final class InstrumentCheck {
   }
 
   private Tally tally(Arm arm, List<int[]> choices) {
-    Map<Verdict, Integer> verdicts = new EnumMap<>(Verdict.class);
+    Map<ChangeKind, Integer> verdicts = new EnumMap<>(ChangeKind.class);
     choices.parallelStream()
         .map(chosen -> PairedComparison.of(run(chosen), arm, margins).verdict())
         .filter(Objects::nonNull)

@@ -7,12 +7,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Effect;
 import org.ackmark.results.compare.EffectCells;
 import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Outcome;
-import org.ackmark.results.compare.Verdict;
 
 /**
  * The measured change in one benchmark's primary metric, and the outcome to report to CI. To detect
@@ -81,7 +81,7 @@ record EvaluatedEffect(Comparison comparison, Effect effect) {
   }
 
   private boolean vetoed() {
-    return effect.verdict() == Verdict.REGRESSED && comparison.verdict() != Verdict.REGRESSED;
+    return effect.verdict() == ChangeKind.REGRESSED && comparison.verdict() != ChangeKind.REGRESSED;
   }
 
   /** Returns the change for the worse; negative for an improvement, 0 if it is unknown. */

@@ -3,11 +3,11 @@ package org.ackmark.results.ci;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.environment.Environment;
@@ -72,9 +72,14 @@ public record GateResult(
         judged.isEmpty()
             ? "no benchmark was evaluated"
             : Quantities.count(judged.size(), "point") + ": " + text;
-    Stream<String> reasons =
-        comparisons.stream().map(Comparison::noVerdict).filter(Objects::nonNull).distinct();
+    Stream<String> reasons = comparisons.stream().flatMap(GateResult::whyNotJudged).distinct();
     return Stream.concat(Stream.of(sentence), reasons).collect(Collectors.joining("; "));
+  }
+
+  private static Stream<String> whyNotJudged(Comparison comparison) {
+    return comparison.verdict() == ChangeKind.INCONCLUSIVE
+        ? comparison.notes().stream()
+        : Stream.ofNullable(comparison.noVerdict());
   }
 
   private static String word(Outcome outcome) {

@@ -33,7 +33,7 @@ public record Comparison(
     List<Effect> effects,
     List<Effect> controls,
     List<String> environment,
-    Verdict verdict,
+    ChangeKind verdict,
     String noVerdict,
     List<String> notes) {
   public static final SchemaVersion SCHEMA = new SchemaVersion(1, 1);

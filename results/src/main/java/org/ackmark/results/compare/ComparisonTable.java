@@ -177,17 +177,17 @@ public final class ComparisonTable {
       return "NO VERDICT: " + comparison.noVerdict();
     }
     return switch (comparison.verdict()) {
-      case REGRESSED -> "REGRESSED: " + named(Verdict.REGRESSED);
-      case IMPROVED -> "IMPROVED: " + named(Verdict.IMPROVED);
+      case REGRESSED -> "REGRESSED: " + named(ChangeKind.REGRESSED);
+      case IMPROVED -> "IMPROVED: " + named(ChangeKind.IMPROVED);
       case SAME -> "SAME: no primary metric changed by more than its margin";
       case INCONCLUSIVE -> {
-        String named = named(Verdict.INCONCLUSIVE);
+        String named = named(ChangeKind.INCONCLUSIVE);
         yield "INCONCLUSIVE: " + (named.isEmpty() ? "see the notes" : named);
       }
     };
   }
 
-  private String named(Verdict verdict) {
+  private String named(ChangeKind verdict) {
     return listed(e -> e.verdict() == verdict && e.failure() == null, this::sentence);
   }
 

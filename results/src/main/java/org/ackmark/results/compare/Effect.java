@@ -46,7 +46,7 @@ public record Effect(
     String marginSource,
     Double noisePercent,
     Double detectablePercent,
-    Verdict verdict,
+    ChangeKind verdict,
     Integer moreSamples,
     String note,
     String failure) {

@@ -32,16 +32,16 @@ final class Family {
   }
 
   private Effect judged(LogEffect e, double pAdjusted, int family) {
-    Verdict estimated =
+    ChangeKind estimated =
         VerdictRule.of(
             e.interval(),
             pAdjusted,
             e.margin().log(),
             Rules.STANDARD.alpha(),
             e.metric().higherIsBetter());
-    boolean hidden = estimated == Verdict.SAME && e.margin().blind();
-    Verdict verdict = e.gaps().allowed(hidden ? Verdict.INCONCLUSIVE : estimated);
-    if (e.samples() == 0 || estimated != Verdict.INCONCLUSIVE && !hidden) {
+    boolean hidden = estimated == ChangeKind.SAME && e.margin().blind();
+    ChangeKind verdict = e.gaps().allowed(hidden ? ChangeKind.INCONCLUSIVE : estimated);
+    if (e.samples() == 0 || estimated != ChangeKind.INCONCLUSIVE && !hidden) {
       return effect(e, true, pAdjusted, verdict, null, e.note());
     }
     boolean chance = beyond(e);
@@ -70,7 +70,12 @@ final class Family {
   }
 
   private Effect effect(
-      LogEffect e, boolean primary, Double pAdjusted, Verdict verdict, Integer more, String why) {
+      LogEffect e,
+      boolean primary,
+      Double pAdjusted,
+      ChangeKind verdict,
+      Integer more,
+      String why) {
     boolean known = e.samples() > 0;
     boolean spread = e.samples() > 1;
     return new Effect(

@@ -25,8 +25,8 @@ record Gaps(String failure, String caveat) {
   }
 
   /** Returns the verdict, weakened to inconclusive if the gaps do not allow it. */
-  Verdict allowed(Verdict verdict) {
-    return complete() || verdict == Verdict.REGRESSED ? verdict : Verdict.INCONCLUSIVE;
+  ChangeKind allowed(ChangeKind verdict) {
+    return complete() || verdict == ChangeKind.REGRESSED ? verdict : ChangeKind.INCONCLUSIVE;
   }
 
   /** Joins the descriptions of the gaps with other sentences; null if there are none. */

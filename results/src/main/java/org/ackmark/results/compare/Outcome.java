@@ -17,7 +17,7 @@ public enum Outcome {
   SAME;
 
   /** Returns the outcome of a verdict; inconclusive for null. */
-  public static Outcome of(Verdict verdict) {
+  public static Outcome of(ChangeKind verdict) {
     return verdict == null ? INCONCLUSIVE : valueOf(verdict.name());
   }
 

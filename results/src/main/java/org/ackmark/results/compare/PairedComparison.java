@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.ackmark.results.Arm;
@@ -19,6 +20,7 @@ import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.stats.Holm;
 import org.ackmark.results.stats.SignFlip;
 import org.ackmark.results.stats.SignedRank;
+import org.ackmark.results.verdict.Gap;
 
 /**
  * Compares two builds that were measured alternately in one benchmark run. Each measurement round
@@ -91,7 +93,12 @@ public final class PairedComparison {
     List<Effect> others = family.shown(effects(base, candidate, false), false);
     List<String> notes = new ArrayList<>(notes());
     notes.addAll(contrast(base, candidate).notes());
-    Overall overall = Overall.of(judged, controls, run.status());
+    Optional<Gap> itself =
+        Gap.unless(
+            !candidate.equals(base),
+            "the base was compared with its own measurements",
+            "name another build with --arm");
+    Overall overall = Overall.of(judged, controls, run, itself);
     if (overall.advice() != null) {
       notes.add(overall.advice());
     }

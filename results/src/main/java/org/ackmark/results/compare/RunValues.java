@@ -57,6 +57,10 @@ final class RunValues {
         .toArray();
   }
 
+  int validBlocks(Point point) {
+    return runs.stream().mapToInt(run -> run.getOrDefault(point, List.of()).size()).sum();
+  }
+
   /** Returns one value for each block of all runs. */
   double[] blocks(Point point, Metric metric) {
     return runs.stream()

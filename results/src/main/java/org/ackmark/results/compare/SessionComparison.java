@@ -1,14 +1,17 @@
 package org.ackmark.results.compare;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ackmark.results.Arm;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
@@ -19,6 +22,7 @@ import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.stats.Interval;
 import org.ackmark.results.stats.RankSum;
 import org.ackmark.results.stats.SessionSpread;
+import org.ackmark.results.verdict.Gap;
 
 /**
  * Compares candidate benchmark runs with base runs that were made at other times. Each run
@@ -55,8 +59,18 @@ public final class SessionComparison {
     this.margins = margins;
   }
 
+  /** Compares the runs. A run counts once, and a candidate is no part of its own base. */
   public static Comparison of(List<StoredRun> base, List<StoredRun> candidate, Margins margins) {
-    return new SessionComparison(base, candidate, margins).compared();
+    Set<Run> seen = new HashSet<>();
+    List<StoredRun> candidates = candidate.stream().filter(each -> seen.add(each.run())).toList();
+    List<StoredRun> others = base.stream().filter(each -> seen.add(each.run())).toList();
+    return others.isEmpty()
+        ? new SessionComparison(base, candidates, margins)
+            .comparison(
+                Design.TWO_RUNS,
+                List.of(),
+                "every run of the base is also a candidate; specify different runs")
+        : new SessionComparison(others, candidates, margins).compared();
   }
 
   /** Shows the effect of a change of environment, without a verdict. */
@@ -95,9 +109,13 @@ public final class SessionComparison {
     List<LogEffect> primaries = contrast.effects(true, estimator);
     List<Effect> effects =
         new ArrayList<>(judging ? family.judged(primaries) : family.shown(primaries, true));
-    Overall overall = Overall.of(effects, List.of(), RunStatus.COMPLETE);
-    effects.addAll(family.shown(contrast.effects(false, estimator), false));
     Run run = candidate.getFirst().run();
+    Overall overall = Overall.of(effects, List.of(), run, wrongBuild());
+    effects.addAll(family.shown(contrast.effects(false, estimator), false));
+    List<String> notes = notes();
+    if (overall.advice() != null) {
+      notes.add(overall.advice());
+    }
     return new Comparison(
         Comparison.SCHEMA,
         run.methodVersion(),
@@ -113,7 +131,14 @@ public final class SessionComparison {
         differences,
         judging ? overall.verdict() : null,
         noVerdict,
-        notes());
+        notes);
+  }
+
+  private Optional<Gap> wrongBuild() {
+    return Gap.unless(
+        candidate.stream().allMatch(each -> each.run().arms(Arm.Role.CANDIDATE).isEmpty()),
+        "the candidate run measured several builds, and only its base build was compared",
+        "compare that run by itself, without a baseline");
   }
 
   private static Side side(String name, List<StoredRun> runs) {
@@ -155,10 +180,14 @@ public final class SessionComparison {
     return notes;
   }
 
-  private Gaps gaps(Point point) {
+  private Gaps gaps(Point point, Metric metric) {
     Coverage coverage = candidateValues.coverage();
     String lacking = coverage.lacking(point);
-    return new Gaps(lacking != null ? lacking : broken(), coverage.disturbed(point));
+    Gaps ran = new Gaps(lacking != null ? lacking : broken(), coverage.disturbed(point));
+    // The slowest blocks are the ones with too few values for a percentile.
+    int valid = candidateValues.validBlocks(point);
+    int lost = valid - candidateValues.blocks(point, metric).length;
+    return lost == 0 || lost == valid ? ran : ran.lacking(metric, lost, valid);
   }
 
   private String broken() {
@@ -217,7 +246,7 @@ public final class SessionComparison {
       double[] after,
       int minBefore,
       BiFunction<double[], double[], Estimate> estimator) {
-    Gaps gaps = gaps(point);
+    Gaps gaps = gaps(point, metric);
     Margin margin = margins.of(point, metric);
     if (before.length < minBefore || after.length == 0) {
       String why = gaps.complete() ? missing(point, metric, before, after) : null;

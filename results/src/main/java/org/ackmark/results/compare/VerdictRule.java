@@ -14,16 +14,16 @@ final class VerdictRule {
    * @param margin the largest change that counts as irrelevant
    * @param alpha the significance level
    */
-  static Verdict of(
+  static ChangeKind of(
       Interval interval, double pAdjusted, double margin, double alpha, boolean higherIsBetter) {
     if (interval.low() >= -margin && interval.high() <= margin) {
-      return Verdict.SAME;
+      return ChangeKind.SAME;
     }
     boolean risen = interval.low() > margin;
     boolean fallen = interval.high() < -margin;
     if (pAdjusted > alpha || !(risen || fallen)) {
-      return Verdict.INCONCLUSIVE;
+      return ChangeKind.INCONCLUSIVE;
     }
-    return risen == higherIsBetter ? Verdict.IMPROVED : Verdict.REGRESSED;
+    return risen == higherIsBetter ? ChangeKind.IMPROVED : ChangeKind.REGRESSED;
   }
 }

@@ -31,6 +31,7 @@ public final class RunArchive implements AutoCloseable {
           "environment.json",
           "crash.json",
           RunDirectory.PROBE,
+          RunDirectory.DOCTOR,
           RunDirectory.OBSERVATIONS);
 
   /** A run takes a few MiB, so an archive that unpacks to this size holds something else. */

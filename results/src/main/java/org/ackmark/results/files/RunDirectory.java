@@ -45,7 +45,7 @@ public final class RunDirectory {
 
   public static final String RUN = "run.json";
   private static final String ENVIRONMENT = "environment.json";
-  private static final String DOCTOR = "doctor.json";
+  public static final String DOCTOR = "doctor.json";
   private static final String JMH = "jmh.json";
 
   /** The maximum number of runs that start in the same second. */

@@ -4,7 +4,11 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import org.ackmark.results.Metric;
+import org.ackmark.results.Quantities;
 import org.ackmark.results.ResultsException;
+import org.ackmark.results.verdict.Evidence;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.Verdict;
 
 /**
  * The performance history of a directory of benchmark runs, as time series. Immutable.
@@ -45,6 +49,43 @@ public record History(List<Series> series, List<LeftOut> leftOut) {
 
   public List<String> variants() {
     return series.stream().map(one -> one.point().variant()).distinct().toList();
+  }
+
+  private enum Needed implements Evidence {
+    ENOUGH_RUNS
+  }
+
+  /** Returns whether changes could be detected. A change is a result, not a failure. */
+  public Verdict judged() {
+    int longest = series.stream().mapToInt(one -> one.validSessions().size()).max().orElse(0);
+    return Verdict.passIf(
+        Needed.class,
+        needed ->
+            switch (needed) {
+              case ENOUGH_RUNS ->
+                  Gap.unless(
+                      longest >= Series.MIN_RUNS,
+                      "detecting a change requires a series of %s comparable runs; the longest has %s"
+                          .formatted(Series.MIN_RUNS, longest),
+                      "repeat the run");
+            },
+        changes());
+  }
+
+  private String changes() {
+    List<Change> changes = series.stream().flatMap(one -> one.changes().stream()).toList();
+    long searched = series.stream().filter(Series::enough).count();
+    long worse = changes.stream().filter(Change::worse).count();
+    return "%s in %s series%s%s"
+        .formatted(
+            Quantities.count(changes.size(), "change"),
+            searched,
+            changes.isEmpty()
+                ? ""
+                : ": " + worse + " worse, " + (changes.size() - worse) + " better",
+            searched == series.size()
+                ? ""
+                : "; " + (series.size() - searched) + " more not judged");
   }
 
   private History with(List<Series> series) {

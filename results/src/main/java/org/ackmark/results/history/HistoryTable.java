@@ -15,6 +15,7 @@ import org.ackmark.results.text.Grid;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
+import org.ackmark.results.verdict.Verdict;
 
 /**
  * Renders the performance history for a terminal: a table for each time series, a dotted line at
@@ -188,11 +189,7 @@ public final class HistoryTable {
   }
 
   private String conclusion() {
-    List<Change> changes = history.series().stream().flatMap(s -> s.changes().stream()).toList();
-    long searched = history.series().stream().filter(Series::enough).count();
-    long worse = changes.stream().filter(Change::worse).count();
-    String detail =
-        changes.isEmpty() ? "" : ": " + worse + " worse, " + (changes.size() - worse) + " better";
-    return Quantities.count(changes.size(), "change") + " in " + searched + " series" + detail;
+    Verdict verdict = history.judged();
+    return verdict.passed() ? verdict.sentence() : "not judged: too few runs";
   }
 }

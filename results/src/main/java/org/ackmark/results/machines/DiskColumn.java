@@ -143,8 +143,8 @@ public enum DiskColumn {
     if (log == null) {
       return disk.losesData() ? LossLabels.BROKEN : null;
     }
-    if (log.loss() == null) {
-      return "none (promised)";
+    if (!disk.lossKnown().passed()) {
+      return disk.ignoresFlushes() ? LossLabels.UNBOUNDED : "not judged";
     }
     boolean simulated = log.loss().crashClass() == CrashClass.SIMULATED;
     return LossLabels.lost(log.loss()) + (simulated ? " (simulated)" : "");

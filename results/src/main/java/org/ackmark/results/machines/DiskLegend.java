@@ -31,7 +31,7 @@ public final class DiskLegend {
   public static List<String> reading(Machines machines) {
     List<String> sentences = new ArrayList<>();
     sentences.add(
-        "Commits/s is shown for 1 and %s writers, each with the fastest log that survives power loss. The lost column shows the data loss in crash tests; (promised) means that the run has no crash results."
+        "Commits/s is shown for 1 and %s writers, each with the fastest log that survives power loss. The lost column shows the data loss in crash tests; it is not judged without crash results, or if syncs may not reach the disk."
             .formatted(MeasuredDisk.MANY));
     if (machines.disks().stream().anyMatch(DiskLegend::lacksPercentile)) {
       sentences.add(

@@ -30,7 +30,7 @@ public record Machines(List<Group> groups) {
     public Optional<RankedDisk> leader() {
       return disks.stream()
           .limit(1)
-          .filter(first -> first.disk().log() != null)
+          .filter(first -> first.disk().log() != null && keepsData(first.disk()))
           .filter(
               first -> disks.stream().skip(1).allMatch(other -> leads(first.disk(), other.disk())))
           .findFirst();

@@ -23,6 +23,10 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.summary.Work;
+import org.ackmark.results.verdict.Evidence;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.SyncDoubts;
+import org.ackmark.results.verdict.Verdict;
 
 /**
  * The sync latency and commit throughput of one disk, from one benchmark run. Immutable.
@@ -38,6 +42,7 @@ import org.ackmark.results.summary.Work;
  * @param oneWriter the fastest durable log with 1 writer; null if none was measured
  * @param manyWriters the fastest durable log with {@link #MANY} writers; null if none was measured
  * @param losesData whether a log lost acknowledged data that it guaranteed to keep
+ * @param syncs what the doctor found out about syncs
  * @param remarks caveats about the results, one clause each
  */
 public record MeasuredDisk(
@@ -51,6 +56,7 @@ public record MeasuredDisk(
     DurableLog oneWriter,
     DurableLog manyWriters,
     boolean losesData,
+    SyncDoubts syncs,
     List<String> remarks) {
   /** The number of writers that shows the benefit of group commit. */
   public static final int MANY = 64;
@@ -95,6 +101,7 @@ public record MeasuredDisk(
         one,
         many,
         logs.stream().anyMatch(log -> broken(log, losses)),
+        SyncDoubts.of(files),
         remarks(run, logs, losses, one, many));
   }
 
@@ -120,6 +127,7 @@ public record MeasuredDisk(
         oneWriter,
         manyWriters,
         losesData,
+        syncs,
         remarks);
   }
 
@@ -141,10 +149,38 @@ public record MeasuredDisk(
 
   /** Returns whether syncs return before the device has flushed its volatile cache. */
   boolean ignoresFlushes() {
+    return syncs.dropped().isPresent() || flushesTooSeldom();
+  }
+
+  private boolean flushesTooSeldom() {
     return deviceFlushesPerSync != null
         && deviceFlushesPerSync < MIN_FLUSHES_PER_SYNC
         && device() != null
         && "write back".equals(device().writeCache());
+  }
+
+  private enum Needed implements Evidence {
+    DURABLE_SYNCS,
+    CRASH_TEST
+  }
+
+  /** Returns whether a crash test tells what the ranked log loses on this disk. */
+  Verdict lossKnown() {
+    if (ignoresFlushes()) {
+      return new Verdict.Failed("syncs reach no durable device");
+    }
+    return Verdict.passIf(
+        Needed.class,
+        needed ->
+            switch (needed) {
+              case DURABLE_SYNCS -> syncs.unproven();
+              case CRASH_TEST ->
+                  Gap.unless(
+                      log() != null && log().loss() != null,
+                      "the run has no crash results",
+                      "run ackmark crash");
+            },
+        "the log was crash-tested");
   }
 
   public String version() {

@@ -60,7 +60,8 @@ final class AnswerSection {
   }
 
   private static Element answer(Answer answer) {
-    Element part = Element.of("div").add(Html.text("dt", answer.need()));
+    String need = answer.need() + (answer.notJudged() ? " (not judged)" : "");
+    Element part = Element.of("div").add(Html.text("dt", need));
     for (Answer.Pick pick : answer.picks()) {
       part.add(
           Element.of("dd")

@@ -12,6 +12,9 @@ import org.ackmark.results.crash.CrashControl;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.crash.LossLabels;
+import org.ackmark.results.verdict.Evidence;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.Verdict;
 
 /**
  * The accumulated crash test results for one storage system, durability setting and file system.
@@ -183,11 +186,30 @@ public record SettingLoss(
     return runs.stream().anyMatch(documented::isExceededBy);
   }
 
+  private enum Needed implements Evidence {
+    ENOUGH_STATES
+  }
+
+  /** Judges runs that lost nothing. Only runs with a verdict, and so with controls, are stored. */
+  private Verdict withoutLoss() {
+    long states = runs.stream().mapToLong(RunLoss::states).sum();
+    return Verdict.passIf(
+        Needed.class,
+        needed ->
+            switch (needed) {
+              case ENOUGH_STATES ->
+                  Gap.unless(
+                      CrashOutcome.isConclusive(runs.size(), states),
+                      "too few crash states were tested",
+                      "continue with ackmark systems --measure");
+            },
+        "nothing was lost in " + Quantities.count(states, "crash state"));
+  }
+
   /** Returns the worst loss in a word or two. */
   public String words() {
     if (lostNothing()) {
-      long states = runs.stream().mapToLong(RunLoss::states).sum();
-      return CrashOutcome.isConclusive(runs.size(), states) ? NONE : TOO_FEW;
+      return withoutLoss().passed() ? NONE : TOO_FEW;
     }
     if (max(RunLoss::wrong) > 0) {
       return DAMAGED;

@@ -36,7 +36,7 @@ public final class TuneWords {
           "No setting meets %s here; %s comes nearest: %s."
               .formatted(asked(), best.setting(), reason(best));
       case INCONCLUSIVE ->
-          "Inconclusive: the load tests did not show that a setting meets %s. The best unverified setting is %s: %s."
+          "Inconclusive: the tests did not show that a setting meets %s. The best unverified setting is %s: %s."
               .formatted(asked(), best.setting(), measurements(best));
     };
   }

@@ -17,6 +17,7 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Run;
+import org.ackmark.results.RunStatus;
 import org.ackmark.results.Samples;
 import org.ackmark.results.Status;
 import org.ackmark.results.crash.CrashClass;
@@ -25,6 +26,7 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashSamples;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.Losses;
+import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 
@@ -50,13 +52,13 @@ class AnswersTest {
     assertEquals(
         """
 
-        To lose nothing, take
+        To lose nothing, consider
             group: 192,000 commits/s with 64 writers, p99 800 µs;
             sync: 4,880 commits/s with 1 writer, p99 800 µs.
-        If 20 ms and 4 MiB may be lost, take
+        If 20 ms and 4 MiB may be lost, consider
             async: 530,000 commits/s with 64 writers, p99 800 µs;
             sync: 4,880 commits/s with 1 writer, p99 800 µs.
-        Data loss is untested for these log versions and settings; run ackmark crash.
+        Not judged: data loss is untested for these log versions and settings; run ackmark crash.
 
         """,
         text());
@@ -67,8 +69,7 @@ class AnswersTest {
     blocks("group", 64, 100_000, 100_000);
     blocks("async", 64, 500_000, 500_000);
     blocks("mmap", 64, 900_000, 900_000);
-    Answers answers =
-        Answers.of(run(), observations, new Losses(List.of(CrashSamples.simulated())));
+    Answers answers = answers(new Losses(List.of(CrashSamples.simulated())));
     assertEquals(
         List.of(
             "group lost nothing in 11,870 simulated crash states.",
@@ -90,8 +91,7 @@ class AnswersTest {
             CrashRow.of(CrashSamples.async(), CrashClass.POWER, "ext4", CrashSamples.lost(9, 18)),
             CrashRow.of(mmap, CrashClass.POWER, "ext4", CrashSamples.lost(900, 1_000)),
             CrashRow.of(mmap, CrashClass.KILL, "ext4", CrashSamples.nothingLost(60)));
-    Answers answers =
-        Answers.of(run(), observations, new Losses(List.of(CrashSamples.simulated(), real)));
+    Answers answers = answers(new Losses(List.of(CrashSamples.simulated(), real)));
     assertEquals(
         List.of(
             "async lost up to 18.0 ms in 11,870 crash states.",
@@ -195,14 +195,45 @@ class AnswersTest {
   }
 
   @Test
-  void shouldWarnWhereSyncsDoNotReachTheDevice() {
+  void shouldRecommendNoDurableLogWhereSyncsDoNotReachTheDevice() {
     blocks("group", 8, 1_000, 1_000);
-    Finding reached = new Finding("D14", Severity.OK, "syncs reach the device", "1 of 1", null);
+    Finding unknown = new Finding("D40", Severity.WARNING, "syncs may be lost", "NFS", "move");
     Finding ignored = new Finding("D14", Severity.WARNING, "syncs end early", "0 of 1", "mount");
-    assertEquals(answers(), answers().on(List.of(reached)));
+    blocks("mmap", 8, 9_000, 9_000);
+    Losses losses = new Losses(List.of(CrashSamples.simulated()));
+    assertEquals("consider", answers(losses, unknown).all().getFirst().verb());
+    Answers answers = answers(losses, ignored);
+    assertEquals(List.of(), answers.all().getFirst().picks());
+    assertEquals("take", answers.all().getLast().verb(), "a process crash needs no sync");
+    assertTrue(answers.notes().getFirst().endsWith("here: syncs end early (0 of 1); mount."));
+  }
+
+  @Test
+  void shouldSayTakeOnlyAfterAJudgedCrashTestOfThatKind() {
+    blocks("group", 8, 1_000, 1_000);
+    CrashedLog log = CrashSamples.log("group", Guarantee.POWER_LOSS);
+    CrashRow enough = CrashRow.of(log, CrashClass.POWER, "ext4", CrashSamples.nothingLost(60));
+    assertEquals("take", verb(enough));
+    assertEquals("consider", verb(enough.notJudged("a control failed")));
+    assertEquals("consider", verb(CrashRow.skipped(log, CrashClass.POWER, "ext4", "no root")));
+    assertEquals("consider", verb(CrashRow.of(log, CrashClass.KILL, "ext4", enough.outcome())));
     assertEquals(
-        "When the power fails, every log loses acknowledged writes here: syncs end early (0 of 1).",
-        answers().on(List.of(ignored)).notes().getFirst());
+        "consider", verb(CrashRow.of(log, CrashClass.POWER, "ext4", CrashSamples.nothingLost(1))));
+  }
+
+  private String verb(CrashRow row) {
+    return answers(new Losses(List.of(CrashSamples.result(row)))).all().getFirst().verb();
+  }
+
+  @Test
+  void shouldNotSayTakeBeforeTheRunHasFinished() {
+    blocks("group", 8, 1_000, 1_000);
+    Losses losses = new Losses(List.of(CrashSamples.simulated()));
+    Answers early =
+        Answers.of(
+            run(), observations, losses, ReplicaLosses.NONE, List.of(Samples.durableSyncs()));
+    assertEquals("consider", early.all().getFirst().verb());
+    assertEquals("take", answers(losses).all().getFirst().verb());
   }
 
   private static int strength(String log) {
@@ -250,11 +281,20 @@ class AnswersTest {
   }
 
   private Answers answers() {
-    return Answers.of(run(), observations, Losses.unknown());
+    return answers(Losses.unknown());
+  }
+
+  private Answers answers(Losses losses) {
+    return answers(losses, Samples.durableSyncs());
+  }
+
+  private Answers answers(Losses losses, Finding finding) {
+    Run ended = run().ended(RunStatus.COMPLETE, null, Samples.START);
+    return Answers.of(ended, observations, losses, ReplicaLosses.NONE, List.of(finding));
   }
 
   private String text() {
-    return Answers.of(run(), observations, Losses.unknown()).render(TableStyle.plain());
+    return answers(Losses.unknown()).render(TableStyle.plain());
   }
 
   static Run run() {

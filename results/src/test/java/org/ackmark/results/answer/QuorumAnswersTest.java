@@ -15,6 +15,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
+import org.ackmark.results.RunStatus;
 import org.ackmark.results.Samples;
 import org.ackmark.results.Zoning;
 import org.ackmark.results.crash.Losses;
@@ -208,7 +209,12 @@ class QuorumAnswersTest {
   }
 
   private Answers answers() {
-    return Answers.of(Samples.run(), observations, Losses.unknown(), new ReplicaLosses(losses));
+    return Answers.of(
+        Samples.run().ended(RunStatus.COMPLETE, null, Samples.START),
+        observations,
+        Losses.unknown(),
+        new ReplicaLosses(losses),
+        List.of(Samples.durableSyncs()));
   }
 
   private List<String> picks() {

@@ -13,11 +13,13 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
+import org.ackmark.results.RunStatus;
 import org.ackmark.results.Samples;
 import org.ackmark.results.Zoning;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.table.ResultTable;
 import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.verdict.SyncDoubts;
 import org.junit.jupiter.api.Test;
 
 class ZoneAnswersTest {
@@ -37,7 +39,9 @@ class ZoneAnswersTest {
   }
 
   private String answer() {
-    return ZoneAnswers.of(observations, ReplicaLosses.NONE).stream()
+    return ZoneAnswers.of(
+            observations, ReplicaLosses.NONE, new AnswerJudge(RunStatus.COMPLETE, SyncDoubts.NONE))
+        .stream()
         .flatMap(answer -> answer.lines().stream())
         .collect(Collectors.joining(" "));
   }

@@ -15,13 +15,13 @@ import org.ackmark.results.Arm;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ResultsException;
+import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Margins;
 import org.ackmark.results.compare.PairedComparison;
 import org.ackmark.results.compare.Runs;
 import org.ackmark.results.compare.Runs.Change;
-import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.files.StoredRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,8 +62,8 @@ class CalibratorIT {
                     new Change(Runs.CANDIDATE, 0.8),
                     new Change(Runs.CONTROL, 1)))
             .toList();
-    long found = count(runs, run -> verdict(run, Runs.CANDIDATE, margins) == Verdict.REGRESSED);
-    long same = count(runs, run -> verdict(run, Runs.CONTROL, margins) == Verdict.SAME);
+    long found = count(runs, run -> verdict(run, Runs.CANDIDATE, margins) == ChangeKind.REGRESSED);
+    long same = count(runs, run -> verdict(run, Runs.CONTROL, margins) == ChangeKind.SAME);
     assertTrue(found >= 0.95 * RUNS, "found=" + found + " of " + RUNS);
     assertTrue(same >= 0.75 * RUNS, "same=" + same + " of " + RUNS);
   }
@@ -71,16 +71,17 @@ class CalibratorIT {
   @Test
   void shouldNeverSaySameWithAMarginThatHidesTwentyPercent() {
     Calibration wild = CALIBRATOR.calibrate(aa(5, 0.5));
-    assertFalse(wild.usable(), wild::toString);
+    assertFalse(wild.judged().passed(), wild::toString);
     Margins margins = wild.margins();
     StoredRun run = slower(12, 0.02, 0.79);
     Comparison hidden = PairedComparison.of(run, Runs.CANDIDATE, margins);
-    assertEquals(Verdict.INCONCLUSIVE, hidden.verdict());
+    assertEquals(ChangeKind.INCONCLUSIVE, hidden.verdict());
     String note = hidden.judged().getFirst().note();
     assertTrue(note.contains("is too wide to detect a 20 % slowdown"), note);
     Margin chosen = new Margin(wild.entries().getFirst().marginPercent(), "--margin");
-    assertEquals(Verdict.SAME, verdict(run, Runs.CANDIDATE, Margins.all(chosen)), "a user's word");
-    assertTrue(CALIBRATOR.calibrate(aa(1, 0.05)).usable());
+    assertEquals(
+        ChangeKind.SAME, verdict(run, Runs.CANDIDATE, Margins.all(chosen)), "a user's word");
+    assertTrue(CALIBRATOR.calibrate(aa(1, 0.05)).judged().passed());
   }
 
   private static StoredRun slower(int blocks, double noise, double factor) {
@@ -140,7 +141,7 @@ class CalibratorIT {
     assertThrows(IllegalArgumentException.class, () -> CALIBRATOR.calibrate(run));
   }
 
-  private static Verdict verdict(StoredRun run, Arm arm, Margins margins) {
+  private static ChangeKind verdict(StoredRun run, Arm arm, Margins margins) {
     Comparison comparison = PairedComparison.of(run, arm, margins);
     return comparison.judged().getFirst().verdict();
   }

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.ackmark.results.Arm;
 import org.ackmark.results.calibration.InstrumentCheck.Checked;
+import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Margins;
 import org.ackmark.results.compare.Runs;
 import org.ackmark.results.compare.Runs.Change;
-import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.files.StoredRun;
 import org.junit.jupiter.api.Test;
 
@@ -53,21 +53,21 @@ class InstrumentCheckIT {
   void shouldConfirmAnAccurateInstrument() {
     StoredRun stream = stream(1, 0.8);
     Checked same = of("base-again", stream, MARGIN);
-    assertTrue(same.drawn().share(Verdict.SAME) > 0.5, same::toString);
-    assertEquals(0, same.drawn().share(Verdict.REGRESSED), 0.01);
-    assertTrue(of("slow", stream, MARGIN).drawn().share(Verdict.REGRESSED) > 0.95);
+    assertTrue(same.drawn().share(ChangeKind.SAME) > 0.5, same::toString);
+    assertEquals(0, same.drawn().share(ChangeKind.REGRESSED), 0.01);
+    assertTrue(of("slow", stream, MARGIN).drawn().share(ChangeKind.REGRESSED) > 0.95);
   }
 
   @Test
   void shouldFindThatTooWideAMarginMissesAChange() {
-    assertEquals(1, of("slow", stream(1, 0.8), 60).drawn().share(Verdict.SAME));
+    assertEquals(1, of("slow", stream(1, 0.8), 60).drawn().share(ChangeKind.SAME));
   }
 
   @Test
   void shouldFindThatABiasedControlRaisesAlarmsAndVetoes() {
     StoredRun stream = stream(0.8, 0.8);
-    assertTrue(of("base-again", stream, MARGIN).drawn().share(Verdict.REGRESSED) > 0.95);
-    assertTrue(of("slow", stream, MARGIN).drawn().share(Verdict.INCONCLUSIVE) > 0.95);
+    assertTrue(of("base-again", stream, MARGIN).drawn().share(ChangeKind.REGRESSED) > 0.95);
+    assertTrue(of("slow", stream, MARGIN).drawn().share(ChangeKind.INCONCLUSIVE) > 0.95);
   }
 
   @Test

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Samples;
+import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Effect;
-import org.ackmark.results.compare.Verdict;
 import org.junit.jupiter.api.Test;
 
 class AnnotationsTest {
@@ -25,10 +25,10 @@ class AnnotationsTest {
     List<String> lines =
         lines(
             comparison(
-                Verdict.REGRESSED,
-                effect("group", 0.4, Verdict.SAME),
-                effect("async", -4, Verdict.INCONCLUSIVE),
-                effect("sync", -18.2, Verdict.REGRESSED)));
+                ChangeKind.REGRESSED,
+                effect("group", 0.4, ChangeKind.SAME),
+                effect("async", -4, ChangeKind.INCONCLUSIVE),
+                effect("sync", -18.2, ChangeKind.REGRESSED)));
     assertEquals(3, lines.size());
     assertEquals(
         "::error title=Ackmark%3A regressed::3 points: 1 regressed, 1 inconclusive, 1 the same",
@@ -47,11 +47,12 @@ class AnnotationsTest {
   void shouldStayWithinGitHubsAnnotationLimit() {
     List<Effect> effects = new ArrayList<>(ComparisonSamples.regressed(40).effects());
     for (int i = 0; i < 40; i++) {
-      effects.add(effect("open-" + i, -3 - i, Verdict.INCONCLUSIVE));
+      effects.add(effect("open-" + i, -3 - i, ChangeKind.INCONCLUSIVE));
     }
     List<String> lines =
         lines(
-            ComparisonSamples.comparison("candidate", Verdict.REGRESSED, null, effects, List.of()));
+            ComparisonSamples.comparison(
+                "candidate", ChangeKind.REGRESSED, null, effects, List.of()));
     assertEquals(6, count(lines, "::error"));
     assertEquals(5, count(lines, "::warning"));
     assertTrue(lines.get(1).contains("variant-39"), "the greatest loss first");
@@ -66,10 +67,11 @@ class AnnotationsTest {
     assertEquals(
         List.of("::warning title=Ackmark%3A inconclusive::there is no baseline"),
         lines(ComparisonSamples.unable("there is no baseline")));
-    List<String> same = lines(comparison(Verdict.SAME, effect("group", 0.4, Verdict.SAME)));
+    List<String> same = lines(comparison(ChangeKind.SAME, effect("group", 0.4, ChangeKind.SAME)));
     assertEquals(List.of("::notice title=Ackmark%3A same::1 point: 1 the same"), same);
     assertEquals(
-        1, count(lines(comparison(Verdict.IMPROVED, effect("a", 9, Verdict.IMPROVED))), "::"));
+        1,
+        count(lines(comparison(ChangeKind.IMPROVED, effect("a", 9, ChangeKind.IMPROVED))), "::"));
   }
 
   /** A name must not begin a command of its own, nor end the one it is in. */
@@ -79,10 +81,10 @@ class AnnotationsTest {
         effect(
             Samples.point(ComparisonSamples.HOSTILE, Guarantee.NOTHING, 1),
             -18.0,
-            Verdict.REGRESSED,
+            ChangeKind.REGRESSED,
             null,
             ComparisonSamples.HOSTILE);
-    List<String> lines = lines(comparison(Verdict.REGRESSED, hostile));
+    List<String> lines = lines(comparison(ChangeKind.REGRESSED, hostile));
     assertEquals(2, lines.size());
     assertTrue(lines.get(1).contains("100 %25%2C f%3A $g$"), lines.get(1));
     assertTrue(lines.get(1).contains("%0D%0A::error::h"), lines.get(1));

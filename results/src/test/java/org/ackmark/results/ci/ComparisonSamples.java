@@ -5,13 +5,13 @@ import java.util.List;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Point;
 import org.ackmark.results.Samples;
+import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Design;
 import org.ackmark.results.compare.DroppedBlock;
 import org.ackmark.results.compare.Effect;
 import org.ackmark.results.compare.Rules;
 import org.ackmark.results.compare.Side;
-import org.ackmark.results.compare.Verdict;
 
 /** Comparisons as a gate might make them. */
 final class ComparisonSamples {
@@ -21,12 +21,12 @@ final class ComparisonSamples {
 
   private ComparisonSamples() {}
 
-  static Effect effect(String variant, double percent, Verdict verdict) {
+  static Effect effect(String variant, double percent, ChangeKind verdict) {
     return effect(Samples.point(variant, Guarantee.POWER_LOSS, 64), percent, verdict, null, null);
   }
 
   static Effect effect(
-      Point point, Double percent, Verdict verdict, Integer moreSamples, String note) {
+      Point point, Double percent, ChangeKind verdict, Integer moreSamples, String note) {
     boolean known = percent != null;
     return new Effect(
         point,
@@ -76,7 +76,7 @@ final class ComparisonSamples {
         null);
   }
 
-  static Comparison comparison(Verdict verdict, Effect... effects) {
+  static Comparison comparison(ChangeKind verdict, Effect... effects) {
     return comparison("candidate", verdict, null, List.of(effects), List.of());
   }
 
@@ -85,7 +85,7 @@ final class ComparisonSamples {
   }
 
   static Comparison comparison(
-      String candidate, Verdict verdict, String why, List<Effect> effects, List<String> notes) {
+      String candidate, ChangeKind verdict, String why, List<Effect> effects, List<String> notes) {
     return new Comparison(
         Comparison.SCHEMA,
         1,
@@ -116,8 +116,8 @@ final class ComparisonSamples {
   static Comparison regressed(int points) {
     List<Effect> effects = new ArrayList<>();
     for (int i = 0; i < points; i++) {
-      effects.add(effect("variant-" + i, -10 - i / 100.0, Verdict.REGRESSED));
+      effects.add(effect("variant-" + i, -10 - i / 100.0, ChangeKind.REGRESSED));
     }
-    return comparison("candidate", Verdict.REGRESSED, null, effects, List.of());
+    return comparison("candidate", ChangeKind.REGRESSED, null, effects, List.of());
   }
 }

@@ -24,9 +24,9 @@ import javax.xml.validation.Schema;
 import javax.xml.validation.SchemaFactory;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Samples;
+import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Effect;
-import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.export.PointName;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
@@ -36,12 +36,16 @@ import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 
 class JUnitReportTest {
-  private static final Effect REGRESSED = effect("sync", -18.2, Verdict.REGRESSED);
-  private static final Effect SAME = effect("group", 0.4, Verdict.SAME);
-  private static final Effect IMPROVED = effect("mmap", 14, Verdict.IMPROVED);
+  private static final Effect REGRESSED = effect("sync", -18.2, ChangeKind.REGRESSED);
+  private static final Effect SAME = effect("group", 0.4, ChangeKind.SAME);
+  private static final Effect IMPROVED = effect("mmap", 14, ChangeKind.IMPROVED);
   private static final Effect OPEN =
       effect(
-          Samples.point("async", Guarantee.PROCESS_CRASH, 64), -4.0, Verdict.INCONCLUSIVE, 9, null);
+          Samples.point("async", Guarantee.PROCESS_CRASH, 64),
+          -4.0,
+          ChangeKind.INCONCLUSIVE,
+          9,
+          null);
   private static final Effect UNSUPPORTED =
       effect(
           Samples.point("direct", Guarantee.POWER_LOSS, 1),
@@ -55,7 +59,13 @@ class JUnitReportTest {
     Element suite =
         read(
             comparison(
-                Verdict.REGRESSED, REGRESSED, SAME, secondary(SAME), IMPROVED, OPEN, UNSUPPORTED));
+                ChangeKind.REGRESSED,
+                REGRESSED,
+                SAME,
+                secondary(SAME),
+                IMPROVED,
+                OPEN,
+                UNSUPPORTED));
     assertEquals("ackmark.gate", suite.getAttribute("name"));
     assertCounts(suite, 6, 1, 0, 2);
     Map<String, Element> cases = cases(suite);
@@ -78,7 +88,7 @@ class JUnitReportTest {
 
   @Test
   void shouldDescribeTheMachineAndTheSides() throws Exception {
-    Map<String, String> properties = properties(read(comparison(Verdict.SAME, SAME)));
+    Map<String, String> properties = properties(read(comparison(ChangeKind.SAME, SAME)));
     assertEquals("Linux 6.18.44", properties.get("kernel"));
     assertEquals(Samples.environment().fingerprint(), properties.get("fingerprint"));
     assertEquals("aaaa", properties.get("base.commits"));
@@ -94,14 +104,14 @@ class JUnitReportTest {
     assertCounts(nothing, 2, 0, 1, 1);
     Element error = child(cases(nothing).get("verdict of all"), "error");
     assertTrue(error.getAttribute("message").endsWith("only 4 blocks count"));
-    assertCounts(read(comparison(Verdict.INCONCLUSIVE, OPEN, SAME)), 3, 0, 1, 1);
-    assertCounts(read(comparison(Verdict.INCONCLUSIVE)), 1, 0, 1, 0);
+    assertCounts(read(comparison(ChangeKind.INCONCLUSIVE, OPEN, SAME)), 3, 0, 1, 1);
+    assertCounts(read(comparison(ChangeKind.INCONCLUSIVE)), 1, 0, 1, 0);
   }
 
   /** The control arm differed too, so the comparison does not confirm the regression. */
   @Test
   void shouldNotFailForARegressionThatIsNotConfirmed() throws Exception {
-    Element suite = read(comparison(Verdict.INCONCLUSIVE, REGRESSED, SAME));
+    Element suite = read(comparison(ChangeKind.INCONCLUSIVE, REGRESSED, SAME));
     assertCounts(suite, 3, 0, 1, 1);
     Element skipped = child(cases(suite).get(PointName.of(REGRESSED.point())), "skipped");
     assertTrue(skipped.getAttribute("message").contains("not confirmed"));
@@ -110,9 +120,10 @@ class JUnitReportTest {
   @Test
   void shouldNameTheArmWhereThereAreSeveral() throws Exception {
     Comparison one =
-        ComparisonSamples.comparison("b", Verdict.SAME, null, List.of(SAME), List.of());
+        ComparisonSamples.comparison("b", ChangeKind.SAME, null, List.of(SAME), List.of());
     Comparison two =
-        ComparisonSamples.comparison("c", Verdict.REGRESSED, null, List.of(REGRESSED), List.of());
+        ComparisonSamples.comparison(
+            "c", ChangeKind.REGRESSED, null, List.of(REGRESSED), List.of());
     Element suite = read(one, two);
     assertCounts(suite, 3, 1, 0, 0);
     assertTrue(cases(suite).containsKey("c: " + PointName.of(REGRESSED.point())));
@@ -124,12 +135,12 @@ class JUnitReportTest {
         effect(
             Samples.point(ComparisonSamples.HOSTILE, Guarantee.NOTHING, 1),
             -18.0,
-            Verdict.REGRESSED,
+            ChangeKind.REGRESSED,
             null,
             ComparisonSamples.HOSTILE + "\ud800\uffff");
     Element failure =
         child(
-            cases(read(comparison(Verdict.REGRESSED, hostile))).values().iterator().next(),
+            cases(read(comparison(ChangeKind.REGRESSED, hostile))).values().iterator().next(),
             "failure");
     String text = failure.getTextContent();
     assertTrue(text.contains("<c> & \"d\""), text);
@@ -151,7 +162,7 @@ class JUnitReportTest {
   /** The negative control. */
   @Test
   void shouldRejectXmlThatViolatesTheSchema() throws Exception {
-    String valid = JUnitReport.render(ComparisonSamples.result(comparison(Verdict.SAME, SAME)));
+    String valid = JUnitReport.render(ComparisonSamples.result(comparison(ChangeKind.SAME, SAME)));
     for (String bad :
         List.of(
             valid.replace("tests=\"2\"", ""),

@@ -11,22 +11,22 @@ import java.util.Collections;
 import java.util.List;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Samples;
+import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Effect;
-import org.ackmark.results.compare.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StepSummaryTest {
-  private static final Effect REGRESSED = effect("sync", -18.2, Verdict.REGRESSED);
-  private static final Effect SAME = effect("group", 0.4, Verdict.SAME);
-  private static final Effect OPEN = effect("async", -4, Verdict.INCONCLUSIVE);
-  private static final Effect IMPROVED = effect("mmap", 14, Verdict.IMPROVED);
+  private static final Effect REGRESSED = effect("sync", -18.2, ChangeKind.REGRESSED);
+  private static final Effect SAME = effect("group", 0.4, ChangeKind.SAME);
+  private static final Effect OPEN = effect("async", -4, ChangeKind.INCONCLUSIVE);
+  private static final Effect IMPROVED = effect("mmap", 14, ChangeKind.IMPROVED);
 
   @Test
   void shouldBeginWithTheVerdictAndThenTheWorst() {
-    String summary = render(comparison(Verdict.REGRESSED, SAME, IMPROVED, OPEN, REGRESSED));
+    String summary = render(comparison(ChangeKind.REGRESSED, SAME, IMPROVED, OPEN, REGRESSED));
     assertEquals(
         """
         ## Ackmark: REGRESSED
@@ -88,10 +88,10 @@ class StepSummaryTest {
         effect(
             Samples.point(ComparisonSamples.HOSTILE, Guarantee.NOTHING, 1),
             -18.0,
-            Verdict.REGRESSED,
+            ChangeKind.REGRESSED,
             null,
             null);
-    String summary = render(comparison(Verdict.REGRESSED, hostile));
+    String summary = render(comparison(ChangeKind.REGRESSED, hostile));
     String row = rows(summary).getFirst();
     assertTrue(row.contains("a\\|b &lt;c&gt; &amp; \"d\" \\`e\\` 100 %, f: \\$g\\$"), row);
     assertTrue(row.contains("\\[i\\](j) \ud83d\ude00"), row);
@@ -103,8 +103,9 @@ class StepSummaryTest {
   void shouldTruncateAnOverlongCell() {
     String endless = String.join("", Collections.nCopies(5_000, "x"));
     Effect noted =
-        effect(Samples.point("v", Guarantee.NOTHING, 1), -18.0, Verdict.REGRESSED, null, endless);
-    String row = rows(render(comparison(Verdict.REGRESSED, noted))).getFirst();
+        effect(
+            Samples.point("v", Guarantee.NOTHING, 1), -18.0, ChangeKind.REGRESSED, null, endless);
+    String row = rows(render(comparison(ChangeKind.REGRESSED, noted))).getFirst();
     assertTrue(row.length() < 800 && row.contains("x…"), row);
   }
 

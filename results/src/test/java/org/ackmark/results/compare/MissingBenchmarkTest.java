@@ -106,7 +106,7 @@ class MissingBenchmarkTest {
             o -> is(o, GROUP) ? Runs.ok(GROUP, null, o.block(), 50_000) : o);
     Comparison comparison = sessions(run);
     assertEquals(Outcome.FAILED, comparison.outcome());
-    assertEquals(Verdict.REGRESSED, comparison.verdict());
+    assertEquals(ChangeKind.REGRESSED, comparison.verdict());
   }
 
   @Test
@@ -174,7 +174,7 @@ class MissingBenchmarkTest {
 
   private static void assertNamed(Comparison comparison, Outcome outcome, String said) {
     assertEquals(outcome, comparison.outcome(), comparison::toString);
-    assertNotEquals(Verdict.SAME, comparison.verdict());
+    assertNotEquals(ChangeKind.SAME, comparison.verdict());
     Effect sync = sync(comparison);
     assertTrue(sync.note().contains(said), sync::note);
     assertEquals(outcome == Outcome.FAILED, sync.failure() != null);

@@ -31,7 +31,7 @@ class PairedComparisonTest {
     StoredRun run = Runs.paired(1, 12, 0.05, base(), candidate(0.8));
     Comparison comparison = compared(run);
     Effect effect = comparison.judged().getFirst();
-    assertEquals(Verdict.REGRESSED, comparison.verdict(), effect::toString);
+    assertEquals(ChangeKind.REGRESSED, comparison.verdict(), effect::toString);
     assertTrue(effect.lowPercent() < -20 && -20 < effect.highPercent(), effect::toString);
     assertTrue(effect.worse());
     assertEquals("commitsPerSecond", effect.metric());
@@ -40,14 +40,14 @@ class PairedComparisonTest {
   @Test
   void shouldSayThatNothingChanged() {
     Comparison comparison = compared(Runs.paired(2, 12, 0.02, base(), candidate(1)));
-    assertEquals(Verdict.SAME, comparison.verdict());
+    assertEquals(ChangeKind.SAME, comparison.verdict());
   }
 
   @Test
   void shouldSayHowManyBlocksAreMissingIfInconclusive() {
     Comparison comparison = compared(Runs.paired(3, 12, 0.15, base(), candidate(0.93)));
     Effect effect = comparison.judged().getFirst();
-    assertEquals(Verdict.INCONCLUSIVE, comparison.verdict(), effect::toString);
+    assertEquals(ChangeKind.INCONCLUSIVE, comparison.verdict(), effect::toString);
     assertTrue(effect.moreSamples() > 0, effect::toString);
     assertTrue(effect.detectablePercent() > effect.marginPercent());
   }
@@ -55,7 +55,7 @@ class PairedComparisonTest {
   @Test
   void shouldCallAFasterCandidateImproved() {
     Comparison comparison = compared(Runs.paired(4, 12, 0.03, base(), candidate(1.3)));
-    assertEquals(Verdict.IMPROVED, comparison.verdict());
+    assertEquals(ChangeKind.IMPROVED, comparison.verdict());
   }
 
   @Test
@@ -65,7 +65,7 @@ class PairedComparisonTest {
     long alarms =
         IntStream.range(0, 2000)
             .mapToObj(i -> compared(Runs.paired(seed + i, 12, 0.08, base(), candidate(1))))
-            .filter(c -> c.verdict() == Verdict.REGRESSED || c.verdict() == Verdict.IMPROVED)
+            .filter(c -> c.verdict() == ChangeKind.REGRESSED || c.verdict() == ChangeKind.IMPROVED)
             .count();
     assertTrue(alarms <= 20, "alarms=" + alarms + " of 2000, seed=" + seed);
   }
@@ -82,7 +82,7 @@ class PairedComparisonTest {
         comparison.noVerdict().contains("at least 9 blocks are needed"), comparison::noVerdict);
     assertTrue(comparison.judged().stream().allMatch(e -> e.verdict() == null));
     Comparison enough = compared(Runs.paired(points, 5, 9, 0.01, base(), candidate(0.5)));
-    assertEquals(Verdict.REGRESSED, enough.verdict());
+    assertEquals(ChangeKind.REGRESSED, enough.verdict());
   }
 
   @Test
@@ -105,8 +105,8 @@ class PairedComparisonTest {
   @Test
   void shouldUseAFewColdObservationsButNotPassOnMany() {
     assertEquals(12, coldIn(6).judged().getFirst().samples());
-    assertEquals(Verdict.SAME, coldIn(6).verdict());
-    assertEquals(Verdict.INCONCLUSIVE, coldIn(7).verdict());
+    assertEquals(ChangeKind.SAME, coldIn(6).verdict());
+    assertEquals(ChangeKind.INCONCLUSIVE, coldIn(7).verdict());
   }
 
   private static Comparison coldIn(int blocks) {
@@ -127,7 +127,7 @@ class PairedComparisonTest {
         run.observations().stream().map(o -> o.arm().equals("candidate") ? failed(o) : o).toList();
     Comparison comparison = compared(with(run, some));
     Effect effect = comparison.judged().getFirst();
-    assertEquals(Verdict.INCONCLUSIVE, comparison.verdict());
+    assertEquals(ChangeKind.INCONCLUSIVE, comparison.verdict());
     assertNull(effect.effectPercent());
     assertTrue(effect.note().contains("no space left"), effect::note);
   }
@@ -136,8 +136,8 @@ class PairedComparisonTest {
   void shouldNotConfirmAChangeThatTheControlShowsToo() {
     StoredRun run = Runs.paired(8, 12, 0.02, base(), candidate(0.7), new Change(CONTROL, 0.7));
     Comparison comparison = compared(run);
-    assertEquals(Verdict.REGRESSED, comparison.judged().getFirst().verdict());
-    assertEquals(Verdict.INCONCLUSIVE, comparison.verdict());
+    assertEquals(ChangeKind.REGRESSED, comparison.judged().getFirst().verdict());
+    assertEquals(ChangeKind.INCONCLUSIVE, comparison.verdict());
     assertTrue(comparison.notes().getFirst().contains("control"), comparison.notes()::toString);
   }
 
@@ -156,7 +156,7 @@ class PairedComparisonTest {
   void shouldCompareMoreThanAThousandBlocks() {
     Comparison comparison = compared(Runs.paired(13, 1_100, 0.3, base(), candidate(0.8)));
     Effect effect = comparison.judged().getFirst();
-    assertEquals(Verdict.REGRESSED, comparison.verdict(), effect::toString);
+    assertEquals(ChangeKind.REGRESSED, comparison.verdict(), effect::toString);
     assertEquals(-20, effect.effectPercent(), 3);
     assertTrue(effect.highPercent() - effect.lowPercent() < 7, effect::toString);
   }
@@ -190,7 +190,7 @@ class PairedComparisonTest {
                             : o)
                     .toList()));
     Effect slower = comparison.judged().getFirst();
-    assertEquals(Verdict.INCONCLUSIVE, comparison.verdict());
+    assertEquals(ChangeKind.INCONCLUSIVE, comparison.verdict());
     assertTrue(slower.highPercent() < -10, slower::toString);
     assertTrue(
         slower
@@ -205,7 +205,7 @@ class PairedComparisonTest {
     StoredRun run = Runs.paired(10, 12, 0, base(), candidate(1));
     Effect effect = compared(run).judged().getFirst();
     assertEquals(0, effect.effectPercent(), 1e-9);
-    assertEquals(Verdict.SAME, effect.verdict());
+    assertEquals(ChangeKind.SAME, effect.verdict());
   }
 
   @Test

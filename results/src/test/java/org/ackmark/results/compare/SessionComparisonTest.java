@@ -23,20 +23,20 @@ class SessionComparisonTest {
   @Test
   void shouldFindALargeFallAgainstSeveralDays() {
     Comparison comparison = compared(FOUR_DAYS, List.of(run("e", 96, 60_000)));
-    assertEquals(Verdict.REGRESSED, comparison.verdict(), comparison::toString);
+    assertEquals(ChangeKind.REGRESSED, comparison.verdict(), comparison::toString);
     assertEquals(Design.SESSIONS, comparison.design());
   }
 
   @Test
   void shouldSayTheSameWhereSessionsAgree() {
-    assertEquals(Verdict.SAME, compared(FOUR_DAYS, List.of(run("e", 96, 100_500))).verdict());
+    assertEquals(ChangeKind.SAME, compared(FOUR_DAYS, List.of(run("e", 96, 100_500))).verdict());
   }
 
   @Test
   void shouldCountOneOddSessionAsNoiseOfTheBase() {
     List<StoredRun> wild =
         List.of(run("a", 0, 100_000), run("b", 24, 60_000), run("c", 48, 140_000));
-    assertEquals(Verdict.INCONCLUSIVE, compared(wild, List.of(run("e", 96, 75_000))).verdict());
+    assertEquals(ChangeKind.INCONCLUSIVE, compared(wild, List.of(run("e", 96, 75_000))).verdict());
   }
 
   @Test

@@ -22,7 +22,7 @@ class VerdictRuleTest {
     "0, 0, 1, true, SAME"
   })
   void shouldNeedTheIntervalBeyondTheMarginAndChanceRuledOut(
-      double low, double high, double p, boolean higherIsBetter, Verdict verdict) {
+      double low, double high, double p, boolean higherIsBetter, ChangeKind verdict) {
     assertEquals(verdict, VerdictRule.of(new Interval(low, high), p, 0.1, 0.05, higherIsBetter));
   }
 }

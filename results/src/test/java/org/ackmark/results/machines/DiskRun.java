@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.results.Cost;
+import org.ackmark.results.Finding;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
@@ -27,6 +28,7 @@ public final class DiskRun {
   private final RunDirectory directory;
   private final List<Observation> observations = new ArrayList<>();
   private final List<ProbePoint> probe = new ArrayList<>();
+  private Finding syncs = Samples.durableSyncs();
   private String version = "0.1.0";
   private long observationMs = 1_000;
   private Instant startedAt = Samples.START;
@@ -67,6 +69,11 @@ public final class DiskRun {
     return this;
   }
 
+  DiskRun droppingSyncs() {
+    syncs = new Finding("D14", Finding.Severity.WARNING, "syncs end early", "volatile", "remount");
+    return this;
+  }
+
   DiskRun by(String version) {
     this.version = version;
     return this;
@@ -96,6 +103,7 @@ public final class DiskRun {
             .ended(RunStatus.COMPLETE, null, startedAt.plusSeconds(60)));
     directory.write(Samples.environment());
     directory.writeProbe(probe);
+    directory.writeFindings(List.of(syncs));
     try (ObservationLog log = directory.observationLog()) {
       observations.forEach(log::append);
     }

@@ -123,6 +123,17 @@ class MachinesTest {
   }
 
   @Test
+  void shouldNotLetACrashTestVouchForADiskThatDropsSyncs() {
+    CrashRow kept = row("group", CrashSamples.nothingLost(24));
+    run("honest").commits("group", 64, 1_000).crashed(kept).written();
+    run("overlay").commits("group", 64, 90_000).crashed(kept).droppingSyncs().written();
+    assertEquals(List.of("honest: fastest", "overlay: ignores flushes"), verdicts(machines()));
+    assertEquals(
+        List.of(true, false),
+        machines().disks().stream().map(it -> it.disk().lossKnown().passed()).toList());
+  }
+
+  @Test
   void shouldNotCallADiskFastThatSyncsWithoutAFlush() {
     run("honest").commits("group", 64, 1_000).probed(300_000L, null, 1).written();
     run("lying").commits("group", 64, 90_000).probed(3_000L, null, 0).written();

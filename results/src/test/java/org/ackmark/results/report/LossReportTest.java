@@ -126,7 +126,7 @@ class LossReportTest {
   void shouldSayThatLossesWereNotMeasured() {
     ParsedPage page = page();
     assertTrue(page.byId("loss").isEmpty());
-    assertTrue(page.words().contains("Data loss is untested for these log versions"), page.words());
+    assertTrue(page.words().contains("data loss is untested for these log versions"), page.words());
   }
 
   private ParsedPage page(CrashRow... rows) {

@@ -21,12 +21,12 @@ import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Samples;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Design;
 import org.ackmark.results.compare.Effect;
 import org.ackmark.results.compare.Rules;
 import org.ackmark.results.compare.Side;
-import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.files.ObservationLog;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
@@ -89,14 +89,14 @@ public final class SampleRun {
     run.observations.add(
         run.commitOf(point("direct", Guarantee.POWER_LOSS, 1), 0).failed("EIO at offset 4096"));
     run.compared(
-        effect("group", 14.8, 9.1, 21.3, Verdict.IMPROVED),
-        effect("sync", -0.2, -1.1, 0.9, Verdict.SAME),
-        effect("async", 3.0, null, 11.0, Verdict.INCONCLUSIVE));
+        effect("group", 14.8, 9.1, 21.3, ChangeKind.IMPROVED),
+        effect("sync", -0.2, -1.1, 0.9, ChangeKind.SAME),
+        effect("async", 3.0, null, 11.0, ChangeKind.INCONCLUSIVE));
     return run.written(RunStatus.COMPLETE, null);
   }
 
   public static Effect effect(
-      String variant, Double percent, Double low, Double high, Verdict verdict) {
+      String variant, Double percent, Double low, Double high, ChangeKind verdict) {
     return new Effect(
         point(variant, Guarantee.POWER_LOSS, 64),
         "commitsPerSecond",

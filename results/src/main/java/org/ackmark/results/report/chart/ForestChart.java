@@ -8,9 +8,9 @@ import java.util.Objects;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Effect;
-import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.svg.Frame;
 import org.ackmark.results.report.svg.Labels;
@@ -152,7 +152,7 @@ final class ForestChart extends Chart<ForestChart.Panel> {
       return "The candidate has no result in %s of %s comparisons: %s, %s"
           .formatted(lacking.size(), judged.size(), name(first), first.failure());
     }
-    for (Verdict verdict : List.of(Verdict.REGRESSED, Verdict.IMPROVED)) {
+    for (ChangeKind verdict : List.of(ChangeKind.REGRESSED, ChangeKind.IMPROVED)) {
       List<Row> found =
           rows(panels).filter(row -> row.effect.verdict() == verdict && !row.control).toList();
       if (!found.isEmpty()) {
@@ -168,7 +168,7 @@ final class ForestChart extends Chart<ForestChart.Panel> {
                 first.interval());
       }
     }
-    long same = judged.stream().filter(effect -> effect.verdict() == Verdict.SAME).count();
+    long same = judged.stream().filter(effect -> effect.verdict() == ChangeKind.SAME).count();
     return same == judged.size()
         ? "No change exceeds its tolerance margin (comparisons: %s)".formatted(same)
         : "Inconclusive: %s of %s differences may be noise"

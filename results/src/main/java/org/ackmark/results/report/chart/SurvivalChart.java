@@ -1,6 +1,8 @@
 package org.ackmark.results.report.chart;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.Answer;
@@ -30,11 +32,15 @@ final class SurvivalChart extends Chart<SurvivalChart.Panel> {
   /**
    * One setting.
    *
-   * @param taken whether an answer of the run names it
+   * @param verb what an answer of the run advises about it; null if none names it
    * @param lostOne the most records lost when one replica lost power; empty if not measured
    * @param lostAll the same when all did
    */
-  record Row(QuorumSetting setting, boolean taken, String lostOne, String lostAll) {
+  record Row(QuorumSetting setting, String verb, String lostOne, String lostAll) {
+    boolean taken() {
+      return verb != null;
+    }
+
     String survives() {
       int machines = setting.machinesSurvived();
       String failing = "survives " + Quantities.count(machines, "machine") + " failing";
@@ -75,17 +81,16 @@ final class SurvivalChart extends Chart<SurvivalChart.Panel> {
 
   @Override
   public List<Panel> panels(RunView run) {
-    List<String> taken =
-        run.answers().all().stream()
-            .flatMap(answer -> answer.picks().stream())
-            .map(Answer.Pick::variant)
-            .toList();
+    Map<String, String> verbs = new HashMap<>();
+    for (Answer answer : run.answers().all()) {
+      answer.picks().forEach(pick -> verbs.put(pick.variant(), answer.verb()));
+    }
     List<Row> rows =
         QuorumChoice.candidates(run.observations()).stream()
             .map(it ->
                 new Row(
                     it,
-                    taken.contains(it.label()),
+                    verbs.get(it.label()),
                     most(run.replicaLosses().ofOne(it.point())),
                     most(run.replicaLosses().ofAll(it.point()))))
             .toList();
@@ -143,8 +148,8 @@ final class SurvivalChart extends Chart<SurvivalChart.Panel> {
   private static void draw(Lane<Row> lane, Frame bands, Frame frame, Scale rates, Canvas canvas) {
     Row row = lane.row();
     QuorumSetting setting = row.setting;
-    String colour = new SeriesStyle(row.taken ? 1 : 0).colour();
-    String name = setting.label() + (row.taken ? " (take)" : "");
+    String colour = new SeriesStyle(row.taken() ? 1 : 0).colour();
+    String name = setting.label() + (row.taken() ? " (" + row.verb + ")" : "");
     canvas.text("label inband", bands.left() + Lanes.INSET, lane.words(), name);
     canvas.textBefore("quiet inband", bands.right() - Lanes.INSET, lane.words(), row.lost());
     double y = lane.y();

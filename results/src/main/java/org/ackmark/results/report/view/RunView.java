@@ -51,7 +51,7 @@ public record RunView(
   }
 
   public Answers answers() {
-    return Answers.of(run, observations, losses, replicaLosses).on(findings);
+    return Answers.of(run, observations, losses, replicaLosses, findings);
   }
 
   /** Returns whether the log violates its guarantee, which makes its results meaningless. */

@@ -9,7 +9,7 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Samples;
-import org.ackmark.results.compare.Verdict;
+import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.report.ParsedPage;
 import org.ackmark.results.report.SampleRun;
 import org.junit.jupiter.api.Test;
@@ -120,8 +120,8 @@ class MessageTest {
         run()
             .add(ok("group", 0, 900))
             .compared(
-                SampleRun.effect("sync", 20.0, 10.0, 30.0, Verdict.IMPROVED),
-                SampleRun.effect("group", -20.0, -30.0, -10.0, Verdict.REGRESSED)),
+                SampleRun.effect("sync", 20.0, 10.0, 30.0, ChangeKind.IMPROVED),
+                SampleRun.effect("group", -20.0, -30.0, -10.0, ChangeKind.REGRESSED)),
         "1 of 2 comparisons regressed: group, 64 callbacks, commitsPerSecond -20.0 % (-30.0 % to"
             + " -10.0 %)");
   }
@@ -131,7 +131,7 @@ class MessageTest {
     says(
         run()
             .add(ok("group", 0, 900))
-            .compared(SampleRun.effect("sync", 20.0, -10.0, 50.0, Verdict.INCONCLUSIVE)),
+            .compared(SampleRun.effect("sync", 20.0, -10.0, 50.0, ChangeKind.INCONCLUSIVE)),
         "Inconclusive: 1 of 1 differences may be noise");
   }
 

@@ -4,7 +4,7 @@ package org.ackmark.results.compare;
  * The verdict on a measured performance change, such as "regressed" or "same". Changes within a
  * tolerance margin are treated as negligible.
  */
-public enum Verdict {
+public enum ChangeKind {
   /** The whole interval is worse by more than the margin, and chance is ruled out. */
   REGRESSED,
   /** The whole interval is better by more than the margin, and chance is ruled out. */
