@@ -33,6 +33,8 @@ import org.ackmark.results.Checks;
  * @param runsLostWhole the number of runs in which a crash lost nearly all records, so that the
  *     amount lost reflects only the length of the run. Absent in older results, and if the test
  *     rather than the log decided when to sync
+ * @param methodVersion version of the method that timed the losses. Absent in older results, which
+ *     subtracted a delay from each time span
  */
 public record CrashOutcome(
     int independentRuns,
@@ -51,7 +53,11 @@ public record CrashOutcome(
     Long lateStarts,
     Long tornTails,
     Spread recoveryNs,
-    Integer runsLostWhole) {
+    Integer runsLostWhole,
+    Integer methodVersion) {
+  /** The version of the method by which {@code crash} and {@code systems} measure losses. */
+  public static final int METHOD_VERSION = 3;
+
   /** With no event in n independent trials its probability is below 3/n, with 95 % confidence. */
   private static final double RULE_OF_THREE = 3;
 
@@ -90,6 +96,46 @@ public record CrashOutcome(
     }
   }
 
+  /** Creates a result of the current method. */
+  public CrashOutcome(
+      int independentRuns,
+      long statesTried,
+      long statesDistinct,
+      Spread acknowledgedRecords,
+      long statesLosing,
+      Spread lostRecords,
+      Spread lostBytes,
+      Spread lossWindowNs,
+      Spread lossAgeNs,
+      long holes,
+      long phantoms,
+      long wrongBytes,
+      long refusedStarts,
+      Long lateStarts,
+      Long tornTails,
+      Spread recoveryNs,
+      Integer runsLostWhole) {
+    this(
+        independentRuns,
+        statesTried,
+        statesDistinct,
+        acknowledgedRecords,
+        statesLosing,
+        lostRecords,
+        lostBytes,
+        lossWindowNs,
+        lossAgeNs,
+        holes,
+        phantoms,
+        wrongBytes,
+        refusedStarts,
+        lateStarts,
+        tornTails,
+        recoveryNs,
+        runsLostWhole,
+        METHOD_VERSION);
+  }
+
   public boolean lostNothing() {
     return statesLosing == 0;
   }
@@ -122,6 +168,16 @@ public record CrashOutcome(
   /** Returns the number of states in which recovery went wrong. No guarantee allows these. */
   public long damaged() {
     return holes + phantoms + wrongBytes + refusedStarts;
+  }
+
+  /** Returns the number of states with a loss or a fault. */
+  long failing() {
+    return statesLosing + damaged();
+  }
+
+  /** Returns the states to show beside {@link #failing}, which also counts repeated states. */
+  long checked() {
+    return failing() == 0 ? statesDistinct : statesTried;
   }
 
   /**
