@@ -80,8 +80,9 @@ record Advice(StorageSystem system, String bounds, List<Judged> judged, int left
     boolean refuted =
         asked.crash() == CrashKind.POWER
             && tested.stream()
-                .anyMatch(
-                    each -> each.setting().equals(setting.title()) && each.isBeyondDocumented());
+                .filter(each -> each.setting().equals(setting.title()))
+                .flatMap(each -> each.losses().stream())
+                .anyMatch(loss -> loss.isBeyondDocumented() && !loss.keptAcknowledged());
     Verdict verdict =
         Verdict.passIf(
             Needed.class,

@@ -21,9 +21,7 @@ import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashControl;
-import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.crash.CrashVerdict;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.RunLoss;
@@ -191,18 +189,8 @@ final class LossRuns implements PowerLab.Schedule {
 
   private void keep() {
     List<CrashRow> all = notes.rows();
-    List<CrashRow> ofRun = all.subList(rows, all.size());
-    Optional<String> unjudged = whyUncounted(ofRun);
-    if (unjudged.isPresent()) {
-      uncounted.put(running, unjudged.get());
-      losses.remove(running);
-      return;
-    }
-    List<CrashRow> ofRun = all.subList(rows, all.size());
-    Optional<CrashRow> undecided =
-        ofRun.stream().filter(row -> row.verdict() == CrashVerdict.NOT_JUDGED).findFirst();
-    if (undecided.isPresent() && ofRun.stream().noneMatch(CrashRow::broken)) {
-      uncounted.put(running, undecided.get().reason());
+    if (fault != null && all.getLast().outcome() == null) {
+      uncounted.put(running, all.getLast().reason());
       losses.remove(running);
       return;
     }
@@ -211,7 +199,7 @@ final class LossRuns implements PowerLab.Schedule {
         before.with(
             ackmark,
             notes.controls(),
-            RunLoss.of(Instant.now(), ofRun),
+            RunLoss.of(Instant.now(), all.subList(rows, all.size())),
             notes.failures().stream()
                 .filter(each -> each.variant().equals(subjects.get(running).label()))
                 .filter(each -> !before.failures().contains(each))
@@ -221,30 +209,10 @@ final class LossRuns implements PowerLab.Schedule {
     losses.put(running, after);
   }
 
-  /** A stored run keeps no verdict, so one that was not judged would later count towards "none". */
-  private static Optional<String> whyUncounted(List<CrashRow> ofRun) {
-    if (ofRun.stream().anyMatch(CrashRow::broken)) {
-      return Optional.empty();
-    }
-    boolean skipped = ofRun.stream().allMatch(row -> row.outcome() == null);
-    return ofRun.stream()
-        .filter(row -> skipped || (row.outcome() != null && !row.hasVerdict()))
-        .map(CrashRow::reason)
-        .findFirst();
-  }
-
   @Override
   public boolean needsFailures(Lab.Subject subject) {
     SettingLoss loss = losses.get(running);
     return !loss.documented().damages() && loss.failures().isEmpty();
-  }
-
-  /** Returns true for the run that can first lead to "none", if nothing is lost by then. */
-  @Override
-  public boolean needsSteps() {
-    List<RunLoss> runs = losses.get(running).runs();
-    return runs.size() == CrashOutcome.MIN_RUNS - 1
-        && runs.stream().allMatch(run -> run.losing() + run.damaged() == 0);
   }
 
   /** Returns a failed control, which prevents all measurements; empty if there is none. */

@@ -3,6 +3,7 @@ package org.ackmark.bench.systems;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,10 @@ import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.systems.MeasuredVariant.Load;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.systems.DocumentedLoss;
+import org.ackmark.results.systems.MeasuredSetting;
+import org.ackmark.results.systems.RunLoss;
+import org.ackmark.results.systems.SettingLoss;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.verdict.Gap;
 import org.junit.jupiter.api.Test;
@@ -108,6 +113,44 @@ class AdviceTest {
     assertTrue(
         ExplainText.advice(advice, TableStyle.plain()).contains("syncs end early; mount it"));
     assertEquals(Outcome.MET, advice("etcd", "100/s,lose nothing").outcome());
+  }
+
+  @Test
+  void shouldNotAdviseASettingThatLostCommitsInACrashTest() {
+    assertEquals(
+        Outcome.INCONCLUSIVE, after(new RunLoss(Instant.EPOCH, 30, 1, 0, 0L, 0L, 0L, 1, 0, false)));
+    RunLoss onlyTorn = new RunLoss(Instant.EPOCH, 30, 0, 1, 0L, 0L, 1L, 0, 0, false);
+    assertEquals(Outcome.MET, after(onlyTorn));
+  }
+
+  private static Outcome after(RunLoss run) {
+    String title = taken("etcd", "lose nothing").orElseThrow();
+    DocumentedLoss nothing =
+        SettingList.embedded().stream()
+            .filter(each -> each.title().equals("Ackmark variant = group"))
+            .findFirst()
+            .orElseThrow()
+            .documented();
+    SettingLoss loss =
+        new SettingLoss(
+            "etcd",
+            title,
+            "ext4",
+            nothing,
+            "3",
+            "Linux",
+            "1",
+            "crash",
+            List.of(),
+            List.of(run),
+            List.of(),
+            null);
+    return Advice.of(
+            SYSTEMS.named("etcd").orElseThrow(),
+            Requirement.parse("lose nothing"),
+            Map.of(),
+            List.of(new MeasuredSetting("etcd", title, List.of(), List.of(loss))))
+        .outcome();
   }
 
   private static Optional<String> taken(String system, String requirement) {

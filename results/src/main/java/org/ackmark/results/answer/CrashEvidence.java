@@ -13,7 +13,7 @@ public final class CrashEvidence {
     return losses.results().stream()
         .flatMap(result -> result.rows().stream())
         .filter(row -> row.log().variant().equals(variant))
-        .filter(row -> row.hasVerdict() && !row.broken() && row.outcome().isConclusive())
+        .filter(row -> row.judged().passed())
         .anyMatch(row -> covers(row, crash));
   }
 
