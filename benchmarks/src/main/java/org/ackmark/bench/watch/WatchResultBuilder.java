@@ -9,6 +9,7 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.json.Redactor;
+import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.watch.BlindSpot;
 import org.ackmark.results.watch.FileFamily;
 import org.ackmark.results.watch.SlowCall;
@@ -24,8 +25,8 @@ final class WatchResultBuilder {
   /** Raise it if a change alters what a figure means. */
   private static final int METHOD_VERSION = 1;
 
-  /** A running program gets this long to sync the directory of a rename. */
-  private static final long RENAME_GRACE_NS = 1_000_000_000L;
+  /** A running program gets this long to sync the directory of a rename, or to link a file. */
+  private static final long GRACE_NS = 1_000_000_000L;
 
   /** How a trace ended; {@code ns} is on the clock of its calls. */
   record End(Ending ending, long ns, long processes, long lostEvents, long forgottenFiles) {}
@@ -45,8 +46,9 @@ final class WatchResultBuilder {
 
   WatchResult result(String program, End end) {
     long watchedNs = end.ns() - ledger.startNs;
-    ledger.unsynced.end(end.ns());
-    long graceNs = end.ending() == Ending.PROGRAM_ENDED ? 0 : RENAME_GRACE_NS;
+
+    long graceNs = end.ending() == Ending.PROGRAM_ENDED ? 0 : GRACE_NS;
+    ledger.unsynced.end(end.ns(), end.ns() - graceNs);
     return new WatchResult(
         SchemaVersion.CURRENT.toString(),
         METHOD_VERSION,
@@ -90,8 +92,14 @@ final class WatchResultBuilder {
 
   private WatchedDisk disk(Disk disk) {
     SyncingTime time = ledger.syncing.get(disk.name());
+    Gap gap = disk.unproven();
     return new WatchedDisk(
-        disk.name(), disk.fileSystem(), disk.memory(), time == null ? 0 : time.totalNs());
+        disk.name(),
+        disk.fileSystem(),
+        disk.memory(),
+        time == null ? 0 : time.totalNs(),
+        disk.dropped() == null ? null : redactor.redact(disk.dropped()),
+        gap == null ? null : new Gap(redactor.redact(gap.reason()), gap.remedy()));
   }
 
   private SlowCall slowCall(SlowCalls.Entry entry) {

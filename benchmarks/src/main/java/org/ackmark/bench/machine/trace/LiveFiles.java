@@ -5,11 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.ackmark.bench.machine.Mount;
 import org.ackmark.bench.machine.device.Holes;
 import org.ackmark.results.watch.FileFamily.Blocks;
 
@@ -38,13 +37,14 @@ final class LiveFiles implements NameTree.Examiner {
 
   private final RunningProcess program;
   private final Path root;
-  private final Path mountinfo;
-  private final Map<Long, Optional<Disk>> disks = new HashMap<>(); // by the number of the device
+  private final List<Path> view;
+  private final LiveMounts mounts;
 
-  LiveFiles(RunningProcess program) {
+  LiveFiles(RunningProcess program, LiveMounts mounts) {
     this.program = program;
     root = program.root();
-    mountinfo = program.mountinfo();
+    view = program.view(program.pid()).orElse(List.of());
+    this.mounts = mounts;
   }
 
   @Override
@@ -54,6 +54,32 @@ final class LiveFiles implements NameTree.Examiner {
       return true;
     } catch (IOException | InvalidPathException e) {
       return false; // it is gone by now, and was on the disk of its directory
+    }
+  }
+
+  /** Corrects the disk of a file if its first user has entered a container during the trace. */
+  void locate(FileCall call, Inode inode) {
+    if (inode.located
+        || inode.disk == null
+        || inode.disk.fileSystem() == null
+        || inode.disk.equals(Disk.MEMFD)) {
+      return;
+    }
+    inode.located = true;
+    if (program.view(call.thread()).filter(other -> !other.equals(view)).isPresent()) {
+      Path thread = program.proc().resolve(Integer.toString(call.thread()));
+      inode.disk =
+          seenBy(thread, call.path()).or(() -> seenBy(thread, call.directory())).orElse(null);
+    }
+  }
+
+  private Optional<Disk> seenBy(Path thread, String path) {
+    try {
+      Path file = thread.resolve("root" + path);
+      return mounts.disk(
+          (long) Files.getAttribute(file, "unix:dev"), file, thread.resolve("mountinfo"));
+    } catch (IOException | InvalidPathException e) {
+      return Optional.empty(); // it is gone by now
     }
   }
 
@@ -86,8 +112,9 @@ final class LiveFiles implements NameTree.Examiner {
     Map<String, Object> stat =
         Files.readAttributes(path, "unix:mode,dev,rdev,size", LinkOption.NOFOLLOW_LINKS);
     int type = (int) stat.get("mode") & TYPE;
-    // A subvolume of btrfs has a number that no mount has. It is on the disk of its directory.
-    inode.disk = disks.computeIfAbsent((long) stat.get("dev"), this::mounted).orElse(inode.disk);
+    if (type != LINK) { // a link is on the disk of its directory, wherever it leads
+      inode.disk = mounts.disk((long) stat.get("dev"), path).orElse(inode.disk);
+    }
     inode.special = inode.disk != null && isKernels(inode.disk);
     switch (type) {
       case FOLDER -> inode.folder = true;
@@ -98,8 +125,7 @@ final class LiveFiles implements NameTree.Examiner {
         inode.mayBeReserved = inode.sizeBytes >= MIN_RESERVED_BYTES;
       }
       case BLOCK_DEVICE -> {
-        String device = number((long) stat.get("rdev"));
-        inode.disk = new Disk(deviceName(device).orElse(device), null, false);
+        inode.disk = mounts.blockDevice((long) stat.get("rdev"));
         inode.sizeBytes = Long.MAX_VALUE;
         inode.writtenBytes = Long.MAX_VALUE;
       }
@@ -109,37 +135,5 @@ final class LiveFiles implements NameTree.Examiner {
 
   private static boolean isKernels(Disk disk) {
     return disk.fileSystem() != null && KERNEL_FILE_SYSTEMS.contains(disk.fileSystem());
-  }
-
-  private Optional<Disk> mounted(long dev) {
-    String device = number(dev);
-    return Mount.in(mountinfo).stream()
-        .filter(mount -> mount.device().equals(device))
-        .findFirst()
-        .map(mount -> new Disk(name(mount), mount.type(), mount.memory()));
-  }
-
-  /** The source of a mount is used only if it is a device, since others may name a host. */
-  private static String name(Mount mount) {
-    String source = mount.source();
-    return deviceName(mount.device())
-        .orElse(
-            source.startsWith("/dev/")
-                ? source.substring(source.lastIndexOf('/') + 1)
-                : mount.type() + "-" + mount.device());
-  }
-
-  private static Optional<String> deviceName(String device) {
-    try {
-      return Optional.of(
-          Files.readSymbolicLink(Path.of("/sys/dev/block", device)).getFileName().toString());
-    } catch (IOException e) {
-      return Optional.empty(); // it is no block device
-    }
-  }
-
-  /** Returns a device as {@code major:minor}, as makedev(3) has packed it. */
-  private static String number(long dev) {
-    return ((dev >> 8) & 0xfff) + ":" + ((dev & 0xff) | ((dev >> 12) & 0xffffff00L));
   }
 }

@@ -35,6 +35,7 @@ final class NameTree {
   private long lastNumber = 1;
   private long forgotten;
   private long moves;
+  private boolean wholePaths;
   private int linksLeft; // in the current lookup
 
   /** Creates a tree that evicts the least recently used names beyond {@code maxNames}. */
@@ -52,6 +53,18 @@ final class NameTree {
     if (examiner != null) {
       examiner.examine(root);
     }
+  }
+
+  /** Returns a tree for events whose paths come from {@link PausedPaths}. */
+  static NameTree ofWholePaths(int maxNames) {
+    NameTree tree = new NameTree(maxNames);
+    tree.wholePaths = true;
+    return tree;
+  }
+
+  /** Returns a path as the events for this tree show it. */
+  String shown(String path) {
+    return wholePaths ? KernelPaths.whole(path) : KernelPaths.shown(path);
   }
 
   Name root() {
@@ -82,6 +95,16 @@ final class NameTree {
     }
     Name name = new Name(null, "", new Inode(++lastNumber));
     name.known = true;
+    return name;
+  }
+
+  /** Returns a new file of memfd_create(2); null without an examiner. */
+  Name inMemory() {
+    Name name = unnamed();
+    if (name != null) {
+      name.text = "/memfd";
+      name.inode.disk = Disk.MEMFD;
+    }
     return name;
   }
 
@@ -177,6 +200,11 @@ final class NameTree {
   /** Returns a name of a new file in the place of this one, which open files may still have. */
   Name create(Name name) {
     return keep(name.known && name.place != null ? unknown(name.place) : name);
+  }
+
+  /** Notes that a name no longer leads to its file. Another file may have taken its place. */
+  void detach(Name name) {
+    names.remove(name.place, name);
   }
 
   void remove(Name name) {

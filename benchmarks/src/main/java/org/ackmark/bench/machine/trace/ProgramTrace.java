@@ -19,7 +19,6 @@ public final class ProgramTrace implements AutoCloseable {
   public static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   private static final Path PROC = Path.of("/proc");
-  private static final String HOST_PIDS = "pid:[4026531836]"; // PROC_PID_INIT_INO is fixed
   private static final int MAX_NAMES = 50_000;
 
   /** A busy parent starts children for ever, but the kernel adds those by itself. */
@@ -42,9 +41,15 @@ public final class ProgramTrace implements AutoCloseable {
     this.first = first;
     this.owned = owned;
     instance = owned.instance();
-    LiveFiles files = new LiveFiles(first);
+    LiveMounts mounts = new LiveMounts(first.mountinfo());
+    LiveFiles files = new LiveFiles(first, mounts);
     names = new NameTree(MAX_NAMES, files);
-    calls = new StorageCalls(files, listener);
+    calls =
+        new StorageCalls(
+            files,
+            new ImplicitSyncs(first, mounts),
+            new DeletedFiles(first, names, listener),
+            listener);
     paths = new OpenedPaths(first::opened, System::nanoTime);
     resolver = new CallResolver(names, instance.architecture(), calls);
     adoption = new ProcessAttacher(resolver, names, calls);
@@ -53,7 +58,7 @@ public final class ProgramTrace implements AutoCloseable {
   /** Throws a {@link NoTraceException} if this process can't trace any other. Changes nothing. */
   public static void requirePossible() throws IOException {
     Tracefs.find();
-    if (!Files.readSymbolicLink(PROC.resolve("self/ns/pid")).toString().equals(HOST_PIDS)) {
+    if (!Tracefs.showsOwnThreadIds()) {
       throw new NoTraceException(
           "can't trace inside a container, because the kernel trace uses host process IDs; run this"
               + " command on the host");
@@ -136,7 +141,7 @@ public final class ProgramTrace implements AutoCloseable {
   private List<RunningProcess> tree() {
     return ProcessHandle.of(first.pid()).stream()
         .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
-        .filter(process -> !process.equals(ProcessHandle.current()))
+        .filter(process -> !process.equals(ProcessHandle.current()) && !instance.owns(process))
         .map(process -> first.beside((int) process.pid()))
         .toList();
   }
