@@ -21,7 +21,9 @@ import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashControl;
+import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.CrashVerdict;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.RunLoss;
@@ -194,12 +196,20 @@ final class LossRuns implements PowerLab.Schedule {
       losses.remove(running);
       return;
     }
+    List<CrashRow> ofRun = all.subList(rows, all.size());
+    Optional<CrashRow> undecided =
+        ofRun.stream().filter(row -> row.verdict() == CrashVerdict.NOT_JUDGED).findFirst();
+    if (undecided.isPresent() && ofRun.stream().noneMatch(CrashRow::broken)) {
+      uncounted.put(running, undecided.get().reason());
+      losses.remove(running);
+      return;
+    }
     SettingLoss before = losses.get(running);
     SettingLoss after =
         before.with(
             ackmark,
             notes.controls(),
-            RunLoss.of(Instant.now(), all.subList(rows, all.size())),
+            RunLoss.of(Instant.now(), ofRun),
             notes.failures().stream()
                 .filter(each -> each.variant().equals(subjects.get(running).label()))
                 .filter(each -> !before.failures().contains(each))
@@ -213,6 +223,14 @@ final class LossRuns implements PowerLab.Schedule {
   public boolean needsFailures(Lab.Subject subject) {
     SettingLoss loss = losses.get(running);
     return !loss.documented().damages() && loss.failures().isEmpty();
+  }
+
+  /** Returns true for the run that can first lead to "none", if nothing is lost by then. */
+  @Override
+  public boolean needsSteps() {
+    List<RunLoss> runs = losses.get(running).runs();
+    return runs.size() == CrashOutcome.MIN_RUNS - 1
+        && runs.stream().allMatch(run -> run.losing() + run.damaged() == 0);
   }
 
   /** Returns a failed control, which prevents all measurements; empty if there is none. */
