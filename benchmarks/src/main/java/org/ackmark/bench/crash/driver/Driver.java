@@ -214,17 +214,7 @@ public record Driver(
     return new CostTrial(this, folder, timeNs).run();
   }
 
-  /**
-   * Runs the driver for its {@link #operations}, and for several times its loss window, or a
-   * command until it ends. Then calls {@code cutPower} and kills it.
-   *
-   * @throws UsageException if the driver fails or breaks the protocol
-   */
-  public void runUntilPowerCut(
-      Path directory, OperationHistory history, CallGate gate, Runnable cutPower)
-      throws IOException, InterruptedException {
-    run(directory, history, protocol().lengthBeforePowerCut(), gate, cutPower);
-  }
+
 
   /**
    * Lets the driver work in a directory for a while, and kills it.

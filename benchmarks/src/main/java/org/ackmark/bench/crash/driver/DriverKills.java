@@ -70,6 +70,9 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
     StateVerdict after(Kill kill) throws IOException, InterruptedException;
 
     Kill atRandom(SplittableRandom random);
+
+/** Makes the next run begin with the prepared files. */
+default void startOver() {}
   }
 
   /** Returns why a loss may have been missed; empty if every chosen step was tested. */
@@ -92,7 +95,9 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
       notes.progress("killed processes: " + tally.tried());
       // The first run is never paused, so that it reports the mistakes of a driver.
       boolean stepped = steps.hasNext() && (tally.tried() % 2 == 1 || budget.spent(tally, startNs));
-      StateVerdict verdict = kills.after(stepped ? steps::next : kills.atRandom(random));
+      if (stepped) { kills.startOver(); // so that every stepped run makes the same steps
+}
+StateVerdict verdict = kills.after(stepped ? steps::next : kills.atRandom(random));
       tally.addRun();
       tally.add(random.nextLong(), verdict);
       delayed.add(verdict, driver.log(), CrashClass.KILL);
@@ -104,8 +109,8 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
         && !delayed.hasGivenUp()
         && (repeat
             || !budget.spent(tally, startNs)
-            || (steps.hasNext() && failures.isEmpty() && !budget.isOverdue(startNs))));
-    return steps.hasNext() ? Optional.of(StateBudget.OUT_OF_TIME) : steps.gap();
+            || (steps.hasNext() && failures.isEmpty() && budget.allowsMore(tally, startNs))));
+    return steps.hasNext() && budget.byClock() ? Optional.of(StateBudget.OUT_OF_TIME) : steps.gap();
   }
 
   private Driver.Prepared begin(Driver driver) throws IOException, InterruptedException {
@@ -121,6 +126,8 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
     OfKeys(Driver named) {
       this.named = named;
     }
+
+@Override public void startOver() { files = null; }
 
     @Override
     public StateVerdict after(Kill kill) throws IOException, InterruptedException {

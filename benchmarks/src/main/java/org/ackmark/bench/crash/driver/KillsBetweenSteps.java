@@ -16,7 +16,7 @@ final class KillsBetweenSteps {
   private final Path directory;
   private Optional<Gap> gap = RehearsedDriver.obstacle();
   private boolean more = gap.isEmpty();
-  private int killed;
+  private int killed; private int failedInARow;
   private volatile String position = "";
 
   KillsBetweenSteps(RehearsedDriver driver, Path directory) {
@@ -31,7 +31,7 @@ final class KillsBetweenSteps {
   /** Runs the driver, and kills it at the next step, or at its end if no step is left. */
   void next(OperationHistory history) throws IOException, InterruptedException {
     StepSample sample = driver.sample();
-    AtomicInteger skipped = new AtomicInteger(killed++);
+    AtomicInteger skipped = new AtomicInteger(killed);
     position = "";
     Stepper.Action hold =
         (previous, next) -> {
@@ -43,7 +43,7 @@ final class KillsBetweenSteps {
         };
     try (Stepper stepper = new Stepper(directory, hold)) {
       gap = driver.run(directory, history, CallGate.OPEN, stepper);
-      more = stepper.isHeld();
+      killed += stepper.isHeld() ? 1 : 0; failedInARow = gap.isPresent() ? failedInARow + 1 : 0; more = stepper.isHeld() || (gap.isPresent() && failedInARow < RehearsedDriver.ATTEMPTS);
     }
   }
 

@@ -16,7 +16,10 @@ import org.ackmark.results.verdict.Gap;
  * @param ends whether it is a command that ended by itself
  */
 public record RehearsedDriver(Driver driver, boolean ends) {
-  /** Each intercepted call takes longer, even if the test does nothing. */
+  /** How often a stepped run is tried: a signal may fail a paused call, but hardly in every run. */
+public static final int ATTEMPTS = 3;
+
+/** Each intercepted call takes longer, even if the test does nothing. */
   private static final int MAX_SLOWDOWN = 20;
 
   private static final int REPETITIONS_OF_COMMAND = 16;
@@ -46,7 +49,7 @@ public record RehearsedDriver(Driver driver, boolean ends) {
         "set --cut-after to more than it needs, or to the time to test if it never ends");
   }
 
-  /** Returns how long a stepped command may take to end; 0 if it is not expected to. */
+  /** Returns how long a command may take to end; 0 if it is not expected to. */
   public long patienceNs() {
     return ends ? MAX_SLOWDOWN * driver.commands().cutAfterNs() : 0;
   }
@@ -56,10 +59,17 @@ public record RehearsedDriver(Driver driver, boolean ends) {
   }
 
   /**
+ * Runs the driver for its operations and for several times its loss window, or a command until it ends. Then calls {@code cutPower} and kills it.
+ *
+ * @throws UsageException if the driver fails or breaks the protocol
+ */
+public void runUntilPowerCut(Path directory, OperationHistory history, CallGate gate, Runnable cutPower) throws IOException, InterruptedException { driver.run(directory, history, length(), gate, cutPower); }
+
+/**
    * Runs the driver as long as before a power cut, or until the stepper holds it, and kills it.
    *
    * @return why the run did not show all steps; empty if it did, or was held
-   * @throws org.ackmark.bench.input.UsageException if the driver breaks the protocol
+   * @throws UsageException if the driver breaks the protocol
    */
   public Optional<Gap> run(Path directory, OperationHistory history, CallGate gate, Stepper stepper)
       throws IOException, InterruptedException {

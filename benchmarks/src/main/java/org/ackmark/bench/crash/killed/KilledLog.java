@@ -133,7 +133,7 @@ final class KilledLog implements VictimListener {
         POLL_INTERVAL_MS,
         TimeUnit
             .MILLISECONDS)) { // The I/O of the process is no sign of progress, because other logs
-                              // share it.
+      // share it.
       if (timer.isOver(tree -> tree.offsetsIn(folder.toAbsolutePath()).hashCode())) {
         throw new IOException(
             "the recovery of %s made no progress for %s"

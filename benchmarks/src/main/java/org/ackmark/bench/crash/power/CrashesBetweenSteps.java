@@ -24,10 +24,10 @@ record CrashesBetweenSteps(DriverRuns runs, PowerTally tally, long maxCommits, l
   /** This many states take about two minutes, and their recording some 200 MiB. */
   static final long MAX_COMMITS = 5_000;
 
-  /** A signal may fail a paused call, but hardly in every run. */
-  private static final int ATTEMPTS = 3;
+  // So many of the first files, and of the last, each have a run in which they are written back.
+private static final int FILES_OF_COMMAND = 8; private static final int FILES_IF_ENDLESS = 2;
 
-  private static final int MAX_OLDER_OF_COMMAND = 8;
+
   private static final int MAX_WITHIN_SYNCS = 60;
 
   /**
@@ -48,14 +48,14 @@ record CrashesBetweenSteps(DriverRuns runs, PowerTally tally, long maxCommits, l
                 journal.updateAndGet(
                     _ -> new Writeback.Journal(driver.sample(), driver.ends() ? maxCommits : 0)),
             overdue);
-    Optional<Gap> gap = first.isPresent() ? first : writeBack(journal.get().maxOlder(), overdue);
+    Optional<Gap> gap = first.isPresent() ? first : writeBack(journal.get().overtaking(), overdue);
     if (driver.ends() && !tally.isSettled()) {
       withinSyncs(overdue);
     }
     long required = journal.get().required();
     return driver
         .unfinished()
-        .or(() -> gap)
+        .or(() -> gap).or(() -> outOfTime(overdue))
         .or(() ->
             Gap.unless(
                 !driver.ends() || required <= maxCommits,
@@ -82,15 +82,13 @@ record CrashesBetweenSteps(DriverRuns runs, PowerTally tally, long maxCommits, l
     }
   }
 
-  private Optional<Gap> writeBack(int maxOlder, BooleanSupplier overdue)
+  private Optional<Gap> writeBack(List<Integer> files, BooleanSupplier overdue)
       throws IOException, InterruptedException {
     RehearsedDriver driver = runs.rehearsed();
     List<Supplier<Writeback>> kinds = new ArrayList<>();
     kinds.add(() -> new Writeback.AllFiles(driver.sample()));
-    IntStream.rangeClosed(1, maxOlder)
-        .filter(older -> older <= (driver.ends() ? MAX_OLDER_OF_COMMAND : 1) || older == maxOlder)
-        .forEach(older ->
-            kinds.add(() -> new Writeback.NewestFile(driver.sample(), older, new UnsyncedFiles())));
+    int some = driver.ends() ? FILES_OF_COMMAND : FILES_IF_ENDLESS;
+IntStream.range(0, files.size()).filter(i -> i < some || i >= files.size() - some).map(files::get).forEach(file -> kinds.add(() -> new Writeback.OneFile(driver.sample(), file, new UnsyncedFiles())));
     for (Supplier<Writeback> kind : kinds) {
       Optional<Gap> gap = tally.isSettled() ? Optional.empty() : crash(kind, overdue);
       if (gap.isPresent()) {
@@ -103,13 +101,15 @@ record CrashesBetweenSteps(DriverRuns runs, PowerTally tally, long maxCommits, l
   private Optional<Gap> crash(Supplier<Writeback> kind, BooleanSupplier overdue)
       throws IOException, InterruptedException {
     SteppedRun run = SteppedRun.record(runs, kind.get());
-    for (int attempt = 1; attempt < ATTEMPTS && run.gap().isPresent(); attempt++) {
+    for (int attempt = 1; attempt < RehearsedDriver.ATTEMPTS && run.gap().isPresent(); attempt++) {
       run = SteppedRun.record(runs, kind.get());
     }
     if (run.gap().isPresent()) {
       return run.gap();
     }
     tally.check(run, overdue);
-    return Optional.of(StateBudget.OUT_OF_TIME).filter(_ -> overdue.getAsBoolean());
+    return outOfTime(overdue); }
+
+private static Optional<Gap> outOfTime(BooleanSupplier overdue) { return Optional.of(StateBudget.OUT_OF_TIME).filter(_ -> overdue.getAsBoolean());
   }
 }

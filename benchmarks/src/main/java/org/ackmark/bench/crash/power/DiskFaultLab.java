@@ -58,7 +58,7 @@ public record DiskFaultLab(
           () -> {
             notes.progress(where + ": " + tally.distinct() + " states");
             return budget.spent(tally, startNs)
-                && (!trial.hasPlanned() || budget.isOverdue(startNs));
+                && (!trial.hasPlanned() || !budget.allowsMore(tally, startNs));
           },
           new FaultFailures(failed, fault, notes));
     } finally { // an interrupted run keeps its findings

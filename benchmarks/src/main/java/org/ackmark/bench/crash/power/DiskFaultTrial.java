@@ -83,7 +83,7 @@ final class DiskFaultTrial {
   void planSteps() throws IOException, InterruptedException {
     Optional<DriverRuns> program = runs.steppable();
     if (fault == CrashClass.FULL && program.isPresent()) {
-      FullAtStep.Plan plan = FullAtStep.plan(program.get());
+      FullAtStep.Plan plan = FullAtStep.plan(program.get()); for (int i = 1; i < RehearsedDriver.ATTEMPTS && plan.gap().isPresent(); i++) { plan = FullAtStep.plan(program.get()); }
       planned.addAll(plan.faults());
       gap = plan.gap();
     }
@@ -215,12 +215,12 @@ final class DiskFaultTrial {
         ? CrashRow.skipped(runs.log(), fault, fileSystem, uncounted().orElse("no test was run"))
         : delayed
             .qualify(CrashRow.of(runs.log(), fault, fileSystem, tally.outcome(true)))
-            .lacking(gap());
+            .lacking(gap(tally));
   }
 
-  private Optional<Gap> gap() {
+  private Optional<Gap> gap(CrashTally tally) {
     return gap.or(() -> runs.steppable().flatMap(program -> program.rehearsed().unfinished()))
-        .or(() -> Optional.of(StateBudget.OUT_OF_TIME).filter(_ -> hasPlanned()))
+        .or(() -> Optional.of(StateBudget.OUT_OF_TIME).filter(_ -> hasPlanned() && tally.isTelling()))
         .or(() ->
             Optional.ofNullable(breach)
                 .map(why -> Gap.parse("after a fault, " + why, "correct the driver")));

@@ -99,8 +99,13 @@ record DriverRun(
     if (!calls.missing().isEmpty()) {
       return Optional.of("direct writes were not tested for a disk with FUA: " + calls.missing());
     }
-    return FuaCrashes.warning(this, lane);
-  }
+    return FuaCrashes.warning(this, lane).or(this::unpaused); }
+
+/** Leaves out SQLite's shared memory, which holds no data. */
+private Optional<String> unpaused() {
+ return calls.list().stream().filter(call -> call.kind() == FileCall.Kind.MAP && !call.path().endsWith("-shm")).findFirst()
+  .map(call -> "no crash was placed between the stores to the mapped file " + call.path());
+}
 
   /** Stores the whole recording, so that every state of it can be examined. */
   @Override

@@ -135,7 +135,7 @@ record DriverRuns(
         explained(
             directory,
             () ->
-                traced.run(gate -> driver().runUntilPowerCut(directory, history, gate, cutPower)));
+                traced.run(gate -> rehearsed.runUntilPowerCut(directory, history, gate, cutPower)));
       }
     });
   }

@@ -83,8 +83,9 @@ final class PowerTrial {
         Math.max(CrashesBetweenSteps.MAX_COMMITS, budget.byClock() ? 0 : budget.states());
     Work sample = () -> sample(runs, budget, startNs, notes);
     Work step = () -> step(runs, commits, () -> budget.isOverdue(startNs), notes);
-    // The sample would take all of a fixed time, and the steps all of a number of states.
-    run(runs, notes, budget.byClock() ? List.of(step, sample) : List.of(sample, step));
+    Work minimum = () -> sample(runs, budget.forAVerdict(), startNs, notes);
+// The whole sample would leave nothing of a fixed time.
+run(runs, notes, budget.byClock() ? List.of(minimum, step, sample) : List.of(sample, step));
   }
 
   private void sample(Runs runs, StateBudget budget, long startNs, CrashNotes notes)

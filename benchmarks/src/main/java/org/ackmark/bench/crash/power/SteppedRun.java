@@ -37,8 +37,7 @@ record SteppedRun(DriverRun run, List<CrashState> states, Optional<Gap> gap) {
                         return true;
                       })) {
             traced.run(gate -> gap.set(runs.rehearsed().run(directory, history, gate, stepper)));
-            syncs.commitJournal(); // after the last step
-            syncedNs.add(System.nanoTime());
+            stepper.finish();
             recording.cut();
             pausedNs.set(stepper.pausedNs());
           }

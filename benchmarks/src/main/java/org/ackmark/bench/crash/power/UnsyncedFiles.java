@@ -1,28 +1,25 @@
 package org.ackmark.bench.crash.power;
 
-import java.util.HashSet;
-import java.util.Set;
-import org.ackmark.bench.crash.step.Step;
-
-/** The files that a program has written and not synced since. Not thread-safe. */
+/**
+ * The files that a program has written and not synced since. They are numbered in the order of their
+ * first writes, since names and inodes may differ between runs. Not thread-safe.
+ */
 final class UnsyncedFiles {
-  private final Set<Long> inodes = new HashSet<>();
+  private final Map<Long, Integer> numbers = new HashMap<>(); // by inode
+  private final Set<Long> unsynced = new HashSet<>();
 
-  /** Notes a step. If it is a write, returns the number of other unsynced files; otherwise 0. */
-  int olderThan(Step step) {
+  /** Notes a step. If it writes while another file is unsynced, returns the number of its file. */
+  OptionalInt overtaking(Step step) {
     switch (step.call()) {
-      case FSYNC, FDATASYNC -> remove(step.inode());
-      case SYNC, SYNCFS -> inodes.clear();
+      case FSYNC, FDATASYNC -> unsynced.remove(step.inode());
+      case SYNC, SYNCFS -> unsynced.clear();
       default -> {}
     }
     if (step.effect() != Step.Effect.WRITE || !step.inside()) {
-      return 0;
+      return OptionalInt.empty();
     }
-    inodes.add(step.inode());
-    return inodes.size() - 1;
-  }
-
-  void remove(long inode) {
-    inodes.remove(inode);
+    unsynced.add(step.inode());
+    numbers.putIfAbsent(step.inode(), numbers.size());
+    return unsynced.size() > 1 ? OptionalInt.of(numbers.get(step.inode())) : OptionalInt.empty();
   }
 }

@@ -15,13 +15,13 @@ interface Writeback {
   /** Syncs after a step that is due. */
   void sync(SyncProcess syncs, Step previous) throws IOException;
 
-  /** Commits the journal. It also counts the unsynced files, for {@link NewestFile}. */
+  /** Commits the journal. It also finds the files for {@link OneFile}. */
   final class Journal implements Writeback {
     private final StepSample sample;
     private final UnsyncedFiles unsynced = new UnsyncedFiles();
     private final long maxRequired;
     private long required;
-    private int maxOlder;
+    private final Set<Integer> overtaking = new LinkedHashSet<>();
 
     /** Commits after every change up to this limit, and then only after those of the sample. */
     Journal(StepSample sample, long maxRequired) {
@@ -31,7 +31,7 @@ interface Writeback {
 
     @Override
     public boolean isDue(Step previous, Step next) {
-      maxOlder = Math.max(maxOlder, unsynced.olderThan(previous));
+      unsynced.overtaking(previous).ifPresent(overtaking::add);
       // The journal has the size of buffered writes only once they are written back.
       boolean amidWrites =
           previous.effect() == Step.Effect.WRITE
@@ -52,10 +52,8 @@ interface Writeback {
       return required;
     }
 
-    /** Returns the most files that were unsynced while another was written. */
-    int maxOlder() {
-      return maxOlder;
-    }
+    /** Returns the numbers of the files that were written while another was unsynced. */
+List<Integer> overtaking() { return List.copyOf(overtaking); }
   }
 
   /** Writes all files back, so that a crash leaves just what the program has done so far. */
@@ -72,20 +70,19 @@ interface Writeback {
   }
 
   /**
-   * Writes a file back ahead of older ones.
-   *
-   * @param older how many files stay unsynced
-   */
-  record NewestFile(StepSample sample, int older, UnsyncedFiles unsynced) implements Writeback {
+   * Writes one file back, ahead of all others.
+ *
+ * @param file its number in {@link UnsyncedFiles}
+ */ record OneFile(StepSample sample, int file, UnsyncedFiles unsynced) implements Writeback {
     @Override
     public boolean isDue(Step previous, Step next) {
-      return unsynced.olderThan(previous) >= older && sample.takes(previous, next);
+      return unsynced.overtaking(previous).equals(OptionalInt.of(file)) && sample.takes(previous, next);
     }
 
     @Override
     public void sync(SyncProcess syncs, Step previous) throws IOException {
       syncs.writeBack(previous.inode());
-      unsynced.remove(previous.inode());
+      
     }
   }
 }

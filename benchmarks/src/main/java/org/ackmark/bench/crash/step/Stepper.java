@@ -10,7 +10,7 @@ import org.ackmark.bench.machine.pause.SystemCall;
 
 /** Pauses one run of a program before each {@link Step}, and calls an action. Thread-safe. */
 public final class Stepper implements AutoCloseable {
-  /** What a test does while the program is paused. It is called on one thread. */
+  /** What a test does while the program is paused. Calls never overlap. */
   @FunctionalInterface
   public interface Action {
     /**
@@ -75,7 +75,10 @@ public final class Stepper implements AutoCloseable {
     }
   }
 
-  /** Returns the length of all pauses so far. Blocks during an action. */
+  /** Calls the action once more, for the last step of a program that has ended. */
+public synchronized void finish() throws IOException, InterruptedException { action.between(previous, Step.END); }
+
+/** Returns the length of all pauses so far. Blocks during an action. */
   public synchronized long pausedNs() {
     return pausedNs;
   }

@@ -9,7 +9,7 @@
  * during a pause                   finds, for example
  * the journal is committed         a truncated or renamed file without its data
  * all files are written back       two writes that are valid only together
- * the newest file is written back  a commit marker that is ahead of its data
+ * only one file is written back    a commit marker that is ahead of its data
  * the program is killed            a lock file that blocks the next start
  * the disk is filled               an ignored short write
  * </pre>

@@ -47,7 +47,7 @@ public record PausedCall(SystemCall call, int thread, List<Long> arguments) {
     ByteBuffer bytes = memory(argument, PATH_MAX);
     for (int end = 0; end < bytes.limit(); end++) {
       if (bytes.get(end) == 0) {
-        return Optional.of(new String(bytes.array(), 0, end, StandardCharsets.UTF_8));
+        return Optional.of(StandardCharsets.UTF_8.decode(bytes.limit(end)).toString());
       }
     }
     return Optional.empty();

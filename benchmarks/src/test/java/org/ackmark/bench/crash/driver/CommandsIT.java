@@ -75,7 +75,7 @@ class CommandsIT {
     String check = "test ! -e damaged && { test $ACKMARK_DONE = 0 || test -e \"$ACKMARK_DIR/f\"; }";
     Driver driver = commands("", "echo ack 7; touch f", check, MINUTE_NS);
     OperationHistory history = new OperationHistory(Map.of());
-    driver.runUntilPowerCut(folder, history, CallGate.OPEN, () -> {});
+    new RehearsedDriver(driver, true).runUntilPowerCut(folder, history, CallGate.OPEN, () -> {});
     long endNs = history.acknowledgements().getFirst().atNs();
     assertTrue(driver.judge(folder, history, endNs).isIntact());
 

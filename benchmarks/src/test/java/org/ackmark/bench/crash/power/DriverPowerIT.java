@@ -322,9 +322,9 @@ class DriverPowerIT {
   @ValueSource(booleans = {false, true})
   void shouldFindAMarkerThatIsWrittenBackBeforeItsData(boolean ordered) throws Exception {
     String run =
-        "date >a; date >b; %s date >done; sync a b done".formatted(ordered ? "sync b;" : "");
+        "echo begin >log; date >b; %s echo commit >>log".formatted(ordered ? "sync b;" : "");
     Driver driver =
-        command(run).with(new Commands("", "test ! -s done -o -s b", 60_000_000_000L, true));
+        command(run).with(new Commands("", "! grep -qs commit log || test -s b", 60_000_000_000L, true));
     PowerTally tally = newTally();
     assertEquals(
         Optional.empty(),
@@ -340,7 +340,7 @@ class DriverPowerIT {
             .run(() -> false)
             .orElseThrow()
             .remedy()
-            .contains("--states 2"));
+            .contains("--states 3"));
     assertEquals(
         Optional.of(StateBudget.OUT_OF_TIME),
         new CrashesBetweenSteps(runs, newTally(), 2, SEED).run(() -> true));
