@@ -29,14 +29,14 @@ crash() { # crash <exit code> <pattern of the output> <command that saves f>
 
 step_rewrite() { crash 6 'Cause .f. was truncated' 'echo new >f'; }
 
-step_save() { crash 0 . 'echo new >t && sync t && mv t f && sync .'; }
+step_save() { crash 0 Passed 'echo new >t && sync t && mv t f && sync .'; }
 
 step_watch() {
-  expect 0 . watch --out watched -- dd if=/dev/zero of=log bs=4k count=200 oflag=dsync status=none &&
+  expect 0 O_DSYNC watch --out watched -- dd if=/dev/zero of=log bs=4k count=200 oflag=dsync status=none &&
     grep -q '"count": 200,' watched/watch.json
 }
 
-step_doctor() { expect 0 ext4 doctor --allow-busy --verbose; }
+step_doctor() { expect 0 'fine D14' doctor --allow-busy --verbose; } # syncs reach the device
 
 # An emulated disk meets only a lenient objective.
 step_check() { expect 0 YES check postgresql --rate 10/s --slo 'p50<1s' --time 10s --allow-busy; }
