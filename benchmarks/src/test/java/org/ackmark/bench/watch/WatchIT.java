@@ -181,10 +181,11 @@ class WatchIT {
     Process watch =
         Program.start("watch", "--time", "100s", "--out", out, "--", "sh", "-c", script);
     Program.awaitLine(watch, "ready");
+    // Its other child removes the trace after a kill.
     left =
         watch
             .children()
-            .filter(child -> child.info().command().isPresent())
+            .filter(child -> !child.info().commandLine().orElse("").contains("rmdir"))
             .findFirst()
             .orElseThrow();
     return watch;
