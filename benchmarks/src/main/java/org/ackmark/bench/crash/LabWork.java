@@ -7,7 +7,6 @@ import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.TooSlowException;
 import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashControl;
 import org.ackmark.results.crash.CrashRow;
 
 /**
@@ -32,15 +31,11 @@ record LabWork<S extends Lab.Subject>(
           throw e;
         }
         // The unchecked state may hold a loss, so the other states must not make a pass.
-        classes.forEach(each ->
-            notes.add(
-                new CrashControl(
-                    "time limit of the " + each.label() + " test",
-                    each,
-                    fileSystem,
-                    "each call of the program ends",
-                    e.getMessage(),
-                    false)));
+        for (S subject : rest) {
+          classes.forEach(each ->
+              notes.withholdPass(
+                  CrashRow.skipped(subject.log(), each, fileSystem, e.getMessage())));
+        }
       }
       notes.confirm();
     }

@@ -45,7 +45,7 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
     return switch (needed) {
       case WHOLE_TEST ->
           Gap.unless(
-              complete && !(result.rows().isEmpty() && result.controls().stream().allMatch(CrashControl::asIntended)),
+              complete && !result.rows().isEmpty(),
               "the test did not finish",
               "continue it with --resume");
       case CONTROLS ->
@@ -53,7 +53,9 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
               .filter(control -> !control.asIntended())
               .findFirst()
               .map(control ->
-                  Gap.parse("the control \"%s\" failed on %s: %s".formatted(control.name(), control.fileSystem(), control.seen()),
+                  Gap.parse(
+                      "the control \"%s\" failed on %s: %s"
+                          .formatted(control.name(), control.fileSystem(), control.seen()),
                       "repeat the test on a quieter machine"));
       case VALID_ROWS ->
           firstGap(result.rows().stream().filter(row -> !row.hasVerdict() && isNeeded(row)));

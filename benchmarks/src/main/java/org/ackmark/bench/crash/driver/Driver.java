@@ -214,8 +214,6 @@ public record Driver(
     return new CostTrial(this, folder, timeNs).run();
   }
 
-
-
   /**
    * Lets the driver work in a directory for a while, and kills it.
    *

@@ -71,8 +71,8 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
 
     Kill atRandom(SplittableRandom random);
 
-/** Makes the next run begin with the prepared files. */
-default void startOver() {}
+    /** Makes the next run begin with the prepared files. */
+    default void startOver() {}
   }
 
   /** Returns why a loss may have been missed; empty if every chosen step was tested. */
@@ -95,9 +95,10 @@ default void startOver() {}
       notes.progress("killed processes: " + tally.tried());
       // The first run is never paused, so that it reports the mistakes of a driver.
       boolean stepped = steps.hasNext() && (tally.tried() % 2 == 1 || budget.spent(tally, startNs));
-      if (stepped) { kills.startOver(); // so that every stepped run makes the same steps
-}
-StateVerdict verdict = kills.after(stepped ? steps::next : kills.atRandom(random));
+      if (stepped) {
+        kills.startOver(); // so that every stepped run makes the same steps
+      }
+      StateVerdict verdict = kills.after(stepped ? steps::next : kills.atRandom(random));
       tally.addRun();
       tally.add(random.nextLong(), verdict);
       delayed.add(verdict, driver.log(), CrashClass.KILL);
@@ -127,7 +128,10 @@ StateVerdict verdict = kills.after(stepped ? steps::next : kills.atRandom(random
       this.named = named;
     }
 
-@Override public void startOver() { files = null; }
+    @Override
+    public void startOver() {
+      files = null;
+    }
 
     @Override
     public StateVerdict after(Kill kill) throws IOException, InterruptedException {

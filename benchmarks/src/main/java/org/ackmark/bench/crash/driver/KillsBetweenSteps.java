@@ -16,7 +16,8 @@ final class KillsBetweenSteps {
   private final Path directory;
   private Optional<Gap> gap = RehearsedDriver.obstacle();
   private boolean more = gap.isEmpty();
-  private int killed; private int failedInARow;
+  private int killed;
+  private int failedInARow;
   private volatile String position = "";
 
   KillsBetweenSteps(RehearsedDriver driver, Path directory) {
@@ -43,7 +44,9 @@ final class KillsBetweenSteps {
         };
     try (Stepper stepper = new Stepper(directory, hold)) {
       gap = driver.run(directory, history, CallGate.OPEN, stepper);
-      killed += stepper.isHeld() ? 1 : 0; failedInARow = gap.isPresent() ? failedInARow + 1 : 0; more = stepper.isHeld() || (gap.isPresent() && failedInARow < RehearsedDriver.ATTEMPTS);
+      killed += stepper.isHeld() ? 1 : 0;
+      failedInARow = gap.isPresent() ? failedInARow + 1 : 0;
+      more = stepper.isHeld() || (gap.isPresent() && failedInARow < RehearsedDriver.ATTEMPTS);
     }
   }
 

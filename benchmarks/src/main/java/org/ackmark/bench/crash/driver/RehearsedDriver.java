@@ -17,9 +17,9 @@ import org.ackmark.results.verdict.Gap;
  */
 public record RehearsedDriver(Driver driver, boolean ends) {
   /** How often a stepped run is tried: a signal may fail a paused call, but hardly in every run. */
-public static final int ATTEMPTS = 3;
+  public static final int ATTEMPTS = 3;
 
-/** Each intercepted call takes longer, even if the test does nothing. */
+  /** Each intercepted call takes longer, even if the test does nothing. */
   private static final int MAX_SLOWDOWN = 20;
 
   private static final int REPETITIONS_OF_COMMAND = 16;
@@ -59,13 +59,18 @@ public static final int ATTEMPTS = 3;
   }
 
   /**
- * Runs the driver for its operations and for several times its loss window, or a command until it ends. Then calls {@code cutPower} and kills it.
- *
- * @throws UsageException if the driver fails or breaks the protocol
- */
-public void runUntilPowerCut(Path directory, OperationHistory history, CallGate gate, Runnable cutPower) throws IOException, InterruptedException { driver.run(directory, history, length(), gate, cutPower); }
+   * Runs the driver for its operations and for several times its loss window, or a command until it
+   * ends. Then calls {@code cutPower} and kills it.
+   *
+   * @throws UsageException if the driver fails or breaks the protocol
+   */
+  public void runUntilPowerCut(
+      Path directory, OperationHistory history, CallGate gate, Runnable cutPower)
+      throws IOException, InterruptedException {
+    driver.run(directory, history, length(), gate, cutPower);
+  }
 
-/**
+  /**
    * Runs the driver as long as before a power cut, or until the stepper holds it, and kills it.
    *
    * @return why the run did not show all steps; empty if it did, or was held

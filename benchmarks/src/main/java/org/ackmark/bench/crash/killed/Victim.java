@@ -144,10 +144,8 @@ final class Victim {
           return script;
         }
 
-        /**
-         * Stops the stall timer. The parent watches for hangs, because its own pause blocks the
-         * device and the pipe.
-         */
+        // Stops the stall timer. The parent watches for hangs, because its own pause blocks the
+        // device and the pipe.
         @Override
         public long judgedNs() {
           return System.nanoTime();

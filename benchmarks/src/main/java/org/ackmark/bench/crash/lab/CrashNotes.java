@@ -77,6 +77,18 @@ public final class CrashNotes {
     onChange.run();
   }
 
+  /** Gives the reason of a skipped row to the row of the same case, or adds it if there is none. */
+  public synchronized void withholdPass(CrashRow skipped) {
+    CrashRow found =
+        rows.stream()
+            .filter(skipped::isSameCase)
+            .filter(row -> row.outcome() != null)
+            .findFirst()
+            .orElse(skipped);
+    rows.removeIf(skipped::isSameCase);
+    add(found.broken() ? found : found.notJudged(skipped.reason()));
+  }
+
   /** Adds a control experiment. It replaces an earlier one of the same kind. */
   public synchronized void add(CrashControl control) {
     controls.removeIf(before ->

@@ -51,10 +51,16 @@ public record StateBudget(long states, long timeNs, boolean byClock) {
     return byClock && System.nanoTime() - startNs >= timeNs;
   }
 
-  /** Returns whether the states that a pass requires may exceed the budget. A budget that is too small for a pass must not grow into one. */
-public boolean allowsMore(CrashTally tally, long startNs) { return !isOverdue(startNs) && (states >= CrashOutcome.MIN_STATES || tally.distinct() < CrashOutcome.MIN_STATES - 1); }
+  /**
+   * Returns whether the states that a pass requires may exceed the budget. A budget that is too
+   * small for a pass must not grow into one.
+   */
+  public boolean allowsMore(CrashTally tally, long startNs) {
+    return !isOverdue(startNs)
+        && (states >= CrashOutcome.MIN_STATES || tally.distinct() < CrashOutcome.MIN_STATES - 1);
+  }
 
-/** Returns whether the budget is spent, for a tally that began at {@code startNs}. */
+  /** Returns whether the budget is spent, for a tally that began at {@code startNs}. */
   public boolean spent(CrashTally tally, long startNs) {
     return spentAfter(tally, System.nanoTime() - startNs);
   }

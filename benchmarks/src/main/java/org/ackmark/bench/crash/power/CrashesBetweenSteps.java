@@ -25,8 +25,8 @@ record CrashesBetweenSteps(DriverRuns runs, PowerTally tally, long maxCommits, l
   static final long MAX_COMMITS = 5_000;
 
   // So many of the first files, and of the last, each have a run in which they are written back.
-private static final int FILES_OF_COMMAND = 8; private static final int FILES_IF_ENDLESS = 2;
-
+  private static final int FILES_OF_COMMAND = 8;
+  private static final int FILES_IF_ENDLESS = 2;
 
   private static final int MAX_WITHIN_SYNCS = 60;
 
@@ -55,7 +55,8 @@ private static final int FILES_OF_COMMAND = 8; private static final int FILES_IF
     long required = journal.get().required();
     return driver
         .unfinished()
-        .or(() -> gap).or(() -> outOfTime(overdue))
+        .or(() -> gap)
+        .or(() -> outOfTime(overdue))
         .or(() ->
             Gap.unless(
                 !driver.ends() || required <= maxCommits,
@@ -88,7 +89,11 @@ private static final int FILES_OF_COMMAND = 8; private static final int FILES_IF
     List<Supplier<Writeback>> kinds = new ArrayList<>();
     kinds.add(() -> new Writeback.AllFiles(driver.sample()));
     int some = driver.ends() ? FILES_OF_COMMAND : FILES_IF_ENDLESS;
-IntStream.range(0, files.size()).filter(i -> i < some || i >= files.size() - some).map(files::get).forEach(file -> kinds.add(() -> new Writeback.OneFile(driver.sample(), file, new UnsyncedFiles())));
+    IntStream.range(0, files.size())
+        .filter(i -> i < some || i >= files.size() - some)
+        .map(files::get)
+        .forEach(file ->
+            kinds.add(() -> new Writeback.OneFile(driver.sample(), file, new UnsyncedFiles())));
     for (Supplier<Writeback> kind : kinds) {
       Optional<Gap> gap = tally.isSettled() ? Optional.empty() : crash(kind, overdue);
       if (gap.isPresent()) {
@@ -108,8 +113,10 @@ IntStream.range(0, files.size()).filter(i -> i < some || i >= files.size() - som
       return run.gap();
     }
     tally.check(run, overdue);
-    return outOfTime(overdue); }
+    return outOfTime(overdue);
+  }
 
-private static Optional<Gap> outOfTime(BooleanSupplier overdue) { return Optional.of(StateBudget.OUT_OF_TIME).filter(_ -> overdue.getAsBoolean());
+  private static Optional<Gap> outOfTime(BooleanSupplier overdue) {
+    return Optional.of(StateBudget.OUT_OF_TIME).filter(_ -> overdue.getAsBoolean());
   }
 }

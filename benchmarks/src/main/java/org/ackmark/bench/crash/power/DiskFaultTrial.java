@@ -11,6 +11,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.ackmark.bench.crash.driver.RehearsedDriver;
 import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.DelayedRuns;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
@@ -83,7 +84,10 @@ final class DiskFaultTrial {
   void planSteps() throws IOException, InterruptedException {
     Optional<DriverRuns> program = runs.steppable();
     if (fault == CrashClass.FULL && program.isPresent()) {
-      FullAtStep.Plan plan = FullAtStep.plan(program.get()); for (int i = 1; i < RehearsedDriver.ATTEMPTS && plan.gap().isPresent(); i++) { plan = FullAtStep.plan(program.get()); }
+      FullAtStep.Plan plan = FullAtStep.plan(program.get());
+      for (int i = 1; i < RehearsedDriver.ATTEMPTS && plan.gap().isPresent(); i++) {
+        plan = FullAtStep.plan(program.get());
+      }
       planned.addAll(plan.faults());
       gap = plan.gap();
     }
@@ -220,7 +224,8 @@ final class DiskFaultTrial {
 
   private Optional<Gap> gap(CrashTally tally) {
     return gap.or(() -> runs.steppable().flatMap(program -> program.rehearsed().unfinished()))
-        .or(() -> Optional.of(StateBudget.OUT_OF_TIME).filter(_ -> hasPlanned() && tally.isTelling()))
+        .or(() ->
+            Optional.of(StateBudget.OUT_OF_TIME).filter(_ -> hasPlanned() && tally.isTelling()))
         .or(() ->
             Optional.ofNullable(breach)
                 .map(why -> Gap.parse("after a fault, " + why, "correct the driver")));

@@ -12,6 +12,7 @@ import org.ackmark.bench.crash.lab.Delays;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.Quantity;
+import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.RecordedCalls;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.Diagnosis;
@@ -99,13 +100,16 @@ record DriverRun(
     if (!calls.missing().isEmpty()) {
       return Optional.of("direct writes were not tested for a disk with FUA: " + calls.missing());
     }
-    return FuaCrashes.warning(this, lane).or(this::unpaused); }
+    return FuaCrashes.warning(this, lane).or(this::unpaused);
+  }
 
-/** Leaves out SQLite's shared memory, which holds no data. */
-private Optional<String> unpaused() {
- return calls.list().stream().filter(call -> call.kind() == FileCall.Kind.MAP && !call.path().endsWith("-shm")).findFirst()
-  .map(call -> "no crash was placed between the stores to the mapped file " + call.path());
-}
+  /** Leaves out SQLite's shared memory, which holds no data. */
+  private Optional<String> unpaused() {
+    return calls.list().stream()
+        .filter(call -> call.kind() == FileCall.Kind.MAP && !call.path().endsWith("-shm"))
+        .findFirst()
+        .map(call -> "no crash was placed between the stores to the mapped file " + call.path());
+  }
 
   /** Stores the whole recording, so that every state of it can be examined. */
   @Override

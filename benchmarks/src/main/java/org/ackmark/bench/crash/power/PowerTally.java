@@ -88,8 +88,9 @@ final class PowerTally {
    */
   void check(SteppedRun stepped, BooleanSupplier overdue) throws IOException, InterruptedException {
     DriverRun run = stepped.run();
-boolean counts = power.isTelling(); // these states drop no write, and must not replace those that do
-beginRun();
+    boolean counts =
+        power.isTelling(); // these states drop no write, and must not replace those that do
+    beginRun();
     harness
         .lanes()
         .judge(
@@ -98,7 +99,8 @@ beginRun();
             () -> isSettled() || overdue.getAsBoolean(),
             (chosen, verdict, lane) -> {
               for (CrashState state : List.of(chosen.state().asPowerLoss(), chosen.state())) {
-                if (!verdict.isUndecided(run.log(), state.crashClass()) && (counts || !verdict.isIntact())) {
+                if (!verdict.isUndecided(run.log(), state.crashClass())
+                    && (counts || !verdict.isIntact())) {
                   of(state.crashClass()).add(chosen.fingerprint() ^ salt, verdict);
                   note(run, state, verdict, lane);
                 }

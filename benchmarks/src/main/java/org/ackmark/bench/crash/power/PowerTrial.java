@@ -84,8 +84,8 @@ final class PowerTrial {
     Work sample = () -> sample(runs, budget, startNs, notes);
     Work step = () -> step(runs, commits, () -> budget.isOverdue(startNs), notes);
     Work minimum = () -> sample(runs, budget.forAVerdict(), startNs, notes);
-// The whole sample would leave nothing of a fixed time.
-run(runs, notes, budget.byClock() ? List.of(minimum, step, sample) : List.of(sample, step));
+    // The whole sample would leave nothing of a fixed time.
+    run(runs, notes, budget.byClock() ? List.of(minimum, step, sample) : List.of(sample, step));
   }
 
   private void sample(Runs runs, StateBudget budget, long startNs, CrashNotes notes)

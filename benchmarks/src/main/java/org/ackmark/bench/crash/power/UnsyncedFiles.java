@@ -1,8 +1,15 @@
 package org.ackmark.bench.crash.power;
 
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.ackmark.bench.crash.step.Step;
+
 /**
- * The files that a program has written and not synced since. They are numbered in the order of their
- * first writes, since names and inodes may differ between runs. Not thread-safe.
+ * The files that a program has written and not synced since. They are numbered in the order of
+ * their first writes, since names and inodes may differ between runs. Not thread-safe.
  */
 final class UnsyncedFiles {
   private final Map<Long, Integer> numbers = new HashMap<>(); // by inode

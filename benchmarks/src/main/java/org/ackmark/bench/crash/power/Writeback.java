@@ -1,6 +1,10 @@
 package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
 import org.ackmark.bench.crash.step.Step;
 import org.ackmark.bench.crash.step.StepSample;
 
@@ -53,7 +57,9 @@ interface Writeback {
     }
 
     /** Returns the numbers of the files that were written while another was unsynced. */
-List<Integer> overtaking() { return List.copyOf(overtaking); }
+    List<Integer> overtaking() {
+      return List.copyOf(overtaking);
+    }
   }
 
   /** Writes all files back, so that a crash leaves just what the program has done so far. */
@@ -71,18 +77,19 @@ List<Integer> overtaking() { return List.copyOf(overtaking); }
 
   /**
    * Writes one file back, ahead of all others.
- *
- * @param file its number in {@link UnsyncedFiles}
- */ record OneFile(StepSample sample, int file, UnsyncedFiles unsynced) implements Writeback {
+   *
+   * @param file its number in {@link UnsyncedFiles}
+   */
+  record OneFile(StepSample sample, int file, UnsyncedFiles unsynced) implements Writeback {
     @Override
     public boolean isDue(Step previous, Step next) {
-      return unsynced.overtaking(previous).equals(OptionalInt.of(file)) && sample.takes(previous, next);
+      return unsynced.overtaking(previous).equals(OptionalInt.of(file))
+          && sample.takes(previous, next);
     }
 
     @Override
     public void sync(SyncProcess syncs, Step previous) throws IOException {
       syncs.writeBack(previous.inode());
-      
     }
   }
 }

@@ -12,9 +12,9 @@ import org.ackmark.bench.machine.pause.SystemCall;
  */
 public record Step(SystemCall call, String path, boolean inside, long inode, long lengthBytes) {
   /** Stands for the end of a program, as the step after its last. */
-static final Step END = new Step(SystemCall.SYNC, "", false, 0, 0);
+  static final Step END = new Step(SystemCall.SYNC, "", false, 0, 0);
 
-/** What a step does to its file. */
+  /** What a step does to its file. */
   public enum Effect {
     /** It changes a name, a size or an attribute. */
     METADATA,

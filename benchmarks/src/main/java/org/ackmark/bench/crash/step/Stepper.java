@@ -76,9 +76,11 @@ public final class Stepper implements AutoCloseable {
   }
 
   /** Calls the action once more, for the last step of a program that has ended. */
-public synchronized void finish() throws IOException, InterruptedException { action.between(previous, Step.END); }
+  public synchronized void finish() throws IOException, InterruptedException {
+    action.between(previous, Step.END);
+  }
 
-/** Returns the length of all pauses so far. Blocks during an action. */
+  /** Returns the length of all pauses so far. Blocks during an action. */
   public synchronized long pausedNs() {
     return pausedNs;
   }

@@ -324,7 +324,8 @@ class DriverPowerIT {
     String run =
         "echo begin >log; date >b; %s echo commit >>log".formatted(ordered ? "sync b;" : "");
     Driver driver =
-        command(run).with(new Commands("", "! grep -qs commit log || test -s b", 60_000_000_000L, true));
+        command(run)
+            .with(new Commands("", "! grep -qs commit log || test -s b", 60_000_000_000L, true));
     PowerTally tally = newTally();
     assertEquals(
         Optional.empty(),
