@@ -162,7 +162,8 @@ class DriverPowerIT {
   }
 
   private static CrashNotes crash(String command) throws Exception {
-    return crash(Driver.of(command, "", DriverGuarantee.POWER, Driver.UNLESS_HUNG));
+    return crash(
+        Driver.of(command, "", DriverGuarantee.POWER, Driver.UNLESS_HUNG).withOperations(40));
   }
 
   private static CrashNotes crash(Driver driver) throws Exception {
