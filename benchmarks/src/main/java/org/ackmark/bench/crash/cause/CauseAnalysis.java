@@ -174,6 +174,10 @@ public final class CauseAnalysis {
 
   private String unexplained() {
     for (FileCall call : model.calls()) {
+      if (call.failed() && call.kind() == FileCall.Kind.WRITE) {
+        return "see how the program handles the failed %s of %s"
+            .formatted(Sentences.quoted(call.name()), Sentences.quoted(call.path()));
+      }
       if (call.kind() == FileCall.Kind.ASYNC_SETUP) {
         return "the program calls %s, and asynchronous writes and syncs cannot be traced"
             .formatted(Sentences.quoted(call.name()));
