@@ -271,7 +271,7 @@ final class LoadText {
                 .formatted(
                     outcome.subject().label(),
                     Quantities.number(trial.ratePerSecond()),
-                    trial.inWords(outcome.slo().get())));
+                    trial.inWords(outcome.slo().get(), outcome.droppedSyncs().isPresent())));
       }
       outcome.objective().ifPresent(answer -> text.paragraph(answer.sentence()));
     }

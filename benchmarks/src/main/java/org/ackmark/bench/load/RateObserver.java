@@ -15,6 +15,7 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.verdict.SyncDoubts;
 
 /**
  * Runs a load test at one target rate after another, and measures the disk's raw write-and-sync
@@ -142,7 +143,8 @@ public final class RateObserver implements AutoCloseable {
     record.end(after);
     record.begin(after);
     RateTrial trial = new RateTrial(metrics.observation(before, after), false);
-    progress.end(title, trial.inWords(plan.slo().orElse(null)));
+    boolean dropped = subject.syncs() && SyncDoubts.of(recording.results()).dropped().isPresent();
+    progress.end(title, trial.inWords(plan.slo().orElse(null), dropped));
     return trial;
   }
 

@@ -77,7 +77,7 @@ public record RateTrial(Observation observation, boolean disturbed) {
     return (disturbed || cold) && outcome == Outcome.NOT_MET ? Outcome.INCONCLUSIVE : outcome;
   }
 
-  String inWords(Slo slo) {
+  String inWords(Slo slo, boolean syncsDropped) {
     Status status = observation.status();
     if (status == Status.FAILED || status == Status.SKIPPED) {
       return status + ": " + observation.why();
@@ -89,7 +89,7 @@ public record RateTrial(Observation observation, boolean disturbed) {
         slo == null
             ? ""
             : switch (outcome(slo)) {
-              case MET -> "  PASS";
+              case MET -> syncsDropped ? "  inconclusive (dropped syncs)" : "  PASS";
               case INCONCLUSIVE -> "  inconclusive";
               case NOT_MET -> "  FAIL";
             };

@@ -2,6 +2,7 @@ package org.ackmark.bench.machine;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.ackmark.wal.io.PosixDisk;
 
@@ -52,5 +53,17 @@ public record Mount(
   /** Returns whether each write goes to new blocks, so that preallocation does not help. */
   public boolean copiesOnWrite() {
     return PosixDisk.copiesOnWrite(type);
+  }
+
+  /** Returns the directory to which an overlay writes, as it was named when mounting. */
+  public Optional<Path> upperDirectory() {
+    return option("upperdir").map(upper -> KernelFiles.path(upper.replaceAll("\\\\(.)", "$1")));
+  }
+
+  Optional<String> option(String key) {
+    return options.stream()
+        .filter(option -> option.startsWith(key + "="))
+        .map(option -> MountTable.unescape(option.substring(key.length() + 1)))
+        .findFirst();
   }
 }

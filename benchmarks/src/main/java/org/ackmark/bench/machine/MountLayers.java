@@ -36,7 +36,7 @@ record MountLayers(KernelFiles files, Path process, int depth) {
     }
     return switch (mount.type()) {
       case "overlay" -> overlay(mount);
-      case ZfsDataset.TYPE -> ZfsDataset.follow(mount.source());
+      case ZfsDataset.TYPE -> ZfsDataset.follow(mount.source(), this);
       default -> onDevices(mount);
     };
   }
@@ -75,8 +75,8 @@ record MountLayers(KernelFiles files, Path process, int depth) {
     // An overlay reports the size of the file system that holds its upper directory.
     Path point = seenBy(process, mount.point());
     long bytes = point.toFile().getTotalSpace();
-    return option(mount, "upperdir")
-        .map(upper -> KernelFiles.path(upper.replaceAll("\\\\(.)", "$1")))
+    return mount
+        .upperDirectory()
         .flatMap(upper ->
             followFile(upper, at -> !at.equals(point) && at.toFile().getTotalSpace() == bytes))
         .map(upper -> SyncPath.through(mount.type(), List.of(upper)))
@@ -126,14 +126,7 @@ record MountLayers(KernelFiles files, Path process, int depth) {
             .flatMap(List::stream)
             .flatMap(member -> tree.byName(member).stream()),
         Stream.of("logdev", "rtdev")
-            .flatMap(key -> option(mount, key).flatMap(tree::bySource).stream()));
-  }
-
-  private static Optional<String> option(Mount mount, String key) {
-    return mount.options().stream()
-        .filter(option -> option.startsWith(key + "="))
-        .map(option -> MountTable.unescape(option.substring(key.length() + 1)))
-        .findFirst();
+            .flatMap(key -> mount.option(key).flatMap(tree::bySource).stream()));
   }
 
   private static Path seenBy(Path viewer, Path file) {

@@ -21,11 +21,7 @@ final class WorkloadContradictions {
     for (int i = 0; i < entries.size(); i++) {
       WatchedFiles files = workload.files().get(i);
       Fields keys = entries.get(i);
-      if (files.peakSyncsPerSecond() > 0 && files.peakSyncsPerSecond() < files.syncsPerSecond()) {
-        throw new UsageException(
-            keys.placeOf("peakSyncRate"),
-            "'peakSyncRate' is below the mean, 'syncRate'; raise or delete 'peakSyncRate'");
-      }
+
       if (files.watchedP50Ns() != null
           && files.watchedP99Ns() != null
           && files.watchedP50Ns() > files.watchedP99Ns()) {

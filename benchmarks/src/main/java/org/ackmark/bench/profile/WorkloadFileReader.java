@@ -119,6 +119,7 @@ final class WorkloadFileReader {
     double syncs = fields.required("syncRate", RATE);
     long bytesPerSync = fields.required("bytesPerSync", Rule.between("0B", MAX_BYTES));
     double writes = fields.one("writeRate", RATE, syncs);
+    double peak = fields.one("peakSyncRate", RATE, 0.0);
     long evenBytes =
         Math.clamp(Math.round(bytesPerSync * syncs / writes), 1, WatchedFiles.MAX_BYTES);
     Rule<Integer> threads =
@@ -132,7 +133,7 @@ final class WorkloadFileReader {
         writes,
         fields.one("bytesPerWrite", writeBytes, evenBytes),
         syncs,
-        fields.one("peakSyncRate", RATE, 0.0),
+        peak == 0 ? 0 : Math.max(peak, syncs), // users raise the mean to try a higher load
         bytesPerSync,
         fields.one("concurrentSyncs", threads, 1),
         fields.one("watchedP50", TIME, null),

@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
     exitCodeList = {
       "0:suitable for benchmarking, perhaps with warnings",
       "3:not judged: syncs could not be followed to a disk",
-      "4:not suitable, or syncs are dropped; with --strict, also if there are warnings"
+      "4:not suitable, or syncs are dropped; with --strict, also any warning"
     },
     footer = {
       "",

@@ -193,7 +193,8 @@ public class RunCommand extends RecordingCommand {
               plan.profile().showsResults() ? answers : null);
       print(JsonText.pretty(outcome));
     } else if (plan.profile().showsResults()) {
-      ResultTable table = ResultTable.of(observations, losses).with(ofReplicas);
+      ResultTable table =
+          ResultTable.of(observations, losses.on(directory.findings())).with(ofReplicas);
       boolean race = plan.profile().finalists() > 0 && rivals.peak().isPresent();
       if (verbose || !race) { // a race has a row for each tuning under each load
         print((verbose ? table : table.brief()).render(terminal.style()));

@@ -23,6 +23,10 @@ record Imitation(WatchedFiles files) {
     return files.syncsPerSecond() >= MIN_SYNCS_PER_SECOND;
   }
 
+  boolean rarelySynced() {
+    return files.syncsPerSecond() > 0 && !synced();
+  }
+
   WriteStream stream() {
     return synced() ? syncedStream() : unsyncedStream();
   }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -66,7 +67,8 @@ final class WorkloadCheck {
     PACE,
     ROOM_FOR_THE_REST,
     WHOLE_TRACE,
-    A_SYNCED_FILE
+    A_SYNCED_FILE,
+    RARE_SYNCS
   }
 
   interface Progress {
@@ -146,7 +148,7 @@ final class WorkloadCheck {
       progress.passed(0, totalSeconds);
       probe.paced(Math.min(roundNs, MAX_WARM_UP_NS)); // compiles the code and wakes the device
       if (isShort) {
-        paced = probe.paced(pacedNs);
+        paced = paced(probe, pacedNs, roundNs);
       }
       long startNs = System.nanoTime();
       for (; isShort ? count < ROUNDS : unpacedNs < totalNs - pacedNs; count++) {
@@ -155,7 +157,7 @@ final class WorkloadCheck {
         unpacedNs = System.nanoTime() - startNs;
       }
       if (!isShort) {
-        paced = probe.paced(pacedNs);
+        paced = paced(probe, pacedNs, roundNs);
       }
     }
     Headroom headroom = Headroom.of(rounds.build().toArray(), unpacedNs / count);
@@ -166,6 +168,19 @@ final class WorkloadCheck {
         headroom,
         headroom.median() < 1 ? grouped(directory, roundNs) : null,
         p50Ns != null && streams.getFirst().usualBytes() > 0 && directory.isImplausiblyFast(p50Ns));
+  }
+
+  /** Rare syncs would not occur in the paced phase, so they are timed after it. */
+  private List<Paced> paced(MixedProbe probe, long pacedNs, long roundNs)
+      throws IOException, UnavailableException {
+    List<Paced> all = new ArrayList<>(probe.paced(pacedNs));
+    for (int i = 0; i < all.size(); i++) {
+      if (imitations.get(i).rarelySynced()) {
+        Paced each = all.get(i);
+        all.set(i, new Paced(each.stepsPerSecond(), each.syncs(), probe.loneCommits(i, roundNs)));
+      }
+    }
+    return all;
   }
 
   private static int seconds(long ns) {
@@ -251,8 +266,22 @@ final class WorkloadCheck {
                       workload.files().stream().anyMatch(files -> files.syncsPerSecond() > 0),
                       "the workload syncs no file, so no durable write was timed",
                       "watch the program while it commits, or set 'sync' in the workload file");
+              case RARE_SYNCS ->
+                  Gap.unless(
+                      IntStream.range(0, streams.size())
+                          .allMatch(i ->
+                              hasTimeForRareSyncs(
+                                  imitations.get(i), measured.paced().get(i).commits())),
+                      "the workload's rare syncs may take longer than the time between them",
+                      CheckAnswer.MEASURE_AGAIN);
             },
         CheckAnswer.tried(workload.program(), syncs));
+  }
+
+  private static boolean hasTimeForRareSyncs(Imitation imitation, Latency commits) {
+    long slowestNs = Objects.requireNonNullElse(commits.maxNs(), Long.MAX_VALUE);
+    return !imitation.rarelySynced()
+        || slowestNs * imitation.files().syncsPerSecond() < NS_PER_SECOND;
   }
 
   /** Returns which entry fell behind its rate, if any did. */
@@ -291,7 +320,8 @@ final class WorkloadCheck {
     WatchedFiles files = imitation.files();
     Double peak = files.peakSyncsPerSecond() == 0 ? null : files.peakSyncsPerSecond();
     if (!imitation.synced()) {
-      return new Entry(files.name(), imitation.words(), null, peak, null, null, null, null, null);
+      Latency lone = imitation.rarelySynced() ? paced.commits() : null;
+      return new Entry(files.name(), imitation.words(), null, peak, null, null, null, null, lone);
     }
     return new Entry(
         files.name(),

@@ -43,7 +43,7 @@ record WorkloadResult(
 
   /**
    * One entry of the workload. All but its first two values and its peak are absent if it was not
-   * synced at a rate. Immutable.
+   * synced at a rate, except that rare syncs have {@code writeAndSync}. Immutable.
    *
    * @param written how the probe wrote it
    * @param syncsPerSecond the rate that was reached

@@ -49,6 +49,11 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
   private void entry(Paragraphs out, Entry entry) {
     field(out, "files", entry.name() + ": " + entry.written());
     if (entry.sync() == null) {
+      Latency lone = entry.writeAndSync();
+      if (lone != null) {
+        String times = Phrases.joined(", ", time("p50", lone.p50Ns()), time("max", lone.maxNs()));
+        field(out, "  here", "a single write+sync: " + times);
+      }
       return;
     }
     // A watch with few syncs has no percentiles.
@@ -92,7 +97,7 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
 
   private String reservation() {
     if (result.files().stream().allMatch(entry -> entry.sync() == null)) {
-      return ", but its syncs are too rare to be timed";
+      return ", but its rare syncs were timed without load";
     }
     Entry log = result.files().getFirst();
     if (missesPeak(log) && log.watchedPeakSyncsPerSecond() >= BURST * log.watchedSyncsPerSecond()) {
@@ -123,8 +128,13 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
 
   private String headroom() {
     Headroom headroom = result.headroom();
-    return "At full speed the disk sustains %s times the workload (%s to %s across rounds)."
-        .formatted(times(headroom.median()), times(headroom.slowest()), times(headroom.fastest()));
+    boolean bytesOnly = result.files().stream().allMatch(entry -> entry.sync() == null);
+    return "At full speed the disk sustains %s times the %s (%s to %s across rounds)."
+        .formatted(
+            times(headroom.median()),
+            bytesOnly ? "workload's bytes" : "workload",
+            times(headroom.slowest()),
+            times(headroom.fastest()));
   }
 
   private static String times(double factor) {

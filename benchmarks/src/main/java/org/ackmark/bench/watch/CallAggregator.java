@@ -167,7 +167,7 @@ final class CallAggregator implements ProgramListener {
         }
         case RMDIR -> renames.settled(call);
         case WRITE_BACK -> {
-          if (call.name().equals("sync_file_range")) { // MS_ASYNC does nothing
+          if (call.has(Flag.AWAITED)) {
             families.of(call.path(), false, disk).wroteBack(call);
           }
         }

@@ -8,7 +8,7 @@ final class SyncTimer {
   /** Syncs that follow each other sooner belong to one tick, or to a steady stream of commits. */
   private static final long MIN_PAUSE_NS = 30_000_000;
 
-  /** Shorter pauses must repeat before they suggest a timer. */
+  /** Two such pauses suggest a timer. Shorter ones must repeat more often. */
   private static final long LONG_PAUSE_NS = 900_000_000;
 
   private static final int MIN_PAUSES = 3;
@@ -41,7 +41,7 @@ final class SyncTimer {
 
   /** Returns the mean time from tick to tick; null unless similar pauses fill most of the time. */
   Long intervalNs() {
-    if (pauses == 0 || 2 * pausedNs < lastEndNs - firstTickNs) {
+    if (pauses < 2 || 2 * pausedNs < lastEndNs - firstTickNs) {
       return null;
     }
     long medianNs = pausesNs.stream().sorted().toList().get(pausesNs.size() / 2);

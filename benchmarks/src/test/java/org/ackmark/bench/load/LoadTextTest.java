@@ -205,8 +205,9 @@ class LoadTextTest {
         new Latency(100_000L, 200_000L, 300_000L, 400_000L, 500_000L, 600_000L, null);
     RateTrial trial = trial(20_000, 100_000, response, List.of());
     assertEquals(response, trial.response());
-    assertEquals("p95 300 µs < 1 ms  PASS", trial.inWords(Slo.parse("p95<1ms")));
-    assertEquals("p90 200 µs >= 150 µs  FAIL", trial.inWords(Slo.parse("p90<150us")));
+    assertEquals("p95 300 µs < 1 ms  PASS", trial.inWords(Slo.parse("p95<1ms"), false));
+    assertTrue(trial.inWords(Slo.parse("p95<1ms"), true).endsWith("inconclusive (dropped syncs)"));
+    assertEquals("p90 200 µs >= 150 µs  FAIL", trial.inWords(Slo.parse("p90<150us"), true));
   }
 
   @Test

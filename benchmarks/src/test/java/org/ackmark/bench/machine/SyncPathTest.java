@@ -89,9 +89,18 @@ class SyncPathTest {
   }
 
   @Test
-  void shouldFailZfsOnlyIfItsSyncsAreDisabled() {
-    assertTrue(ZfsDataset.follow("tank", "disabled").dropped().isPresent());
-    assertEquals(Optional.empty(), ZfsDataset.follow("tank", "standard").dropped());
+  void shouldFollowZfsToTheDisksOfItsPool() throws IOException {
+    KernelFiles files = machine("zfs tank rw");
+    MountLayers mounts = new MountLayers(files, files.proc().resolve("self"), 0);
+    String pool = "tank\t9G\n\tmirror-0\t9G\n\t/dev/vda\t-\ncache  -\n\t/dev/zram0\t1G";
+    assertTrue(ZfsDataset.follow("tank", "standard", pool, mounts).verdict().passed());
+    assertTrue(ZfsDataset.follow("tank", "disabled", pool, mounts).dropped().isPresent());
+    assertTrue(ZfsDataset.follow("tank", "", pool, mounts).lost().isPresent());
+    assertTrue(ZfsDataset.follow("tank", "standard", "", mounts).lost().isPresent());
+    String logInMemory = pool.replace("cache", "logs");
+    assertTrue(ZfsDataset.follow("tank", "always", logInMemory, mounts).dropped().isPresent());
+    CannedTree.lay("sys/module/zfs/parameters/zil_nocacheflush\n| 1", root);
+    assertTrue(ZfsDataset.follow("tank", "standard", pool, mounts).dropped().isPresent());
   }
 
   @Test
@@ -117,9 +126,12 @@ class SyncPathTest {
       String mount, String device, int syncsPerBurst, Boolean confirmed) throws IOException {
     KernelFiles files = machine(mount);
     Path stat = root.resolve("sys/class/block/" + device + "/stat");
-    String line = "0 0 0 0 %s 0 0 0 0 0 0 0 0 0 0 %s 0";
     SyncWitness.Commit commit =
-        i -> Files.writeString(stat, line.formatted(i + 1, 500 * ((i + 1) / syncsPerBurst)));
+        i ->
+            Files.writeString(
+                stat,
+                "0 0 0 0 %s 0 0 0 0 0 0 0 0 0 0 %s 0"
+                    .formatted(i + 1, 500 * ((i + 1) / syncsPerBurst)));
     commit.run(-1);
     assertEquals(
         Optional.ofNullable(confirmed),

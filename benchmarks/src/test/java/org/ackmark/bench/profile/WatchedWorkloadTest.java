@@ -106,6 +106,13 @@ class WatchedWorkloadTest {
   }
 
   @Test
+  void shouldRaiseThePeakWithAnEditedMean() throws IOException {
+    String text = watched(0, WAL).orElseThrow().text();
+    String raised = text.replaceAll("(syncRate|writeRate): \\S+", "$1: 4000/s");
+    assertEquals(4_000, read(raised).log().peakSyncsPerSecond());
+  }
+
+  @Test
   void shouldKeepWhatMattersOnTheDiskOfTheLogAndNameTheRest() throws IOException {
     WatchedWorkload workload =
         watched(
@@ -229,7 +236,6 @@ class WatchedWorkloadTest {
         "Sync: 8KiB      | Sync: 2GiB          | 'bytesPerSync' must be from 0B to 1GiB",
         "Sync: 8KiB      | Sync: 64KiB         | 'bytesPerSync' is 64KiB, but 'bytesPerWrite'",
         "Write: 8KiB     | Write: 1KiB         | give 1 KiB per sync",
-        "syncRate: \\S+  | syncRate: 1600/s    | 'peakSyncRate' is below the mean",
         "P50: \\S+       | P50: 1s             | 'watchedP50' exceeds 'watchedP99'",
         "Syncs: 1        | Syncs: 65           | 'concurrentSyncs' must be from 1 to 64",
         "fdatasync       | never               | 'syncRate' has no meaning with 'sync: never'",

@@ -147,6 +147,18 @@ class WorkloadCheckTest {
   }
 
   @Test
+  void shouldNotSayYesIfRareSyncsAreUntimedOrTooSlow() {
+    for (Latency commits : List.of(Latency.none(), SYNC.times(5_000))) {
+      List<Paced> paced = List.of(new Paced(1_000, Latency.none(), commits));
+      Measured measured =
+          new Measured(paced, PACED_NS, measured(5, 6, null).headroom(), null, false);
+      assertEquals(
+          Outcome.INCONCLUSIVE,
+          check(log(0.4, null), null).judged(measured, "vda", FLUSHED).outcome());
+    }
+  }
+
+  @Test
   void shouldNotHideTheBusiestSecondOfAWatchThatWasMostlyIdle() {
     WorkloadCheck check = check(log(600, 1L), null);
     String tight = text(check.judged(measured(2, 2, null), "vda", FLUSHED)).line();
@@ -189,7 +201,7 @@ class WorkloadCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, INCONCLUSIVE, syncs no file", "0.1, MET, too rare", "1000, MET, for db. At"})
+  @CsvSource({"0, INCONCLUSIVE, syncs no file", "0.1, MET, were timed", "1000, MET, for db. At"})
   void shouldNotPlainlyPassAWorkloadWithoutTimedSyncs(double rate, Outcome outcome, String words) {
     WorkloadResult result =
         check(log(rate, null), null).judged(measured(5, 6, null), "vda", FLUSHED);

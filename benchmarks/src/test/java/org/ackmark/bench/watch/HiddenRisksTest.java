@@ -1,6 +1,7 @@
 package org.ackmark.bench.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
@@ -11,6 +12,7 @@ import org.ackmark.bench.machine.trace.FileCall.Kind;
 import org.ackmark.bench.profile.WatchedWorkload;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.Verdict;
 import org.ackmark.results.watch.Conclusions;
 import org.ackmark.results.watch.FamilyColumn;
 import org.ackmark.results.watch.SyncMethod;
@@ -54,7 +56,15 @@ class HiddenRisksTest {
         call(Kind.SYNC_ALL, word, FILE);
       }
       case "commit" -> List.of("write", "fsync").forEach(this::step);
-      case "sync_file_range" -> call(Kind.WRITE_BACK, word, FILE);
+      case "sync_file_range" -> call(Kind.WRITE_BACK, word, FILE, Flag.AWAITED);
+      case "start-write-back" -> call(Kind.WRITE_BACK, "sync_file_range", FILE);
+      case "unknown-rename" -> call(Kind.RENAME, "rename", 0);
+      case "unknown-file" -> {
+        path = "";
+        disk = null;
+      }
+      case "tmpfs" -> disk = new Disk("t", "tmpfs", true, "it is in memory", null);
+      case String other when other.startsWith("/") -> path = other;
       case "unlink" -> call(Kind.UNLINK, word, FILE);
       case "link" -> call(Kind.LINK, word, FILE);
       case "unknown-link" -> call(Kind.LINK, "link", 0);
@@ -115,7 +125,8 @@ class HiddenRisksTest {
 
   @ParameterizedTest
   @CsvSource({
-    "commit 1000 commit, true",
+    "commit 1000 commit, false",
+    "commit 1000 commit 1000 commit, true",
     "commit commit 100 commit commit 110 commit commit 95 commit, true",
     "SYNCED 200 SYNCED 200 SYNCED 200 SYNCED, true",
     "commit 5 commit 5 commit 5 commit, false",
@@ -131,12 +142,12 @@ class HiddenRisksTest {
   @CsvSource({
     "SYNCED, 0, true",
     "SYNCED lossy, ?, false",
-    "SYNCED io_uring, ?, false",
+    "SYNCED io_uring, 0, true",
     "SYNCED mmap, ?, false",
     "write msync, ?, false",
     "nfs SYNCED, ?, false",
     "io_uring write 500, >500 ms, false",
-    "volatile SYNCED, not durable, true",
+    "volatile SYNCED, not durable, false",
     "unlink SYNCED, no name, true",
     "tmpfile write link 499, >500 ms, true"
   })
@@ -144,6 +155,29 @@ class HiddenRisksTest {
     WatchResult result = watch(story);
     assertEquals(cell, FamilyColumn.UNSYNCED.text(result, result.families().getFirst()));
     assertEquals(judged, WatchVerdict.of(result).passed());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "commit /d/data mmap, false, memory-mapped",
+    "commit /d/block mmap, false, memory-mapped",
+    "commit /d/db-shm mmap, true, Traced",
+    "commit /d/lock.mdb mmap, true, Traced",
+    "/d/db-shm mmap msync, false, memory-mapped",
+    "/tmp/hsperfdata_db/12 mmap, true, Traced",
+    "volatile commit, false, no durable device",
+    "tmpfs commit, false, no durable device",
+    "commit tmpfs /run/pid commit, true, Traced",
+    "commit unknown-rename, true, renames without paths",
+    "commit commit unknown-file commit, true, unnamed files",
+    "commit unknown-file commit commit, false, not known",
+    "io_uring commit, true, io_uring",
+    "io_uring commit /d/data fsync, false, io_uring"
+  })
+  void shouldPassBesideHarmlessBlindSpotsOnly(String story, boolean passes, String words) {
+    Verdict verdict = WatchVerdict.of(watch(story));
+    assertEquals(passes, verdict.passed(), verdict.sentence());
+    assertTrue(verdict.sentence().contains(words), verdict.sentence());
   }
 
   @Test
@@ -159,6 +193,7 @@ class HiddenRisksTest {
     "SYNC_ATTRIBUTE, DSYNC, 0",
     "write sync_file_range, , 1",
     "write sync_file_range fsync, FSYNC, 1",
+    "write start-write-back fsync, FSYNC, 0",
     "write syncfs, , 1",
     "HIDDEN_FLAGS, , 1",
     "write, , 0"

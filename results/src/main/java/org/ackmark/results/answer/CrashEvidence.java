@@ -6,6 +6,9 @@ import org.ackmark.results.crash.Losses;
 
 /** Finds the crash test on which a recommendation of a log can rest. Pure. */
 public final class CrashEvidence {
+  /** Earlier methods subtracted the machine's delays from the time that was lost. */
+  private static final int FIRST_METHOD_WITH_WHOLE_TIMES = 3;
+
   private CrashEvidence() {}
 
   /** Returns whether a test of this kind of crash, or of a worse one, was judged and passed. */
@@ -13,7 +16,7 @@ public final class CrashEvidence {
     return losses.results().stream()
         .flatMap(result -> result.rows().stream())
         .filter(row -> row.log().variant().equals(variant))
-        .filter(row -> row.judged().passed())
+        .filter(row -> row.judged().passed() && !mayUnderstateTime(row))
         .anyMatch(row -> covers(row, crash));
   }
 
@@ -22,5 +25,13 @@ public final class CrashEvidence {
     return row.crashClass() == crash
         || row.crashClass() == CrashClass.SIMULATED
         || (row.crashClass() == CrashClass.POWER && row.outcome().lostNothing());
+  }
+
+  private static boolean mayUnderstateTime(CrashRow row) {
+    Integer method = row.outcome().methodVersion();
+    return (method == null || method < FIRST_METHOD_WITH_WHOLE_TIMES)
+        && !row.outcome().lostNothing()
+        && row.outcome().lossWindowNs() != null
+        && row.log().mayLose(row.crashClass()).nsOrNull() != null;
   }
 }

@@ -48,7 +48,7 @@ public record CrashArchive(List<CrashResult> results, List<String> leftOut) {
 
   /**
    * Returns the newest conclusive row for each log and kind of crash, renamed to the label that the
-   * log has in the run.
+   * log has in the run. A row with too few crashes is used only if there is no other.
    */
   public List<CrashResult> of(List<LogInRun> logs) {
     Set<Key> seen = new HashSet<>();
@@ -58,7 +58,8 @@ public record CrashArchive(List<CrashResult> results, List<String> leftOut) {
       for (CrashRow row : result.rows()) {
         logs.stream()
             .filter(log -> log.isCoveredBy(row))
-            .filter(log -> seen.add(new Key(log, row.crashClass(), row.fileSystem())))
+            .filter(log -> decides(row) || !isDecided(Key.of(log, row)))
+            .filter(log -> seen.add(Key.of(log, row)))
             .forEach(log -> shown.add(new CrashResult.Shown(row, log.label())));
       }
       if (!shown.isEmpty()) {
@@ -68,5 +69,20 @@ public record CrashArchive(List<CrashResult> results, List<String> leftOut) {
     return found;
   }
 
-  private record Key(LogInRun log, CrashClass crashClass, String fileSystem) {}
+  private boolean isDecided(Key key) {
+    return results.stream()
+        .flatMap(result -> result.rows().stream())
+        .filter(row -> key.log.isCoveredBy(row) && key.equals(Key.of(key.log, row)))
+        .anyMatch(CrashArchive::decides);
+  }
+
+  private static boolean decides(CrashRow row) {
+    return row.broken() || row.judged().passed();
+  }
+
+  private record Key(LogInRun log, CrashClass crashClass, String fileSystem) {
+    static Key of(LogInRun log, CrashRow row) {
+      return new Key(log, row.crashClass(), row.fileSystem());
+    }
+  }
 }

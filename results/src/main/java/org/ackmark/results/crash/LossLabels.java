@@ -49,6 +49,9 @@ public final class LossLabels {
   /** Shown if nothing was lost, but in too few crashes to be conclusive. */
   public static final String TOO_FEW = "too few";
 
+  /** Explains why a log that passed its crash test is shown as {@link #UNBOUNDED}. */
+  public static final String SYNCS_DROPPED = "this directory drops syncs: run ackmark doctor";
+
   private LossLabels() {}
 
   /**

@@ -4,18 +4,30 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.ackmark.results.Finding;
+import org.ackmark.results.verdict.SyncDoubts;
 
 /**
  * Maps the name of each log in a benchmark run to the data loss that crash tests measured for that
  * log. Immutable.
  *
  * @param results the crash test results from which the losses are taken
+ * @param syncsDropped whether the measured directory drops syncs, unlike the disk of a crash test
  */
-public record Losses(List<CrashResult> results) {
+public record Losses(List<CrashResult> results, boolean syncsDropped) {
   private static final Losses UNKNOWN = new Losses(List.of());
 
   public Losses {
     results = List.copyOf(results);
+  }
+
+  public Losses(List<CrashResult> results) {
+    this(results, false);
+  }
+
+  /** Returns these losses for a directory with the given findings of the doctor. */
+  public Losses on(List<Finding> findings) {
+    return new Losses(results, SyncDoubts.of(findings).dropped().isPresent());
   }
 
   public static Losses unknown() {

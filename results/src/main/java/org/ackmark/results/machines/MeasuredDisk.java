@@ -176,8 +176,8 @@ public record MeasuredDisk(
               case DURABLE_SYNCS -> syncs.unproven();
               case CRASH_TEST ->
                   Gap.unless(
-                      log() != null && log().loss() != null,
-                      "the run has no crash results",
+                      log() != null && log().loss() != null && log().loss().judged().passed(),
+                      "the run has no conclusive crash results",
                       "run ackmark crash");
             },
         "the log was crash-tested");

@@ -192,6 +192,10 @@ final class RankedTable {
               .with("title", "not crash-tested because this variant writes no files")
           : Html.text("td", "number quiet", "not measured");
     }
+    if (ranking.run().losses().syncsDropped() && !loss.broken()) {
+      return Html.text("td", "number", LossLabels.UNBOUNDED)
+          .with("title", LossLabels.SYNCS_DROPPED);
+    }
     Element cell =
         Html.text("td", loss.broken() ? "number broken" : "number", LossLabels.lost(loss));
     if (loss.crashClass() == CrashClass.SIMULATED) {

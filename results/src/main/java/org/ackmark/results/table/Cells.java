@@ -108,6 +108,9 @@ final class Cells {
     if (summary.point().guarantee() == Guarantee.NOTHING) {
       return "all";
     }
+    if (losses.syncsDropped()) {
+      return footnotes.noted(LossLabels.UNBOUNDED, LossLabels.SYNCS_DROPPED);
+    }
     return losses
         .of(variant(summary))
         .map(loss ->

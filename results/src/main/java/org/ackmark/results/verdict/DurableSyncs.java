@@ -41,7 +41,7 @@ public final class DurableSyncs {
                   Gap.unless(
                       reach.filter(f -> f.title().equals(REACHED)).isPresent(),
                       "nothing shows that syncs reach a durable device",
-                      "run ackmark doctor on the directory");
+                      "repeat the run");
             },
         seen);
   }

@@ -29,7 +29,8 @@ import org.ackmark.results.Latency;
  * @param syncIntervalNs the time between its syncs; absent unless they seem to follow a timer
  * @param namelessSyncs the syncs of files that had no name, and got none later; absent if there
  *     were none
- * @param writeBackNs the time in {@code sync_file_range}; absent without such calls
+ * @param writeBackNs the time in {@code sync_file_range} with a wait flag; absent without such
+ *     calls
  * @param steps time series with a bucket width of {@link WatchResult#stepNs}
  */
 public record FileFamily(

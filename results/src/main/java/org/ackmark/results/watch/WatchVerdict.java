@@ -2,6 +2,8 @@ package org.ackmark.results.watch;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.verdict.Evidence;
 import org.ackmark.results.verdict.Gap;
@@ -14,6 +16,11 @@ import org.ackmark.results.watch.BlindSpot.Cause;
  */
 public final class WatchVerdict {
   private static final String CRASH_TEST = "test the program with ackmark crash";
+
+  /** The shared memory and lock tables of SQLite, LMDB, Berkeley DB, the JVM and PostgreSQL. */
+  private static final Pattern SHARED_MEMORY =
+      Pattern.compile(
+          "([-./](shm|lock|lck)|/lock\\.mdb|/__db\\.[0-9*]+|/(hsperfdata_[^/]*|pg_dynshmem)/[^/]+)$");
 
   private enum Needed implements Evidence {
     ALL_EVENTS,
@@ -34,11 +41,31 @@ public final class WatchVerdict {
 
   /** Returns whether the trace shows all that the program wrote. It never fails. */
   public static Verdict of(WatchResult result) {
-    List<FileFamily> stored = result.onDisk(_ -> true);
-    // Beside other files, an unsynced mapping is mostly shared memory, such as SQLite's -shm.
+    // Older kernels hide the names of files that a checkpoint opens briefly, but show the log.
+    long syncs = result.onDisk(_ -> true).stream().mapToLong(f -> f.syncs().count()).sum();
+    boolean mostlyNamed = 2 * result.unnamedSyncs() < syncs;
     List<FileFamily> data =
-        stored.stream().filter(f -> !f.mapped() || !f.methods().isEmpty()).toList();
-    return new WatchVerdict(result, data.isEmpty() ? stored : data).judge();
+        result.onDisk(f -> !isSharedMemory(f) && !(mostlyNamed && isUnnamed(f) && !f.mapped()));
+    // Files in memory are side files, unless the program syncs nothing else.
+    boolean syncsOnDisk = data.stream().anyMatch(WatchVerdict::isSynced);
+    Stream<FileFamily> inMemory =
+        result.families().stream().filter(f -> !syncsOnDisk && result.inMemory(f) && isSynced(f));
+    return new WatchVerdict(result, Stream.concat(data.stream(), inMemory).toList()).judge();
+  }
+
+  private static boolean isSharedMemory(FileFamily family) {
+    return family.mapped()
+        && family.syncs().count() == 0
+        && family.path() != null
+        && SHARED_MEMORY.matcher(family.path()).find();
+  }
+
+  private static boolean isUnnamed(FileFamily family) {
+    return family.kind() == FileFamily.Kind.UNNAMED;
+  }
+
+  private static boolean isSynced(FileFamily family) {
+    return !family.methods().isEmpty();
   }
 
   /**
@@ -64,8 +91,24 @@ public final class WatchVerdict {
     return Verdict.passIf(
         Needed.class,
         this::gap,
-        "Traced %s and %s; the kernel delivered every event"
-            .formatted(Quantities.count(writes, "write"), Quantities.count(syncs, "sync")));
+        "Traced %s and %s; the kernel delivered every event%s%s%s"
+            .formatted(
+                Quantities.count(writes, "write"),
+                Quantities.count(syncs, "sync"),
+                result.has(Cause.ASYNC_IO) ? "; any use of io_uring or AIO was not checked" : "",
+                result.onDisk(WatchVerdict::isUnnamed).isEmpty()
+                    ? ""
+                    : "; unnamed files were not checked",
+                result.has(Cause.NAMES) ? "; renames without paths were not checked" : ""));
+  }
+
+  /**
+   * Runtimes such as libuv set up an io_uring that they do not use for files. The trace can't show
+   * what a queue carries, but a sync without a traced write suggests that it carries data.
+   */
+  private boolean commitsThroughSystemCalls() {
+    List<FileFamily> synced = result.onDisk(f -> f.kind() == FileFamily.Kind.FILES && isSynced(f));
+    return !synced.isEmpty() && synced.stream().allMatch(f -> f.writtenBytes() > 0);
   }
 
   private Optional<Gap> gap(Needed needed) {
@@ -77,7 +120,7 @@ public final class WatchVerdict {
               "watch again under a lighter load");
       case NO_ASYNC_IO ->
           Gap.unless(
-              !result.has(Cause.ASYNC_IO),
+              !result.has(Cause.ASYNC_IO) || commitsThroughSystemCalls(),
               "writes through io_uring or AIO can't be traced",
               "turn them off in the program, or " + CRASH_TEST);
       case NO_MAPPING ->
@@ -87,7 +130,7 @@ public final class WatchVerdict {
               CRASH_TEST);
       case KNOWN_FILES ->
           Gap.unless(
-              families.stream().noneMatch(f -> f.kind() == FileFamily.Kind.UNNAMED),
+              families.stream().noneMatch(WatchVerdict::isUnnamed),
               "the files of some calls are not known",
               "start the watch when the program has opened them, or " + CRASH_TEST);
       case ALL_FILES_TRACKED ->
@@ -97,7 +140,7 @@ public final class WatchVerdict {
               "watch for a shorter time");
       case DURABLE_DEVICE ->
           families.stream()
-              .filter(f -> !f.methods().isEmpty())
+              .filter(WatchVerdict::isSynced)
               .flatMap(f -> unproven(f).stream())
               .findFirst();
     };
@@ -108,6 +151,11 @@ public final class WatchVerdict {
             family.disk() != null || family.kind() == FileFamily.Kind.FILE_SYSTEMS,
             "the file system of " + Names.shown(family.name()) + " is not known",
             "run ackmark doctor on its directory")
+        .or(() ->
+            Gap.unless(
+                !result.inMemory(family) && result.syncsDropped(family).isEmpty(),
+                "syncs of " + Names.shown(family.name()) + " reach no durable device",
+                "run ackmark doctor on its directory"))
         .or(() -> result.disk(family).map(WatchedDisk::syncsUnproven));
   }
 }

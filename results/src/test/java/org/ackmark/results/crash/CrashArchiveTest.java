@@ -13,6 +13,7 @@ import java.util.Map;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Samples;
+import org.ackmark.results.answer.CrashEvidence;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,35 @@ class CrashArchiveTest {
   private static final LogInRun IN_RUN = new LogInRun("async", ASYNC, "ext4");
 
   @TempDir Path runs;
+
+  @Test
+  void shouldNotLetTooFewCrashesHideAnOlderAnswer() {
+    CrashRow few = CrashRow.of(ASYNC, CrashClass.POWER, "ext4", CrashSamples.nothingLost(1));
+    CrashRow broken = CrashRow.of(ASYNC, CrashClass.POWER, "ext4", CrashSamples.lost(3, 99_000));
+    for (CrashRow older : List.of(power(ASYNC, "ext4"), broken, few)) {
+      CrashArchive archive =
+          new CrashArchive(
+              List.of(CrashSamples.result(few), CrashSamples.result(older)), List.of());
+      assertEquals(
+          List.of(older),
+          archive.of(List.of(IN_RUN)).stream().flatMap(r -> r.rows().stream()).toList());
+    }
+  }
+
+  @Test
+  void shouldNotTrustATimeLimitThatAnOlderMethodMeasured() throws IOException {
+    store(0, power(ASYNC, "ext4", 7));
+    assertTrue(hasEvidence());
+    Path file = RunDirectory.entries(runs, Files::isDirectory).getFirst().resolve(CrashResult.FILE);
+    Files.writeString(file, Files.readString(file).replaceAll("(methodVersion\\W+)\\d+", "$12"));
+    assertEquals(List.of(), CrashArchive.under(List.of(runs)).leftOut());
+    assertFalse(hasEvidence());
+  }
+
+  private boolean hasEvidence() {
+    Losses losses = new Losses(CrashArchive.under(List.of(runs)).of(List.of(IN_RUN)));
+    return CrashEvidence.exists(losses, "async", CrashClass.POWER);
+  }
 
   @Test
   void shouldMatchOnlyTheSameLogOnTheSameFileSystem() {

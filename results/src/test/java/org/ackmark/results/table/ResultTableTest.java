@@ -25,6 +25,16 @@ import org.junit.jupiter.api.Test;
 
 public class ResultTableTest {
   @Test
+  void shouldNotShowThatNothingIsLostWhereSyncsAreDropped() {
+    for (boolean dropped : List.of(true, false)) {
+      Losses losses = new Losses(List.of(CrashSamples.simulated()), dropped);
+      String shown = ResultTable.of(quick(), losses).brief().render(TableStyle.plain());
+      assertEquals(dropped, shown.contains("drops syncs"), shown);
+      assertEquals(!dropped, shown.contains(" none"), shown);
+    }
+  }
+
+  @Test
   void shouldMatchTheExpectedText() {
     String text =
         """

@@ -56,7 +56,8 @@ class WatchTextTest {
         base/5/* and log/postgresql-*.log were not synced in the 30 s trace: the 121 MiB
           written can be lost on power loss. This is acceptable for message logs, and
           for data protected by a synced write-ahead log.
-        Traced 102,488 writes and 87,000 syncs; the kernel delivered every event.
+        Traced 102,488 writes and 87,000 syncs; the kernel delivered every event;
+          renames without paths were not checked.
         """,
         text(SampleWatch.postgres()));
   }

@@ -70,6 +70,7 @@ record FlushTrial(long medianNs, Optional<SyncWitness> witness, boolean intercep
           files,
           index -> {
             ThreadLocalRandom.current().nextBytes(page);
+            out.seek(0); // on a striped volume, one offset stays on one disk
             out.write(page);
             channel.force(index % 2 == 0);
           });

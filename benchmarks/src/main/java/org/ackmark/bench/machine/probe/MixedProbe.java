@@ -17,6 +17,8 @@ import org.ackmark.wal.io.PosixDisk;
  * files. Not thread-safe.
  */
 public final class MixedProbe implements Closeable {
+  private static final int LONE_COMMITS = 30;
+
   private final List<List<StreamWriter>> byStream = new ArrayList<>();
   private final List<List<StreamWriter>> byThread = new ArrayList<>();
 
@@ -104,6 +106,18 @@ public final class MixedProbe implements Closeable {
   /** Returns the times of a write and its sync in the first stream, during the last slice. */
   public Latency firstCommits() {
     return latency(byStream.getFirst(), StreamWriter::commits);
+  }
+
+  /** Times a few steps of one unsynced stream alone, each with a sync. Makes at least one. */
+  public Latency loneCommits(int stream, long maxNs) throws IOException, UnavailableException {
+    LatencyHistogram times = new LatencyHistogram();
+    long totalNs = 0;
+    for (int i = 0; i < LONE_COMMITS && totalNs <= maxNs; i++) {
+      long ns = byStream.get(stream).getFirst().timedCommit();
+      times.record(ns);
+      totalNs += ns;
+    }
+    return times.latency();
   }
 
   private MixedSlice run(boolean paced, long durationNs, long maxBytes)

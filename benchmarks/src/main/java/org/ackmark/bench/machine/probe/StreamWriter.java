@@ -100,6 +100,14 @@ final class StreamWriter implements Closeable {
     return bytes;
   }
 
+  /** Makes a step of an unsynced stream durable, and returns how long both took in ns. */
+  long timedCommit() throws IOException, UnavailableException {
+    long startNs = System.nanoTime();
+    step();
+    settle();
+    return System.nanoTime() - startNs;
+  }
+
   private void startAgain() throws IOException, UnavailableException {
     settle();
     offset = 0;

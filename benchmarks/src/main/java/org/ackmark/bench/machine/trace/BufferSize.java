@@ -2,6 +2,7 @@ package org.ackmark.bench.machine.trace;
 
 import java.nio.file.Files;
 import java.util.List;
+import org.ackmark.bench.machine.AvailableMemory;
 import org.ackmark.bench.machine.KernelFiles;
 
 /**
@@ -29,10 +30,7 @@ final class BufferSize {
   }
 
   private static long availableKib(KernelFiles files) {
-    return KernelFiles.lines(files.proc().resolve("meminfo")).stream()
-        .filter(line -> line.startsWith("MemAvailable:"))
-        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-        .findFirst()
-        .orElse(0);
+    long bytes = AvailableMemory.bytes(files);
+    return bytes == Long.MAX_VALUE ? 0 : bytes >> 10;
   }
 }

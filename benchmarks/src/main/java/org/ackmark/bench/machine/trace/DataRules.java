@@ -28,6 +28,7 @@ final class DataRules {
   private static final int FALLOC_FL_COLLAPSE_RANGE = 0x8;
   private static final int FALLOC_FL_INSERT_RANGE = 0x20;
   private static final int SEEK_END = 2;
+  private static final int SYNC_FILE_RANGE_WAIT = 0x1 | 0x4; // before or after
 
   private DataRules() {}
 
@@ -216,6 +217,7 @@ final class DataRules {
 
   private static void writeBack(Call call, OpenFile file, long unusedResult) {
     long length = call.argument(2) == 0 ? UNKNOWN : call.argument(2); // 0 means to the end
+    call.flag(Flag.AWAITED, (call.intArgument(3) & SYNC_FILE_RANGE_WAIT) != 0);
     call.report(Kind.WRITE_BACK, file.name, call.argument(1), length);
   }
 }

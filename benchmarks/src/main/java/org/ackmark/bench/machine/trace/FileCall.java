@@ -90,6 +90,8 @@ public record FileCall(
     CUT_NAME,
     /** The file was opened by {@code openat2}, whose flags the kernel does not show. */
     HIDDEN_FLAGS,
+    /** The {@code sync_file_range} waits for the write-back, rather than only starting it. */
+    AWAITED,
     /**
      * The write was synced by the mount option {@code sync}. Only a {@link ProgramTrace} sets this
      * and the next two.

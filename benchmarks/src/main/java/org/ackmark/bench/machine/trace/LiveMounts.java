@@ -17,8 +17,6 @@ final class LiveMounts {
   /** A file system may be remounted during the trace. */
   private static final long MAX_AGE_NS = 1_000_000_000;
 
-  private static final String UPPER = "upperdir=";
-
   private final Path mountinfo;
   private final Map<Long, Optional<Disk>> disks = new HashMap<>(); // by st_dev
   private final Map<String, Disk> byDevice = new HashMap<>(); // as in mountinfo
@@ -82,12 +80,10 @@ final class LiveMounts {
 
   /** An overlay writes to its upper directory, whose path is that on the host. */
   private static Mount storeOf(Mount mount) {
-    return mount.options().stream()
-        .filter(option -> option.startsWith(UPPER + "/"))
-        .findFirst()
-        .flatMap(upper ->
-            holding(
-                Path.of("/proc/self/mountinfo"), KernelFiles.path(upper.substring(UPPER.length()))))
+    return mount
+        .upperDirectory()
+        .filter(Path::isAbsolute)
+        .flatMap(upper -> holding(Path.of("/proc/self/mountinfo"), upper))
         .orElse(mount);
   }
 

@@ -43,8 +43,10 @@ class DoctorTextTest {
   @Test
   void shouldSayThatAllIsFine() {
     assertEquals(
-        "checked  syncs reach the device (seen)\n"
-            + "verdict: fit to measure on (0 refused, 0 warnings, 1 fine)\n",
+        """
+        checked  syncs reach the device (seen)
+        verdict: fit to measure on (0 refused, 0 warnings, 1 fine)
+        """,
         render(true, FINE));
   }
 

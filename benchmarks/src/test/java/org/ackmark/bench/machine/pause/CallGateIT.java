@@ -61,8 +61,10 @@ class CallGateIT {
     CallGate gate =
         CallGate.OPEN.and(
             Set.of(SystemCall.MMAP), call -> seen.add(Long.toHexString(call.arguments().get(3))));
-    String script = "LC_ALL=C perl -e 'syscall %s, 0, 4096, 3, $_, -1, 0 for 0x21, 0x22'";
-    assertEquals(0, sh(gate, script.formatted(SystemCall.MMAP.number())));
+    String script =
+        "LC_ALL=C perl -e 'syscall %s, 0, 4096, 3, $_, -1, 0 for 0x21, 0x22'"
+            .formatted(SystemCall.MMAP.number());
+    assertEquals(0, sh(gate, script));
     assertEquals(List.of("21"), seen); // MAP_ANONYMOUS | MAP_SHARED
   }
 

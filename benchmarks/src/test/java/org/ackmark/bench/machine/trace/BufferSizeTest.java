@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.ackmark.bench.machine.KernelFiles;
@@ -24,6 +25,18 @@ class BufferSizeTest {
         Files.createDirectories(files.proc()).resolve("meminfo"),
         "MemAvailable: %s kB".formatted(availableGib << 20));
     return BufferSize.kibPerCpu(files, cpus);
+  }
+
+  @Test
+  void shouldRespectTheLimitOfItsControlGroup() throws IOException {
+    KernelFiles files = KernelFiles.under(root);
+    Path self = Files.createDirectories(files.proc().resolve("self"));
+    Files.writeString(files.proc().resolve("meminfo"), "MemAvailable: 99000000 kB");
+    Files.writeString(self.resolve("cgroup"), "0::/");
+    Files.writeString(self.resolve("mountinfo"), "2 1 0:2 / /sys/fs/cgroup rw - cgroup2 none rw");
+    Path group = Files.createDirectories(files.sys().resolve("fs/cgroup"));
+    Files.writeString(group.resolve("memory.max"), Long.toString(2L << 30));
+    assertEquals(1024, BufferSize.kibPerCpu(files, Collections.nCopies(64, "cpu")));
   }
 
   @Test

@@ -278,6 +278,7 @@ class CallResolverTest {
         2 pwritev2(6, 0, 1, 0, 0, 0x10) = 2
         2 ioctl(5, 0x40049409, 6) = 0
         2 sync_file_range(6, 8, 16, 2) = 0
+        2 sync_file_range(6, 8, 16, 6) = 0
         """,
         """
         WRITE old
@@ -300,6 +301,7 @@ class CallResolverTest {
         WRITE hard 4096+2
         WRITE copy 0+4098
         WRITE_BACK hard 8+16
+        WRITE_BACK hard 8+16 [AWAITED]
         """);
   }
 

@@ -84,7 +84,8 @@ public final class RunReader {
         points,
         files(),
         comparisons(),
-        new Losses(optional(() -> Optional.of(CrashResult.read(directory))).orElse(List.of())),
+        new Losses(optional(() -> Optional.of(CrashResult.read(directory))).orElse(List.of()))
+            .on(findings),
         optional(() -> Optional.of(ReplicaLosses.read(directory))).orElse(ReplicaLosses.NONE),
         optional(() -> TuneResult.read(directory)),
         gaps);
