@@ -56,8 +56,8 @@ final class ExecOptions {
   @Option(
       names = "--cut-after",
       description =
-          "With --run, trigger the crash after this time if the command is still running (default:"
-              + " 5s).")
+          "With --run, trigger the crash after this time if the command is still running. Without"
+              + " it, a command must end within 30s to pass.")
   @Within(min = "10ms", max = "10min")
   private Long cutAfterNs = Commands.CUT_AFTER_NS;
 

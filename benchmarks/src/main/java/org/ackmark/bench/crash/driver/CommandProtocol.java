@@ -69,7 +69,12 @@ record CommandProtocol(Driver driver) implements Protocol {
   public boolean rehearse(Driver.Copies copies) throws IOException, InterruptedException {
     OperationHistory history = new OperationHistory(Map.of());
     copies.lend(directory -> {
-      driver.run(directory, history, lengthBeforePowerCut(), CallGate.OPEN, () -> {});
+      driver.run(
+          directory,
+          history,
+          RunLength.ofCommand(commands().endsWithinNs()),
+          CallGate.OPEN,
+          () -> {});
       if (history.acknowledged() > 0) { // otherwise the kill was a crash
         requirePassing("--check fails even when --run completes without a crash", directory, true);
       }

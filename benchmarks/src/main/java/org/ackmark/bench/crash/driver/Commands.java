@@ -20,6 +20,11 @@ public record Commands(String prepare, String check, long cutAfterNs, Boolean cu
     cutChosen = cutChosen == null ? cutAfterNs != CUT_AFTER_NS : cutChosen;
   }
 
+  /** Returns how long to wait to learn whether the command ends, even on a slow machine. */
+  long endsWithinNs() {
+    return cutChosen ? cutAfterNs : 6 * cutAfterNs;
+  }
+
   public Commands withCheck(String other) {
     return new Commands(prepare, other, cutAfterNs, cutChosen);
   }

@@ -42,10 +42,13 @@ public record RehearsedDriver(Driver driver, boolean ends) {
   /** Returns a gap if the default of {@code --cut-after} hides the end of a command. */
   public Optional<Gap> unfinished() {
     Commands commands = driver.commands();
+    if (ends || commands == null) {
+      return Optional.empty();
+    }
     return Gap.unless(
-        ends || commands == null || commands.cutChosen(),
+        commands.cutChosen(),
         "the command was still running after %s, so its end was not tested"
-            .formatted(Quantity.ofNs(Commands.CUT_AFTER_NS)),
+            .formatted(Quantity.ofNs(commands.endsWithinNs())),
         "set --cut-after to more than it needs, or to the time to test if it never ends");
   }
 
@@ -54,7 +57,7 @@ public record RehearsedDriver(Driver driver, boolean ends) {
     return ends ? MAX_SLOWDOWN * driver.commands().cutAfterNs() : 0;
   }
 
-  private RunLength length() {
+  RunLength length() {
     return ends ? RunLength.ofCommand(patienceNs()) : driver.protocol().lengthBeforePowerCut();
   }
 

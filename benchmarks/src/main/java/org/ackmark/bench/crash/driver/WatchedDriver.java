@@ -21,12 +21,14 @@ public final class WatchedDriver implements RunningProgram, AutoCloseable {
   private String saidAtKill; // null unless it was killed; its wrappers then complain
 
   /** Starts a run, whose operations are added to the history. */
-  public WatchedDriver(Driver driver, Path directory, OperationHistory history, CallGate gate)
+  public WatchedDriver(
+      RehearsedDriver rehearsed, Path directory, OperationHistory history, CallGate gate)
       throws IOException {
+    Driver driver = rehearsed.driver();
     Protocol protocol = driver.protocol();
     this.directory = directory;
     this.history = history;
-    this.length = protocol.lengthBeforePowerCut();
+    this.length = rehearsed.length();
     this.process =
         new DriverCalls(driver, directory).start(protocol.run(directory), gate, history::add);
   }

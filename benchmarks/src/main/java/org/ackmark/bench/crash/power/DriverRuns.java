@@ -196,7 +196,7 @@ record DriverRuns(
   private void accompany(
       FaultInjection course, Path directory, OperationHistory history, CallGate gate)
       throws IOException, InterruptedException {
-    try (WatchedDriver running = new WatchedDriver(driver(), directory, history, gate)) {
+    try (WatchedDriver running = new WatchedDriver(rehearsed, directory, history, gate)) {
       course.accompany(running);
       running.kill();
       course.ended(running);

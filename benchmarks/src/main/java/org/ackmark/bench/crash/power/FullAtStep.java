@@ -39,7 +39,7 @@ final class FullAtStep implements DiskFault {
   private int stepsBefore; // guarded by this, as is all below
   private int stepsWhileFull;
 
-  private long sinceNs; // the start of the run, and then the last step of the fault
+  private long sinceNs; // the last step of the fault
   private long acknowledged;
   private Strike struck; // null until the disk is filled
   private boolean emptied;
@@ -98,7 +98,6 @@ final class FullAtStep implements DiskFault {
   public void arm(Path volume, Recording device) throws IOException {
     filler = new Filler(volume);
     stepper = new Stepper(volume.resolve(TestedFileSystem.DIRECTORY), this::between);
-    sinceNs = System.nanoTime();
   }
 
   @Override
@@ -129,7 +128,7 @@ final class FullAtStep implements DiskFault {
 
     long tookNs = System.nanoTime() - sinceNs;
     if (struck == null) {
-      return tookNs < driver.patienceNs() ? Phase.STRIKING : Phase.WAITING;
+      return Phase.WAITING;
     }
     // A command must reach its end, where it may claim to have succeeded.
     return tookNs < (emptied ? driver.patienceNs() : MAX_FULL_NS) ? Phase.STRIKING : Phase.OVER;

@@ -124,7 +124,12 @@ class CommandsIT {
   void shouldNotPassAnUnfinishedCommandUnlessTheUserChoseTheCut() {
     Driver chosen = commands("", "sleep 86400", "true", MINUTE_NS);
     Driver byDefault = chosen.with(new Commands("", "true", Commands.CUT_AFTER_NS, false));
-    assertTrue(new RehearsedDriver(byDefault, false).unfinished().isPresent());
+    assertTrue(
+        new RehearsedDriver(byDefault, false)
+            .unfinished()
+            .orElseThrow()
+            .reason()
+            .contains("after 30s"));
     assertTrue(new RehearsedDriver(byDefault, true).unfinished().isEmpty());
     assertTrue(new RehearsedDriver(chosen, false).unfinished().isEmpty());
   }
