@@ -123,8 +123,8 @@ public final class CrashCommand extends RecordingCommand {
   @Option(
       names = "--states",
       description =
-          "Number of crashes to test for each log and each kind of crash. The test then has no time"
-              + " limit.")
+          "Minimum number of crashes to test for each log and each kind of crash. The test then has"
+              + " no time limit.")
   private Long states;
 
   @Option(

@@ -110,13 +110,19 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
             .sorted()
             .map(CrashClass::label)
             .collect(Collectors.joining(", "));
-    return "%s in all %s (%s)"
+    String states =
+        "%s (%s)"
+            .formatted(Quantities.count(sum(CrashOutcome::statesDistinct), "crash state"), crashes);
+    if (result.hasCheck()) {
+      return "the check passed in all " + states;
+    }
+    long writes =
+        outcomes().mapToLong(outcome -> outcome.acknowledgedRecords().max()).max().orElse(0);
+    return "%s kept its guarantee in all %s, after up to %s"
         .formatted(
-            result.hasCheck()
-                ? "the check passed"
-                : (logs.size() == 1 ? logs.getFirst() : "every log") + " kept its guarantee",
-            Quantities.count(sum(CrashOutcome::statesDistinct), "crash state"),
-            crashes);
+            logs.size() == 1 ? logs.getFirst() : "every log",
+            states,
+            Quantities.count(writes, "write"));
   }
 
   private String failure() {
@@ -134,10 +140,10 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
   }
 
   private long sum(ToLongFunction<CrashOutcome> count) {
-    return result.rows().stream()
-        .filter(row -> row.outcome() != null)
-        .map(CrashRow::outcome)
-        .mapToLong(count)
-        .sum();
+    return outcomes().mapToLong(count).sum();
+  }
+
+  private Stream<CrashOutcome> outcomes() {
+    return result.rows().stream().filter(row -> row.outcome() != null).map(CrashRow::outcome);
   }
 }

@@ -161,7 +161,9 @@ final class Findings {
     long beganNs = operations.beganBefore(write.startNs());
     return model.changesOf(write.file()).stream()
         .filter(change -> change.publishes() && !damage.lacks(change))
-        .filter(change -> change.startNs() > write.startNs() || isFresh(write.file(), beganNs))
+        .filter(change ->
+            change.startNs() > write.startNs()
+                || (isFresh(write.file(), beganNs) && rewritten(write).isEmpty()))
         .findFirst()
         .map(rename -> {
           String sentence = Sentences.publishedEarly(rename);

@@ -26,8 +26,17 @@ record CommandProtocol(Driver driver) implements Protocol {
       "export ACKMARK_CWD=\"$PWD\" ACKMARK_DIR=\"$1\"; cd \"$1\" || exit\n";
 
   private static final String PREPARE = ENTER + "exec sh -c \"$2\" >&2";
+
+  /** Background jobs inherit descriptor 9, so that the last read ends with the last of them. */
   private static final String RUN =
-      ENTER + "echo begin run put done 1; sh -c \"$2\" >&2 && echo ack run";
+      ENTER
+          + """
+          echo begin run put done 1
+          exec 3>&1
+          { sh -c "$2" 9>&1 >&2 3>&- && echo ack run >&3; echo $?; } |
+            { read -r code; [ "$code" != 0 ] || read -r _; exit "${code:-1}"; }
+          """;
+
   private static final String CHECK = ENTER + "export ACKMARK_DONE=$3; exec sh -c \"$2\" >&2";
 
   private Commands commands() {

@@ -22,6 +22,9 @@ public record RehearsedDriver(Driver driver, boolean ends) {
   /** Each intercepted call takes longer, even if the test does nothing. */
   private static final int MAX_SLOWDOWN = 20;
 
+  /** How long the jobs that a command leaves behind are stepped. A server would never end. */
+  private static final long BACKGROUND_NS = 2_000_000_000;
+
   private static final int REPETITIONS_OF_COMMAND = 16;
   private static final int REPETITIONS_IF_ENDLESS = 2;
 
@@ -84,7 +87,8 @@ public record RehearsedDriver(Driver driver, boolean ends) {
     try (RunningDriver running =
         new RunningDriver(driver, directory, history, stepper.addTo(gate))) {
       try {
-        running.await(length(), stepper::pausedNs, stepper::isHeld);
+        RunLength length = ends ? new RunLength(1, BACKGROUND_NS, 0, patienceNs()) : length();
+        running.await(length, stepper::pausedNs, stepper::isHeld);
         running.stop(() -> {});
       } finally {
         stepper.release();

@@ -163,7 +163,7 @@ final class DiskFaultTrial {
       breach = breach == null ? e.getMessage() : breach;
       return uncounted("the driver violated the protocol");
     }
-    Optional<String> story = course.story();
+    Optional<String> story = course.story(runs.log());
     if (story.isEmpty()) {
       return uncounted(NEVER_STRUCK);
     }

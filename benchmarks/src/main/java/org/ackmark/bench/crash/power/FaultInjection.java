@@ -10,6 +10,7 @@ import org.ackmark.bench.crash.power.DiskFault.Phase;
 import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.crash.CrashedLog;
 
 /**
  * Injects a disk fault while a program runs, clears the fault, and lets the program continue for a
@@ -97,8 +98,13 @@ final class FaultInjection {
   }
 
   /** Returns which fault triggered when, and what the program did then; empty if none triggered. */
-  Optional<String> story() {
-    return fault.struck().map(this::story);
+  Optional<String> story(CrashedLog log) {
+    return fault
+        .struck()
+        .map(strike ->
+            log.hasCheck()
+                ? "%s%s; the command %s".formatted(strike.what(), failedCall, reaction)
+                : story(strike));
   }
 
   private String story(DiskFault.Strike strike) {

@@ -113,6 +113,8 @@ final class FullAtStep implements DiskFault {
     if (struck != null && !emptied) {
       if (stepsWhileFull-- > 0) {
         filler.leave(leftBytes);
+      } else if (leftBytes > 0 && next.continues(previous)) {
+        return true; // a library may try to write the rest before it reports a short write
       } else {
         filler.empty();
         emptied = true;

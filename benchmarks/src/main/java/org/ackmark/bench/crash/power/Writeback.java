@@ -37,11 +37,8 @@ interface Writeback {
     public boolean isDue(Step previous, Step next) {
       unsynced.overtaking(previous).ifPresent(overtaking::add);
       // The journal has the size of buffered writes only once they are written back.
-      boolean amidWrites =
-          previous.effect() == Step.Effect.WRITE
-              && next.effect() == Step.Effect.WRITE
-              && previous.inode() == next.inode();
-      boolean change = previous.inside() && !amidWrites;
+
+      boolean change = previous.inside() && !next.continues(previous);
       required += change ? 1 : 0;
       return sample.takes(previous, next) || (change && required <= maxRequired);
     }

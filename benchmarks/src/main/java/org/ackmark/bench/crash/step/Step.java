@@ -41,6 +41,11 @@ public record Step(SystemCall call, String path, boolean inside, long inode, lon
     };
   }
 
+  /** Returns whether it and the previous step both write to the same file. */
+  public boolean continues(Step previous) {
+    return effect() == Effect.WRITE && previous.effect() == Effect.WRITE && inode == previous.inode;
+  }
+
   /** Returns the call and the name of its file, such as {@code write of data.tmp}. */
   public String text() {
     String name = path.substring(path.lastIndexOf('/') + 1);

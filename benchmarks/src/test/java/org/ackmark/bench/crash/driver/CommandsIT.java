@@ -114,6 +114,13 @@ class CommandsIT {
   }
 
   @Test
+  void shouldNotEndTheTestWhileABackgroundJobHasWorkLeft() throws Exception {
+    String run = ": >g; (sleep 0.05; echo new >f) >/dev/null 2>&1 &";
+    assertTrue(
+        killed(commands("echo old >f", run, "test -s f", MINUTE_NS)).rows().getFirst().broken());
+  }
+
+  @Test
   void shouldNotPassACommandThatWritesOnlyOutsideTheTestDirectory() throws Exception {
     CrashRow row = killed(commands("", "echo new >../f", "true", MINUTE_NS)).rows().getFirst();
     assertEquals(CrashVerdict.NOT_JUDGED, row.verdict());

@@ -107,13 +107,13 @@ class DiskFaultIT {
 
   /** Returns the verdict once a command has met the faults that are planned for its steps. */
   private CrashVerdict fullAtSteps(String run, String check) throws Exception {
+    FaultTiming littleSpace = new FaultTiming(1, 1, 1, 1, STALL_NS); // so that chance finds nothing
     Driver driver =
         Driver.of(run, "", DriverGuarantee.POWER, Driver.UNLESS_HUNG)
             .with(new Commands("echo old >f", check, 60_000_000_000L, true));
     DriverRuns runs = DriverRuns.of(driver, harness);
     DiskFaultTrial trial =
-        new DiskFaultTrial(
-            harness, runs, CrashClass.FULL, runs.moments(STALL_NS), new SplittableRandom(SEED));
+        new DiskFaultTrial(harness, runs, CrashClass.FULL, littleSpace, new SplittableRandom(SEED));
     CrashTally tally = new CrashTally();
     trial.planSteps();
     trial.run(tally, () -> !trial.hasPlanned(), (_, _) -> {});
@@ -155,7 +155,7 @@ class DiskFaultIT {
 
     DriverRuns.of(CAREFUL, harness).through(course);
 
-    assertTrue(course.story().isEmpty(), course.story()::toString);
+    assertTrue(course.story(CAREFUL.log()).isEmpty(), course.story(CAREFUL.log())::toString);
   }
 
   @Test

@@ -308,7 +308,12 @@ class DriverPowerIT {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"echo new >f", ": >lock; echo new >f; rm lock", "echo new >g; echo new >f"})
+      strings = {
+        "echo new >f",
+        ": >lock; echo new >f; rm lock",
+        "echo new >g; echo new >f",
+        "echo new >t; sync t; mv t f; echo newer >f"
+      })
   void shouldFindAFileThatIsEmptyOnlyForMicroseconds(String run) throws Exception {
     Commands commands =
         new Commands("echo old >f; echo old >g", "test -s f", 60_000_000_000L, true);
