@@ -100,7 +100,9 @@ record DriverRun(
     if (!calls.missing().isEmpty()) {
       return Optional.of("direct writes were not tested for a disk with FUA: " + calls.missing());
     }
-    return FuaCrashes.warning(this, lane).or(this::unpaused);
+    return FuaCrashes.warning(this, lane)
+        .or(this::unpaused)
+        .or(() -> Optional.of(calls.gaps()).filter(gaps -> !gaps.isEmpty()));
   }
 
   /** Leaves out SQLite's shared memory, which holds no data. */

@@ -1,6 +1,8 @@
 package org.ackmark.bench.crash.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.stream.LongStream;
@@ -21,9 +23,9 @@ class StateBudgetTest {
     return tally;
   }
 
-  /** Checks the budget just before its time, at its time, and after four times as long. */
+  /** Checks the budget just before its time, at its time, and after twelve times as long. */
   private static List<Boolean> spent(StateBudget budget, int states) {
-    return LongStream.of(TIME_NS - 1, TIME_NS, 4 * TIME_NS)
+    return LongStream.of(TIME_NS - 1, TIME_NS, 12 * TIME_NS)
         .mapToObj(tookNs -> budget.spentAfter(tally(states), tookNs))
         .toList();
   }
@@ -35,6 +37,13 @@ class StateBudgetTest {
     assertEquals(List.of(false, false, true), spent(budget, ENOUGH - 1));
     assertEquals(List.of(false, true, true), spent(budget, ENOUGH));
     assertEquals(List.of(true, true, true), spent(budget, (int) STATES));
+  }
+
+  @Test
+  void shouldNotLetASmallBudgetGrowIntoAPass() {
+    assertTrue(StateBudget.ofStates(1).allowsMore(tally(ENOUGH - 2), 0));
+    assertFalse(StateBudget.ofStates(1).allowsMore(tally(ENOUGH - 1), 0));
+    assertTrue(StateBudget.ofStates(ENOUGH).allowsMore(tally(ENOUGH), 0));
   }
 
   @Test
