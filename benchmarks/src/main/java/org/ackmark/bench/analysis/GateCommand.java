@@ -1,14 +1,10 @@
 package org.ackmark.bench.analysis;
 
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.List;
 import org.ackmark.bench.command.AckmarkCommand;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.ResultsException;
-import org.ackmark.results.baseline.Baseline;
-import org.ackmark.results.baseline.BaselineStore;
 import org.ackmark.results.ci.GateResult;
 import org.ackmark.results.files.StoredRun;
 import picocli.CommandLine.Command;
@@ -41,25 +37,11 @@ import picocli.CommandLine.Parameters;
     })
 final class GateCommand extends AckmarkCommand {
   @Mixin private ComparisonOptions options;
+  @Mixin private BaselineOptions stored;
   @Mixin private CiOptions surfaces;
 
   @Parameters(paramLabel = "RUN", description = "The directory of the run to check.")
   private Path run;
-
-  @Option(
-      names = "--baseline",
-      paramLabel = "DIR",
-      description =
-          "Compare the run with the baselines in this directory (see ackmark baseline); without"
-              + " this option, the builds measured within the run are compared.")
-  private Path baselines;
-
-  @Option(
-      names = "--name",
-      defaultValue = BaselineCommand.MAIN,
-      description =
-          "Name of the baseline for the run's machine and profile (default: ${DEFAULT-VALUE}).")
-  private String name;
 
   @Option(
       names = "--advisory",
@@ -83,23 +65,12 @@ final class GateCommand extends AckmarkCommand {
 
   private GateResult judged(StoredRun candidate) {
     String profile = candidate.run().profileName();
-    if (baselines == null) {
+    if (!stored.given()) {
       requireArms(candidate);
       return GateResult.of(
           profile, candidate.environment(), options.comparisons().arms(candidate, options.arm));
     }
-    Baseline baseline = new BaselineStore(baselines).of(candidate, name).orElse(null);
-    String problem = problem(baseline, candidate);
-    if (problem == null) {
-      return GateResult.of(
-          profile,
-          candidate.environment(),
-          List.of(options.comparisons().runs(baseline.runs(), List.of(candidate))));
-    }
-    return candidate
-        .failure()
-        .map(why -> GateResult.failed(profile, candidate.environment(), why + "; " + problem))
-        .orElseGet(() -> GateResult.unable(profile, candidate.environment(), problem));
+    return stored.judge(candidate, options.comparisons());
   }
 
   private static void requireArms(StoredRun candidate) {
@@ -120,22 +91,5 @@ final class GateCommand extends AckmarkCommand {
     if (result.problem() == null) {
       options.write(result.comparisons(), run, terminal);
     }
-  }
-
-  /** Returns why the baseline can't be used, or null if it can. */
-  private String problem(Baseline baseline, StoredRun candidate) {
-    if (baseline == null) {
-      return "there is no baseline '%s' in %s for this machine (%s) and profile (%s %s); add a run with ackmark baseline promote"
-          .formatted(
-              name,
-              baselines,
-              candidate.environment().fingerprint(),
-              candidate.run().profileName(),
-              candidate.profileHash());
-    }
-    Instant now = Instant.now();
-    return baseline.state(now) == Baseline.State.VALID
-        ? null
-        : "the baseline " + baseline.sentence(now);
   }
 }
