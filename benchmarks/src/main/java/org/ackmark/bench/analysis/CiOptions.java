@@ -20,15 +20,22 @@ import picocli.CommandLine.Option;
  * it also writes annotations and a step summary.
  */
 final class CiOptions {
+  /** GitHub allows 65,536 characters in a comment. */
+  private static final int MAX_COMMENT_BYTES = 60_000;
 
   @Option(names = "--junit", description = "Also write the result to this file, as JUnit XML.")
   private Path junit;
+
+  @Option(
+      names = "--markdown",
+      description = "Also write a short summary to this file, as Markdown for a pull request.")
+  private Path markdown;
 
   /**
    * Shows the result. A step summary that can't be written causes a note and leaves the verdict as
    * it is.
    *
-   * @throws org.ackmark.results.ResultsException if the JUnit file can't be written
+   * @throws org.ackmark.results.ResultsException if a requested file can't be written
    */
   void show(GateResult result, Map<String, String> environment, Terminal terminal) {
     if ("true".equals(environment.get("GITHUB_ACTIONS"))) {
@@ -37,6 +44,10 @@ final class CiOptions {
     String summary = environment.get("GITHUB_STEP_SUMMARY");
     if (summary != null && !summary.isBlank()) {
       summarize(result, Path.of(summary), terminal);
+    }
+    if (markdown != null) {
+      String text = StepSummary.render(result, MAX_COMMENT_BYTES);
+      DurableFile.replace(markdown, text.getBytes(StandardCharsets.UTF_8));
     }
     if (junit != null) {
       DurableFile.replace(junit, JUnitReport.render(result).getBytes(StandardCharsets.UTF_8));

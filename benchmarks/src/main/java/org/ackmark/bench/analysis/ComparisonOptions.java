@@ -105,6 +105,7 @@ public final class ComparisonOptions {
 
   static ExitCode exitCode(Outcome outcome) {
     return switch (outcome) {
+      case BROKEN -> ExitCode.DATA_LOST;
       case FAILED -> ExitCode.FAILED;
       case REGRESSED -> ExitCode.NOT_MET;
       case INCONCLUSIVE -> ExitCode.INCONCLUSIVE;

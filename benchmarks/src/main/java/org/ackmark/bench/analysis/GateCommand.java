@@ -2,10 +2,12 @@ package org.ackmark.bench.analysis;
 
 import java.nio.file.Path;
 import org.ackmark.bench.command.AckmarkCommand;
+import org.ackmark.bench.command.CrashesOption;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.ci.GateResult;
+import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.files.StoredRun;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,17 +15,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The {@code ackmark gate} command, which checks a benchmark run for performance regressions in a
- * CI build.
+ * The {@code ackmark gate} command, which checks the speed and the guarantees of a benchmark run in
+ * a CI build.
  */
 @Command(
     name = "gate",
-    description = "Check a run for regressions, with an exit code that passes or fails a CI build.",
+    description = "Fail a CI build if a log has become slower or no longer keeps its guarantee.",
     exitCodeList = {
       "0:no regression; with --advisory, any verdict",
       "1:regressed",
       "3:inconclusive, or no valid baseline",
-      "5:a benchmark of the candidate failed or is missing, or the command failed"
+      "5:a benchmark of the candidate failed or is missing, or the command failed",
+      "6:a log of the candidate breaks or lowers its guarantee"
     },
     footer = {
       "",
@@ -32,12 +35,13 @@ import picocli.CommandLine.Parameters;
       "",
       "Under GitHub Actions the result is also shown as annotations and in the step's summary.",
       "",
-      "Fail the build on exit codes 1, 2 and 5. Treat exit code 3 as a warning: it does not rule"
+      "Fail the build on exit codes 1, 2, 5 and 6. Treat exit code 3 as a warning: it does not rule"
           + " out a regression."
     })
 final class GateCommand extends AckmarkCommand {
   @Mixin private ComparisonOptions options;
   @Mixin private BaselineOptions stored;
+  @Mixin private CrashesOption crashes;
   @Mixin private CiOptions surfaces;
 
   @Parameters(paramLabel = "RUN", description = "The directory of the run to check.")
@@ -52,7 +56,8 @@ final class GateCommand extends AckmarkCommand {
   protected ExitCode run() {
     GateResult result;
     try {
-      result = judged(StoredRun.read(run));
+      StoredRun candidate = StoredRun.read(run);
+      result = new CandidateBuild(candidate, speed(candidate)).judge(crashes.results());
     } catch (ResultsException | UsageException e) {
       // otherwise CI would report the previous build's result for this build
       surfaces.show(GateResult.failed("gate", null, e.getMessage()), System.getenv(), terminal);
@@ -63,7 +68,7 @@ final class GateCommand extends AckmarkCommand {
     return advisory ? ExitCode.OK : code;
   }
 
-  private GateResult judged(StoredRun candidate) {
+  private GateResult speed(StoredRun candidate) {
     String profile = candidate.run().profileName();
     if (!stored.given()) {
       requireArms(candidate);
@@ -83,7 +88,7 @@ final class GateCommand extends AckmarkCommand {
 
   private void show(GateResult result) {
     if (result.problem() != null) {
-      terminal.error(result.problem());
+      terminal.error((result.outcome() == Outcome.BROKEN ? "BROKEN: " : "") + result.problem());
     } else {
       options.show(result.comparisons(), terminal);
     }

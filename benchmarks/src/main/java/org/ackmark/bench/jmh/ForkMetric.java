@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.ackmark.results.Cost;
 import org.ackmark.results.answer.StoreComparison;
+import org.ackmark.results.verdict.CountedSyncs;
 
 /**
  * The metrics that a benchmark iteration reports as JMH secondary results, in addition to the
@@ -28,6 +29,10 @@ public enum ForkMetric {
   WRITTEN_BYTES("writtenBytes", "bytes"),
   /** Flushes that the kernel counted at the devices. */
   DEVICE_FLUSHES("deviceFlushes", "flushes"),
+  /** Requests to the devices that can have made a commit durable. */
+  DEVICE_SYNCS("deviceSyncs", "requests"),
+  /** Share of single commits during which the devices completed such a request. */
+  LONE_SYNCED_SHARE(CountedSyncs.LONE_SHARE, "ratio"),
   /** Bytes of heap allocated by all threads except the meter's own. */
   ALLOCATED_BYTES("allocatedBytes", "bytes"),
   SYNCS_PER_COMMIT("syncsPerCommit", "syncs/op"),

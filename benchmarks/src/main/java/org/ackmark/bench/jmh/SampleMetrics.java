@@ -23,6 +23,8 @@ record SampleMetrics(Sample sample) {
     put(metrics, ForkMetric.LOST_CPU_PERCENT, sample.lostCpuPercent());
     put(metrics, ForkMetric.THROTTLED_NS, sample.throttledNs());
     sample.deviceFlushes().ifPresent(count -> put(metrics, ForkMetric.DEVICE_FLUSHES, count));
+    sample.deviceSyncs().ifPresent(count -> put(metrics, ForkMetric.DEVICE_SYNCS, count));
+    put(metrics, ForkMetric.LONE_SYNCED_SHARE, sample.loneSyncedShare());
     Latency latency = sample.times(Timing.SERVICE).latency();
     put(metrics, ForkMetric.P50_NS, latency.p50Ns());
     put(metrics, ForkMetric.P99_NS, latency.p99Ns());

@@ -106,12 +106,15 @@ public record SyncWitness(SyncPath path, int syncs, int reached) {
   }
 
   /** Persistent memory counts no flushes, and no device counts writes without {@code iostats}. */
-  private static Optional<Long> requests(BlockDevice device) {
+  static Optional<Long> requests(BlockDevice device) {
     if (device.kind().equals("pmem")) {
       return Optional.empty();
     }
-    return flushes(device)
-        .or(() -> device.counters().map(DeviceCounters::writes).filter(_ -> countsWrites(device)));
+    return flushes(device).or(() -> writes(device));
+  }
+
+  static Optional<Long> writes(BlockDevice device) {
+    return device.counters().map(DeviceCounters::writes).filter(_ -> countsWrites(device));
   }
 
   private static Optional<Long> flushes(BlockDevice device) {

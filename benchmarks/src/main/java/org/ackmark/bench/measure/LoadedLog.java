@@ -2,12 +2,15 @@ package org.ackmark.bench.measure;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.ackmark.bench.machine.CompilerTime;
+import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.SyncCounter;
 import org.ackmark.bench.machine.UsageCounter;
 import org.ackmark.bench.subject.OpenedLog;
 
@@ -27,10 +30,12 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
   private final AtomicLong commits;
   private final ByteLimit warmUpLimit;
   private final UsageCounter device;
+  private final Optional<SyncCounter> syncs;
   private final long loggedAtStart;
   private final long onDeviceAtStart;
   private Load load; // null until one is chosen
   private long completedAtStart;
+  private Double loneSyncedShare; // null unless it was measured
 
   private LoadedLog(Target target, WriterGroup group, Watchdog watchdog, AtomicLong commits) {
     this.target = target;
@@ -40,6 +45,9 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
     this.warmUpLimit = ByteLimit.of(target.assignment(), target.spec(), true);
     this.device =
         UsageCounter.of(MeasuredDirectory.of(Path.of(target.assignment().log().directory())));
+    this.syncs =
+        SyncCounter.of(Path.of(target.assignment().log().directory()), KernelFiles.live())
+            .filter(_ -> target.syncsEachCommit());
     this.loggedAtStart = target.loggedBytes();
     this.onDeviceAtStart = device.deviceBytes().orElse(0);
   }
@@ -87,6 +95,24 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
 
   Load load() {
     return load;
+  }
+
+  /** Returns the disk's counter of syncs; empty if there is none, or commits need no sync. */
+  Optional<SyncCounter> syncs() {
+    return syncs;
+  }
+
+  /** Returns the result of {@link #commitAlone}; null if there is none. */
+  Double loneSyncedShare() {
+    return loneSyncedShare;
+  }
+
+  /** Makes a few {@link LoneCommits} if syncs can be counted. The writers must be idle. */
+  void commitAlone() throws IOException, InterruptedException {
+    if (syncs.isPresent() && target.log() != null) {
+      loneSyncedShare = LoneCommits.syncedShare(target, group.records(), syncs.get(), watchdog);
+      watchdog.rest();
+    }
   }
 
   /** Replaces the load and its writers, which must be idle. */

@@ -10,6 +10,7 @@ import org.ackmark.bench.machine.CompilerTime;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.LostCpu;
 import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.SyncCounter;
 import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.machine.UsageCounter;
 import org.ackmark.bench.replicas.Forecast;
@@ -33,13 +34,17 @@ final class Meter {
   private final WriterGroup group;
   private final MeasuredLog log;
   private final MeasuredDirectory directory;
+  private final Optional<SyncCounter> syncs;
+  private final Double loneSyncedShare; // null if unknown
   private final UsageMeter usage;
   private final LostCpu lostCpu = new LostCpu(KernelFiles.live());
   private Iteration iteration; // null between iterations
 
-  Meter(Target target, WriterGroup group) {
-    this.target = target;
-    this.group = group;
+  Meter(LoadedLog loaded) {
+    this.target = loaded.target();
+    this.group = loaded.group();
+    this.syncs = loaded.syncs();
+    this.loneSyncedShare = loaded.loneSyncedShare();
     this.log = target.assignment().log();
     this.directory = MeasuredDirectory.of(Path.of(log.directory()));
     this.usage = UsageMeter.of(target.assignment());
@@ -69,6 +74,7 @@ final class Meter {
     }
     group.writers().forEach(Writer::begin);
     now.flushesBefore = flushes();
+    syncs.ifPresent(disk -> now.syncs -= disk.read());
     now.addReadBytes(-1);
     usage.resume();
     now.compilerBefore = compilerTime();
@@ -98,6 +104,7 @@ final class Meter {
             sum -> compiler.flatMap(after -> now.compilerBefore.map(after::since)).map(sum::plus));
     WorkInterval work = WorkInterval.of(group.writers(), System.nanoTime());
     now.work = now.work.plus(syncedAtNs.isPresent() ? work.until(syncedAtNs.getAsLong()) : work);
+    syncs.ifPresent(disk -> now.syncs += disk.read());
     OptionalLong flushes = flushes();
     now.flushes =
         flushes.isPresent() && now.flushesBefore.isPresent() && now.flushes.isPresent()
@@ -137,6 +144,8 @@ final class Meter {
         target.requests() - ended.requestsBefore,
         target.wireBytes() - ended.wireBytesBefore,
         ended.flushes,
+        syncs.isPresent() ? OptionalLong.of(ended.syncs) : OptionalLong.empty(),
+        loneSyncedShare,
         used,
         Math.max(0, ended.allocatedBytes - allocatedByWatch),
         ended.watch.sawEnd(),
@@ -192,6 +201,7 @@ final class Meter {
     OptionalLong flushesBefore;
     Optional<CompilerTime> compilerBefore;
     long allocatedBytes;
+    long syncs;
     OptionalLong flushes = OptionalLong.of(0);
     Optional<CompilerTime> compiler = Optional.of(CompilerTime.NONE);
     WorkInterval work = WorkInterval.NONE;

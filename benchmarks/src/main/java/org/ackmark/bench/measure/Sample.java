@@ -16,6 +16,9 @@ import org.ackmark.wal.WalCounters;
  * @param counters the log's counters; null if a replica did not report them
  * @param requests number of requests to replicas; 0 if not counted
  * @param wireBytes the number of bytes sent between the replicas; 0 if not counted
+ * @param deviceSyncs the disk requests that can have made commits durable; empty if unknown, or if
+ *     the log's commits need none
+ * @param loneSyncedShare the result of {@link LoneCommits}; null if there were none
  * @param perSecond the throughput in each full second of the iteration
  * @param lostCpuPercent the percentage of the CPU time needed by the benchmark that went to other
  *     processes instead; null if unknown
@@ -31,6 +34,8 @@ public record Sample(
     long requests,
     long wireBytes,
     OptionalLong deviceFlushes,
+    OptionalLong deviceSyncs,
+    Double loneSyncedShare,
     Usage usage,
     long allocatedBytes,
     boolean endedAtBytes,

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import org.ackmark.bench.machine.CompilerTime;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.OpenedLog;
+import org.ackmark.results.Guarantee;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
 
@@ -65,6 +66,11 @@ public final class Target implements AutoCloseable {
 
   LogSpec spec() {
     return spec;
+  }
+
+  /** Returns whether the log guarantees to survive a power loss on this disk alone. */
+  boolean syncsEachCommit() {
+    return spec.guarantee() == Guarantee.POWER_LOSS && spec.replication().isEmpty();
   }
 
   /** Returns whether several threads may report acknowledgements at the same time. */

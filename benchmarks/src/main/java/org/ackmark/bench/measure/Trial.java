@@ -49,7 +49,7 @@ public final class Trial implements AutoCloseable {
     this.warmer = warmer;
     this.log = warmer.open();
     this.replicas = log.target().opened().replicas();
-    this.meter = new Meter(log.target(), log.group());
+    this.meter = new Meter(log);
     this.backgroundWriter =
         assignment.backgroundBytesPerSecond() == 0
             ? null

@@ -90,6 +90,9 @@ final class Warmer {
     LoadedLog log = open(assignment);
     try {
       long startNs = System.nanoTime();
+      if (!isBuiltIn()) {
+        log.commitAlone();
+      }
       warmOnDisk(log, startNs);
       spentNs += System.nanoTime() - startNs;
       return log;

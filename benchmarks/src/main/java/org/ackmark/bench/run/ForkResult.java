@@ -1,7 +1,9 @@
 package org.ackmark.bench.run;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.results.Quantities;
@@ -38,6 +40,13 @@ record ForkResult(Map<ForkMetric, Double> metrics, double score, String failure,
             "the measurement reached its byte limit after only %s; raise observation.bytes"
                 .formatted(Quantities.time(activeNs)))
         : this;
+  }
+
+  /** Returns a copy without the disk's counts of syncs. */
+  ForkResult withoutDeviceSyncs() {
+    Map<ForkMetric, Double> rest = new HashMap<>(metrics);
+    rest.keySet().removeAll(Set.of(ForkMetric.DEVICE_SYNCS, ForkMetric.LONE_SYNCED_SHARE));
+    return new ForkResult(rest, score, failure, remark);
   }
 
   /** Returns the evidence about the JIT compiler; empty for a single shot, or an older build. */

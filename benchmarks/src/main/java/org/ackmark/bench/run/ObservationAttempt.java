@@ -21,6 +21,7 @@ import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.verdict.CountedSyncs;
 
 /**
  * The raw result of one measurement, as reported by the benchmark JVM. The result is checked for
@@ -103,6 +104,10 @@ record ObservationAttempt(
     Long afterNs = after == null ? null : after.referenceP50Ns();
     builder.probe(beforeNs, afterNs).latency(latency).conditions(conditions);
     addMetrics(builder, before, after);
+    Optional<String> violation = CountedSyncs.violation(builder.ok());
+    if (violation.isPresent()) {
+      return builder.failed(violation.get()); // nobody may use the speed of such a log
+    }
     Cost cost = builder.ok().cost();
     Optional<WarmUpStats> warmth = result.warmth();
     warmth.ifPresent(it -> it.addTo(builder));
@@ -140,6 +145,7 @@ record ObservationAttempt(
     if (result.count(ForkMetric.COMMITS) > 0) {
       Cost cost = cost(activeNs, before, after);
       builder.cost(cost);
+      addDeviceSyncs(builder, cost.commits());
       builder.limit(
           limit.of(subject.log(), cost, result, syncNs(cost, before), before.referenceP50Ns()));
     }
@@ -148,6 +154,13 @@ record ObservationAttempt(
       builder.metric(
           benchmark == Benchmark.APPEND ? "appendsPerSecond" : "getsPerSecond", perSecond);
     }
+  }
+
+  private void addDeviceSyncs(ObservationBuilder builder, long commits) {
+    Optional.ofNullable(result.metrics().get(ForkMetric.DEVICE_SYNCS))
+        .ifPresent(syncs -> builder.metric(CountedSyncs.PER_COMMIT, syncs / commits));
+    Optional.ofNullable(result.metrics().get(ForkMetric.LONE_SYNCED_SHARE))
+        .ifPresent(share -> builder.metric(CountedSyncs.LONE_SHARE, share));
   }
 
   private void addSingleShot(ObservationBuilder builder, Benchmark benchmark) {

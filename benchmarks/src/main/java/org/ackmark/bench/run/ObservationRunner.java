@@ -35,6 +35,7 @@ import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Quantile;
 import org.ackmark.results.latency.Timing;
+import org.ackmark.results.verdict.DurableSyncs;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.io.FileMethod;
@@ -187,6 +188,9 @@ record ObservationRunner(
                 new JmhFork.Iterations(warmUpNs, iterationNs, takers));
     if (profile.showsResults()) {
       result = result.markedIfShort(profile.limits().timeNs());
+    }
+    if (!DurableSyncs.of(recording.results().findings()).passed()) {
+      result = result.withoutDeviceSyncs(); // missing syncs might be the directory's fault
     }
     boolean direct = subject.log().fileMethod().map(FileMethod::direct).orElse(false);
     if (direct && DirectTrial.isCached(files.folder)) {

@@ -27,6 +27,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.Finalists;
+import org.ackmark.results.verdict.CountedSyncs;
 
 /**
  * Executes a benchmark run in several rounds. Each round measures every configuration in the
@@ -35,10 +36,11 @@ import org.ackmark.results.answer.Finalists;
 final class RunSession implements Experiment {
   private static final int METHOD_VERSION = 5;
 
-  /**
-   * The version if replicas keep their JVMs. The next change of method takes the number after both.
-   */
+  /** The version if replicas keep their JVMs. */
   private static final int KEPT_METHOD_VERSION = 6;
+
+  /** The version with third-party logs, which run with their own libraries. */
+  private static final int THIRD_PARTY_METHOD_VERSION = 7;
 
   private final RunPlan plan;
   private final List<PlannedObservation> subjects;
@@ -62,8 +64,15 @@ final class RunSession implements Experiment {
     ObjectNode profile = new JsonMapper().valueToTree(plan.profile().resolvedTree());
     profile.put("disturbedAbovePercent", Disturbance.MAX_PERCENT);
     profile.put("disturbedInTurnsAbovePercent", Disturbance.MAX_TIME_SLICED_PERCENT);
-    int method = plan.reuse().replicatedWarmUpNs() > 0 ? KEPT_METHOD_VERSION : METHOD_VERSION;
-    return new Identity(method, plan.profile().name(), profile, plan.schedule().seed());
+    return new Identity(methodVersion(), plan.profile().name(), profile, plan.schedule().seed());
+  }
+
+  /** The next change of method takes a number above all three. */
+  private int methodVersion() {
+    if (!plan.foreign().isEmpty()) {
+      return THIRD_PARTY_METHOD_VERSION;
+    }
+    return plan.reuse().replicatedWarmUpNs() > 0 ? KEPT_METHOD_VERSION : METHOD_VERSION;
   }
 
   @Override
@@ -198,8 +207,19 @@ final class RunSession implements Experiment {
       Floors after = recording.probe(probe, number + 1);
       record.end(after);
       record.begin(after);
+      if (candidateLosesData()) {
+        recording.console().notes().println("stopped early: the candidate breaks its guarantee");
+        break;
+      }
     }
     progress.clear();
+  }
+
+  /** More blocks could not change the verdict of a comparison. */
+  private boolean candidateLosesData() {
+    return observations().stream()
+        .filter(observation -> ArmChoice.CANDIDATE.equals(observation.arm()))
+        .anyMatch(observation -> CountedSyncs.violation(observation).isPresent());
   }
 
   private static String title(PlannedObservation subject, int blocks) {

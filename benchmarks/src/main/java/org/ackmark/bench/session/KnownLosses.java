@@ -27,17 +27,35 @@ import org.ackmark.results.json.Redactor;
  * self-contained.
  *
  * @param folders the directories of the stored runs to look in
+ * @param supplied further results, which the user has named
  */
-public record KnownLosses(List<Path> folders) {
+public record KnownLosses(List<Path> folders, List<CrashResult> supplied) {
   /** Lists the logs that a run has measured, so that later crash results can be added. */
   private static final String LOGS = "logs.json";
 
-  /** The run's own results. Unlike {@link CrashResult#FILE} it is never replaced by newer ones. */
+  /**
+   * The results that the run made or was given. Unlike {@link CrashResult#FILE} it is never
+   * replaced by newer ones.
+   */
   private static final String OWN = "power-cuts.json";
+
+  public KnownLosses(List<Path> folders) {
+    this(folders, List.of());
+  }
 
   /** Returns the losses in this machine's runs and in those that come with the source. */
   public static KnownLosses stored() {
     return new KnownLosses(List.of(Checkout.runs(), Checkout.recorded()));
+  }
+
+  /** Returns a copy that also knows these results. */
+  public KnownLosses with(List<CrashResult> results) {
+    return new KnownLosses(folders, results);
+  }
+
+  /** Returns the logs of a run to which crash results can apply; none if it compared builds. */
+  public static List<LogInRun> logs(RunDirectory results) {
+    return results.exists(LOGS) ? results.list(LOGS, LogInRun.class) : List.of();
   }
 
   /** Returns the results that a run has simulated itself, the newest first. */
@@ -54,7 +72,7 @@ public record KnownLosses(List<Path> folders) {
 
   /** Returns all crash results in the directories. Blocks while it reads them. */
   public CrashArchive archive() {
-    return CrashArchive.under(folders);
+    return CrashArchive.under(folders).with(supplied);
   }
 
   /**
@@ -90,6 +108,15 @@ public record KnownLosses(List<Path> folders) {
                 log.crashedLog().stream().map(it -> new LogInRun(log.label(), it, fileSystem)))
             .toList();
     results.write(LOGS, logs);
+    for (CrashResult result : supplied) {
+      if (new CrashArchive(List.of(result), List.of()).of(logs).isEmpty()) {
+        notes.println(
+            "the crash test %s is not used: it has no verdict on this code with these settings on %s"
+                .formatted(result.id(), fileSystem));
+      } else if (!own(results).contains(result)) {
+        addOwn(results, result); // so that a later report finds it
+      }
+    }
     return new Losses(copied(logs, results, notes));
   }
 

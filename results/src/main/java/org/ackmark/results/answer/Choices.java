@@ -20,6 +20,7 @@ import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.text.Phrases;
+import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.results.verdict.Gap;
 
 /**
@@ -53,8 +54,11 @@ final class Choices {
   Answers answers() {
     List<String> notes = new ArrayList<>();
     if (contenders.stream().noneMatch(this::counts)) {
+      List<CandidateLog> broken = contenders.stream().filter(this::breaksGuarantee).toList();
       notes.add(
-          "No answer: none of these results is reliable. Run again when the machine is idle.");
+          broken.isEmpty()
+              ? "No answer: none of these results is reliable. Run again when the machine is idle."
+              : "No answer: the guarantee of " + named(broken) + " does not hold.");
       return new Answers(List.of(), notes);
     }
     List<Answer> answers = new ArrayList<>();
@@ -78,8 +82,17 @@ final class Choices {
   /** Returns whether a log keeps its guarantee and its results are valid. */
   private boolean counts(CandidateLog contender) {
     return contender.valid()
-        && losses.broken(contender.variant()).isEmpty()
+        && !breaksGuarantee(contender)
         && contender.guarantee() != Guarantee.NOTHING;
+  }
+
+  /** A log that skips syncs under one load is not recommended for another. */
+  private boolean breaksGuarantee(CandidateLog contender) {
+    return losses.broken(contender.variant()).isPresent()
+        || contenders.stream()
+            .filter(other -> other.variant().equals(contender.variant()))
+            .flatMap(other -> other.all().stream())
+            .anyMatch(observation -> CountedSyncs.violation(observation).isPresent());
   }
 
   private boolean hasSimulatedLoss(CandidateLog contender) {

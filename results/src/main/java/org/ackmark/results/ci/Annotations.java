@@ -21,7 +21,7 @@ public final class Annotations {
     String name = result.outcome().toString().toLowerCase(Locale.ROOT);
     lines.append(command(kind(result.outcome()), "Ackmark: " + name, result.sentence()));
     for (String kind : List.of("error", "warning")) {
-      EvaluatedEffect.worstFirst(result.comparisons()).stream()
+      result.worstFirst().stream()
           .filter(judged -> kind(judged.outcome()).equals(kind))
           .limit(MAX_PER_KIND)
           .forEach(judged -> lines.append(command(kind, judged.title(), judged.sentence())));
@@ -31,7 +31,7 @@ public final class Annotations {
 
   private static String kind(Outcome outcome) {
     return switch (outcome) {
-      case FAILED, REGRESSED -> "error";
+      case BROKEN, FAILED, REGRESSED -> "error";
       case INCONCLUSIVE -> "warning";
       case IMPROVED, SAME -> "notice";
     };

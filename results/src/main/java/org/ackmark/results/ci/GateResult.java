@@ -11,6 +11,7 @@ import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.environment.Environment;
+import org.ackmark.results.verdict.Verdict;
 
 /**
  * The result of a CI regression check ({@code ackmark gate}), from which the CI reports are
@@ -21,13 +22,15 @@ import org.ackmark.results.environment.Environment;
  * @param problem why no comparison was possible; absent otherwise
  * @param failed whether the run is unreadable or contains a failed benchmark; if so, {@code
  *     problem} is reported as a failure rather than as inconclusive
+ * @param guarantee whether the candidate keeps its data; absent if that was not checked
  */
 public record GateResult(
     String profileName,
     Environment environment,
     List<Comparison> comparisons,
     String problem,
-    boolean failed) {
+    boolean failed,
+    Verdict guarantee) {
   public GateResult {
     comparisons = List.copyOf(comparisons);
     if (comparisons.isEmpty() == (problem == null)) {
@@ -38,20 +41,31 @@ public record GateResult(
 
   public static GateResult of(
       String profileName, Environment environment, List<Comparison> comparisons) {
-    return new GateResult(profileName, environment, comparisons, null, false);
+    return new GateResult(profileName, environment, comparisons, null, false, null);
   }
 
   /** Returns the result of a gate that could not evaluate. It never passes. */
   public static GateResult unable(String profileName, Environment environment, String problem) {
-    return new GateResult(profileName, environment, List.of(), problem, false);
+    return new GateResult(profileName, environment, List.of(), problem, false, null);
   }
 
   /** Returns the result for a run that could not be read, or in which a benchmark failed. */
   public static GateResult failed(String profileName, Environment environment, String problem) {
-    return new GateResult(profileName, environment, List.of(), problem, true);
+    return new GateResult(profileName, environment, List.of(), problem, true, null);
+  }
+
+  /** Returns a copy with the verdict on the candidate's guarantee. */
+  public GateResult with(Verdict kept) {
+    List<Comparison> judged = comparisons.stream().map(each -> each.with(kept)).toList();
+    boolean instead = problem != null && kept instanceof Verdict.Failed;
+    return new GateResult(
+        profileName, environment, judged, instead ? kept.sentence() : problem, failed, kept);
   }
 
   public Outcome outcome() {
+    if (guarantee instanceof Verdict.Failed) {
+      return Outcome.BROKEN;
+    }
     if (problem != null) {
       return failed ? Outcome.FAILED : Outcome.INCONCLUSIVE;
     }
@@ -63,8 +77,11 @@ public record GateResult(
     if (problem != null) {
       return problem;
     }
+    if (guarantee instanceof Verdict.Failed(String why)) {
+      return why;
+    }
     Map<Outcome, Integer> counts = new EnumMap<>(Outcome.class);
-    List<EvaluatedEffect> judged = EvaluatedEffect.worstFirst(comparisons);
+    List<EvaluatedEffect> judged = worstFirst();
     judged.forEach(effect -> counts.merge(effect.outcome(), 1, Integer::sum));
     StringJoiner text = new StringJoiner(", ");
     counts.forEach((outcome, count) -> text.add(count + " " + word(outcome)));
@@ -73,7 +90,16 @@ public record GateResult(
             ? "no benchmark was evaluated"
             : Quantities.count(judged.size(), "point") + ": " + text;
     Stream<String> reasons = comparisons.stream().flatMap(GateResult::whyNotJudged).distinct();
-    return Stream.concat(Stream.of(sentence), reasons).collect(Collectors.joining("; "));
+    Stream<String> untested =
+        Stream.ofNullable(guarantee).filter(it -> !it.passed()).map(Verdict::sentence);
+    return Stream.of(Stream.of(sentence), reasons, untested)
+        .flatMap(part -> part)
+        .collect(Collectors.joining("; "));
+  }
+
+  /** Returns the changes to show. The speed of a log that loses data is not among them. */
+  List<EvaluatedEffect> worstFirst() {
+    return outcome() == Outcome.BROKEN ? List.of() : EvaluatedEffect.worstFirst(comparisons);
   }
 
   private static Stream<String> whyNotJudged(Comparison comparison) {
@@ -84,6 +110,7 @@ public record GateResult(
 
   private static String word(Outcome outcome) {
     return switch (outcome) {
+      case BROKEN -> "broken";
       case FAILED -> "failed or missing";
       case REGRESSED -> "regressed";
       case INCONCLUSIVE -> "inconclusive";

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
@@ -55,7 +56,7 @@ public final class JUnitReport {
     List<EvaluatedEffect> judged =
         result.comparisons().stream().flatMap(EvaluatedEffect::of).toList();
     Outcome outcome = result.outcome();
-    boolean error = outcome == Outcome.INCONCLUSIVE || outcome == Outcome.FAILED;
+    boolean error = Set.of(Outcome.BROKEN, Outcome.FAILED, Outcome.INCONCLUSIVE).contains(outcome);
     xml.writeStartDocument("UTF-8", "1.0");
     xml.writeStartElement("testsuite");
     attribute("name", "ackmark." + result.profileName());
@@ -110,7 +111,7 @@ public final class JUnitReport {
   private void writeCase(String name, String className, Outcome outcome, String text)
       throws XMLStreamException {
     switch (outcome) {
-      case FAILED -> writeCase(name, className, "error", "failed", text);
+      case BROKEN, FAILED -> writeCase(name, className, "error", "failed", text);
       case REGRESSED -> writeCase(name, className, "failure", "regressed", text);
       case INCONCLUSIVE -> writeCase(name, className, "skipped", null, text);
       case IMPROVED, SAME -> writeCase(name, className, "system-out", null, text);

@@ -7,7 +7,10 @@ import java.util.Locale;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.EffectCells;
 import org.ackmark.results.compare.Margin;
+import org.ackmark.results.compare.Outcome;
+import org.ackmark.results.compare.Side;
 import org.ackmark.results.text.Markdown;
+import org.ackmark.results.verdict.StoredVerdict;
 
 /**
  * Writes a regression check as a GitHub Actions step summary in Markdown: the verdict, a table of
@@ -60,7 +63,7 @@ public final class StepSummary {
   private static List<String> parts(GateResult result) {
     List<String> parts = new ArrayList<>();
     parts.add(head(result));
-    List<EvaluatedEffect> judged = EvaluatedEffect.worstFirst(result.comparisons());
+    List<EvaluatedEffect> judged = result.worstFirst();
     for (int i = 0; i < judged.size(); i++) {
       if (i == MAX_ROWS_SHOWN) {
         parts.add("\n<details><summary>" + (judged.size() - i) + " more</summary>\n");
@@ -73,7 +76,9 @@ public final class StepSummary {
     if (judged.size() > MAX_ROWS_SHOWN) {
       parts.add(FOLDED_END);
     }
-    parts.addAll(notes(result.comparisons()));
+    if (result.outcome() != Outcome.BROKEN) {
+      parts.addAll(notes(result.comparisons()));
+    }
     return parts;
   }
 
@@ -81,6 +86,10 @@ public final class StepSummary {
     StringBuilder head = new StringBuilder();
     head.append("## Ackmark: ").append(result.outcome()).append("\n\n");
     head.append(Markdown.escaped(result.sentence())).append("\n\n");
+    if (result.guarantee() != null && result.guarantee().passed()) {
+      String kept = StoredVerdict.of(result.guarantee()).about("guarantee");
+      head.append("- ").append(Markdown.escaped(kept)).append('\n');
+    }
     for (Comparison comparison : result.comparisons()) {
       head.append("- ").append(Markdown.escaped(sides(comparison))).append('\n');
     }
@@ -94,12 +103,12 @@ public final class StepSummary {
         comparison.profileName(),
         comparison.design().name().toLowerCase(Locale.ROOT).replace('_', ' '),
         comparison.blocks(),
-        named(comparison.candidate().name(), comparison.candidate().commits()),
-        named(comparison.base().name(), comparison.base().commits()));
+        named(comparison.candidate()),
+        named(comparison.base()));
   }
 
-  private static String named(String name, List<String> commits) {
-    return commits.isEmpty() ? name : name + " (" + String.join(", ", commits) + ")";
+  private static String named(Side side) {
+    return side.commits().isEmpty() ? side.name() : side.name() + " (" + side.builds() + ")";
   }
 
   private static String row(EvaluatedEffect judged) {

@@ -2,6 +2,8 @@ package org.ackmark.results.compare;
 
 import java.util.List;
 import org.ackmark.results.SchemaVersion;
+import org.ackmark.results.verdict.StoredVerdict;
+import org.ackmark.results.verdict.Verdict;
 
 /**
  * The performance comparison of a candidate build with a base build, stored in {@code
@@ -19,6 +21,7 @@ import org.ackmark.results.SchemaVersion;
  * @param verdict the overall verdict; absent if nothing can be concluded
  * @param noVerdict why there is no verdict; absent if there is one
  * @param notes caveats for the reader
+ * @param guarantee whether the candidate keeps its data; absent if that was not checked. Since 1.2
  */
 public record Comparison(
     SchemaVersion schemaVersion,
@@ -35,8 +38,9 @@ public record Comparison(
     List<String> environment,
     ChangeKind verdict,
     String noVerdict,
-    List<String> notes) {
-  public static final SchemaVersion SCHEMA = new SchemaVersion(1, 1);
+    List<String> notes,
+    StoredVerdict guarantee) {
+  public static final SchemaVersion SCHEMA = new SchemaVersion(1, 2);
 
   public Comparison {
     dropped = List.copyOf(dropped);
@@ -49,10 +53,79 @@ public record Comparison(
     }
   }
 
+  /** Creates a comparison of performance alone. */
+  public Comparison(
+      SchemaVersion schemaVersion,
+      int methodVersion,
+      String profileName,
+      Design design,
+      Side base,
+      Side candidate,
+      Rules rules,
+      int blocks,
+      List<DroppedBlock> dropped,
+      List<Effect> effects,
+      List<Effect> controls,
+      List<String> environment,
+      ChangeKind verdict,
+      String noVerdict,
+      List<String> notes) {
+    this(
+        schemaVersion,
+        methodVersion,
+        profileName,
+        design,
+        base,
+        candidate,
+        rules,
+        blocks,
+        dropped,
+        effects,
+        controls,
+        environment,
+        verdict,
+        noVerdict,
+        notes,
+        null);
+  }
+
+  /** Returns a copy with the verdict on the guarantee. Unless that has passed, the copy can't. */
+  public Comparison with(Verdict kept) {
+    String withheld =
+        switch (kept) {
+          case Verdict.Passed _ -> null;
+          case Verdict.Failed _ -> "the speed of a log that loses data is not judged";
+          case Verdict.NotJudged _ ->
+              verdict == ChangeKind.SAME || verdict == ChangeKind.IMPROVED
+                  ? "the candidate is no slower, but its guarantee was not judged"
+                  : null;
+        };
+    return new Comparison(
+        schemaVersion,
+        methodVersion,
+        profileName,
+        design,
+        base,
+        candidate,
+        rules,
+        blocks,
+        dropped,
+        effects,
+        controls,
+        environment,
+        withheld == null ? verdict : null,
+        withheld == null ? noVerdict : withheld,
+        notes,
+        StoredVerdict.of(kept));
+  }
+
   /**
    * Returns the outcome for a build. A benchmark that the candidate lacks overrides any verdict.
    */
   public Outcome outcome() {
+    if (guarantee != null && guarantee.verdict() == StoredVerdict.Kind.FAILED) {
+      return Outcome.BROKEN;
+    }
     boolean failed = judged().stream().anyMatch(effect -> effect.failure() != null);
     return failed ? Outcome.FAILED : Outcome.of(verdict);
   }

@@ -5,9 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Grid;
@@ -20,7 +17,6 @@ import org.ackmark.results.text.TableStyle;
  */
 public final class ComparisonTable {
   private static final int MAX_NAMED = 5;
-  private static final Pattern COMMIT = Pattern.compile("([0-9a-f]{12})[0-9a-f]{28}(.*)");
 
   private final Comparison comparison;
   private final TableStyle style;
@@ -39,6 +35,12 @@ public final class ComparisonTable {
     List<String> lines = new ArrayList<>();
     lines.addAll(head());
     lines.add("");
+    if (comparison.outcome() == Outcome.BROKEN) { // nobody should read the speed of such a log
+      style
+          .wrapped("BROKEN: " + comparison.guarantee().sentence(), 2)
+          .forEach(line -> lines.add(style.strong(line)));
+      return String.join("\n", lines) + "\n";
+    }
     lines.addAll(rows());
     lines.add("");
     Groups.by(comparison.dropped(), d -> d.reason(), d -> "block " + (d.block() + 1))
@@ -53,6 +55,9 @@ public final class ComparisonTable {
       style.wrapped(control(), 2).forEach(line -> lines.add(style.faint(line)));
     }
     comparison.notes().forEach(note -> lines.addAll(style.wrapped("note: " + note, 2)));
+    if (comparison.guarantee() != null) {
+      lines.addAll(style.wrapped(comparison.guarantee().about("guarantee"), 2));
+    }
     conclusions().stream()
         .flatMap(sentence -> style.wrapped(sentence, 2).stream())
         .forEach(line -> lines.add(style.strong(line)));
@@ -87,16 +92,9 @@ public final class ComparisonTable {
     String runs =
         side.runs().size() == 1 ? "run " + side.runs().getFirst() : side.runs().size() + " runs";
     String arm = side.name().equals(name) ? "" : " (arm " + side.name() + ")";
-    String builds =
-        side.commits().stream().map(ComparisonTable::brief).collect(Collectors.joining(", "));
+    String builds = side.builds();
     return style.printable(
         String.format("  %-10s %s%s%s", name, runs, arm, builds.isEmpty() ? "" : ", " + builds));
-  }
-
-  /** Abbreviates a commit hash; other build names are returned unchanged. */
-  private static String brief(String build) {
-    Matcher commit = COMMIT.matcher(build);
-    return commit.matches() ? commit.group(1) + commit.group(2) : build;
   }
 
   private List<String> rows() {

@@ -7,6 +7,8 @@ import java.util.List;
  * reports. The constants are ordered from worst to best.
  */
 public enum Outcome {
+  /** A log of the candidate does not keep its guarantee. */
+  BROKEN,
   /** A benchmark failed, missed its rate, or has no result in the candidate. */
   FAILED,
   REGRESSED,

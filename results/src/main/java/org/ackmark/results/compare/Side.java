@@ -1,6 +1,7 @@
 package org.ackmark.results.compare;
 
 import java.util.List;
+import org.ackmark.results.text.Phrases;
 
 /**
  * Identifies the runs and commits on one side (base or candidate) of a performance comparison.
@@ -10,8 +11,18 @@ import java.util.List;
  * @param commits the distinct commits that were measured; empty if unknown
  */
 public record Side(String name, List<String> runs, List<String> commits) {
+  private static final int MAX_NAMED = 3;
+
   public Side {
     runs = List.copyOf(runs);
     commits = List.copyOf(commits);
+  }
+
+  /** Returns the first few commits, with abbreviated hashes. */
+  public String builds() {
+    return Phrases.first(
+        MAX_NAMED,
+        ", ",
+        commits.stream().map(it -> it.replaceFirst("^([0-9a-f]{12})[0-9a-f]{28}", "$1")).toList());
   }
 }

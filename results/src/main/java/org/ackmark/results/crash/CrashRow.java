@@ -127,7 +127,8 @@ public record CrashRow(
         "the guarantee held in " + states);
   }
 
-  CrashRow named(String name) {
+  /** Returns a copy in which the log has the label that a run gave it. */
+  public CrashRow named(String name) {
     CrashedLog other =
         new CrashedLog(
             name,

@@ -113,6 +113,9 @@ final class RunNotes {
         comparison.verdict() == null
             ? "no verdict"
             : comparison.verdict().name().toLowerCase(Locale.ROOT);
+    if (comparison.guarantee() != null) {
+      what += "; " + comparison.guarantee().about("guarantee");
+    }
     return Words.sentence(
         "%s against %s: %s."
             .formatted(comparison.candidate().name(), comparison.base().name(), what));

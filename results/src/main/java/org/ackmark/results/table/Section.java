@@ -117,7 +117,11 @@ final class Section {
   /** Describes the number of blocks behind the values. */
   static String medians(List<Summary> summaries) {
     int blocks = summaries.stream().mapToInt(Summary::used).max().orElse(0);
-    return blocks == 1 ? "one block" : "medians of " + blocks + " blocks";
+    return switch (blocks) {
+      case 0 -> "no valid block";
+      case 1 -> "one block";
+      default -> "medians of " + blocks + " blocks";
+    };
   }
 
   private static Guarantee guarantee(List<Summary> rows, int index) {

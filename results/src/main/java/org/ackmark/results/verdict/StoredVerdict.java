@@ -1,5 +1,6 @@
 package org.ackmark.results.verdict;
 
+import java.util.Locale;
 import org.ackmark.results.Checks;
 
 /** A {@link Verdict} as it is stored in JSON and shown. It can't be turned back into one. */
@@ -28,12 +29,19 @@ public record StoredVerdict(Kind verdict, String sentence) {
 
   /** Returns a whole sentence that begins with the answer. */
   public String text() {
-    String answer =
-        switch (verdict) {
-          case PASSED -> "Passed";
-          case FAILED -> "Failed";
-          case NOT_JUDGED -> "Not judged";
-        };
-    return answer + ": " + sentence + ".";
+    return answer() + ": " + sentence + ".";
+  }
+
+  /** Returns a clause that begins with what was judged, as in {@code guarantee passed: …}. */
+  public String about(String subject) {
+    return subject + " " + answer().toLowerCase(Locale.ROOT) + ": " + sentence;
+  }
+
+  private String answer() {
+    return switch (verdict) {
+      case PASSED -> "Passed";
+      case FAILED -> "Failed";
+      case NOT_JUDGED -> "Not judged";
+    };
   }
 }

@@ -28,6 +28,7 @@ import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.verdict.CountedSyncs;
 import org.junit.jupiter.api.Test;
 
 class AnswersTest {
@@ -62,6 +63,17 @@ class AnswersTest {
 
         """,
         text());
+  }
+
+  @Test
+  void shouldNotRecommendALogThatSkipsSyncsUnderAnotherLoad() {
+    blocks("group", 64, 100_000, 100_000);
+    assertTrue(text().contains("group: 100,000"));
+    observations.add(
+        Samples.observation(Samples.point("group", Guarantee.POWER_LOSS, 1), 0)
+            .metric(CountedSyncs.PER_COMMIT, 0)
+            .failed("no syncs"));
+    assertEquals("\nNo answer: the guarantee of group does not hold.\n\n", text());
   }
 
   @Test

@@ -1,0 +1,80 @@
+package org.ackmark.bench.analysis;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.session.KnownLosses;
+import org.ackmark.results.Observation;
+import org.ackmark.results.ci.GateResult;
+import org.ackmark.results.ci.GuaranteeCheck;
+import org.ackmark.results.compare.Effect;
+import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.LogInRun;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.files.StoredRun;
+
+/** Collects the evidence on whether the build that a gate checks keeps its guarantees. */
+final class CandidateBuild {
+  private final StoredRun run;
+  private final GateResult speed;
+  private final List<Observation> observations;
+
+  CandidateBuild(StoredRun run, GateResult speed) {
+    Set<String> arms =
+        speed.comparisons().stream().map(it -> it.candidate().name()).collect(Collectors.toSet());
+    this.run = run;
+    this.speed = speed;
+    this.observations =
+        run.observations().stream()
+            .filter(it -> it.arm() == null || arms.isEmpty() || arms.contains(it.arm()))
+            .toList();
+  }
+
+  /**
+   * Returns the gate's result with the verdict on the guarantees.
+   *
+   * @param supplied the results of {@code --crashes}
+   * @throws UsageException if one of them tested other code
+   */
+  GateResult judge(List<CrashResult> supplied) {
+    RunDirectory files = RunDirectory.open(run.path());
+    List<LogInRun> logs = KnownLosses.logs(files);
+    List<Effect> effects =
+        speed.comparisons().stream().flatMap(it -> it.judged().stream()).toList();
+    return new GuaranteeCheck(
+            observations,
+            effects,
+            supplied.stream().flatMap(result -> ownRows(result, logs).stream()).toList(),
+            CrashResult.read(files).stream().flatMap(result -> result.rows().stream()).toList())
+        .verdict()
+        .map(speed::with)
+        .orElse(speed);
+  }
+
+  private List<CrashRow> ownRows(CrashResult result, List<LogInRun> logs) {
+    List<CrashRow> own =
+        result.rows().stream()
+            .flatMap(row -> labels(row, logs).distinct().map(row::named))
+            .toList();
+    if (own.isEmpty()) {
+      throw new UsageException(
+          "the crash test %s did not test the candidate's code and settings; repeat ackmark crash with the candidate's --log-path"
+              .formatted(result.id()));
+    }
+    return own;
+  }
+
+  /** Returns the names that the tested log has in the run. */
+  private Stream<String> labels(CrashRow row, List<LogInRun> logs) {
+    Optional<Object> tested = Optional.of(row.log().codeVersion());
+    return Stream.concat(
+        logs.stream().filter(log -> log.log().equals(row.log())).map(LogInRun::label),
+        observations.stream()
+            .filter(it -> it.knobs().value("codeVersion").equals(tested))
+            .map(it -> it.point().variant()));
+  }
+}

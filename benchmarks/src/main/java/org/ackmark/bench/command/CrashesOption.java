@@ -1,0 +1,40 @@
+package org.ackmark.bench.command;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.files.RunDirectory;
+import picocli.CommandLine.Option;
+
+/** The option {@code --crashes}, which hands the result of a crash test to another command. */
+public final class CrashesOption {
+  @Option(
+      names = "--crashes",
+      paramLabel = "DIR",
+      description =
+          "Also use the results that ackmark crash --out wrote to this directory. They apply only"
+              + " to the code and settings that were tested; repeatable.")
+  private List<Path> directories = new ArrayList<>();
+
+  /**
+   * Reads the results; empty if the option is not given.
+   *
+   * @throws UsageException if a directory holds none
+   * @throws org.ackmark.results.ResultsException if a file can't be read
+   */
+  public List<CrashResult> results() {
+    List<CrashResult> results = new ArrayList<>();
+    for (Path directory : directories) {
+      if (!Files.exists(directory.resolve(CrashResult.FILE))) {
+        throw new UsageException(
+            "--crashes %s holds no %s; specify the --out of ackmark crash"
+                .formatted(directory, CrashResult.FILE));
+      }
+      results.addAll(CrashResult.read(RunDirectory.open(directory)));
+    }
+    return results;
+  }
+}

@@ -1,0 +1,85 @@
+package org.ackmark.results.verdict;
+
+import java.util.Locale;
+import java.util.Optional;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Replication;
+
+/**
+ * Checks a log's guarantee against the syncs that the kernel counted at the disk. One sync covers
+ * at most the commits in flight, so a log that acknowledges more can't survive a power loss. The
+ * counts do not show whether each acknowledgement waited for its own sync; only a crash test does.
+ * Pure.
+ */
+public final class CountedSyncs {
+  /** The metric with the disk's syncs for each commit. It is an upper bound. */
+  public static final String PER_COMMIT = "deviceSyncsPerCommit";
+
+  /** The metric with the share of single commits during which the disk completed a sync. */
+  public static final String LONE_SHARE = "loneCommitsSyncedShare";
+
+  /** The kernel may count a request just after it has woken the writer. */
+  private static final double MIN_SHARE = 0.9;
+
+  private enum Needed implements Evidence {
+    COUNTS
+  }
+
+  private CountedSyncs() {}
+
+  /** Returns whether each commit of a point needs a sync on the measured disk. */
+  public static boolean applyTo(Point point) {
+    return point.guarantee() == Guarantee.POWER_LOSS
+        && point.benchmark().equals("commit")
+        && Replication.of(point).isEmpty();
+  }
+
+  /** Judges an observation of a point that the counts {@linkplain #applyTo apply to}. */
+  public static Verdict of(Observation observation) {
+    return violation(observation)
+        .<Verdict>map(Verdict.Failed::new)
+        .orElseGet(() ->
+            Verdict.passIf(
+                Needed.class,
+                _ ->
+                    Gap.unless(
+                        observation.metrics().containsKey(PER_COMMIT),
+                        "the run has no count of the disk's syncs",
+                        "measure in a directory that ackmark doctor calls fit, or add a power loss"
+                            + " test with --crashes"),
+                "the kernel counted enough syncs for all commits"));
+  }
+
+  /** Returns how the counts contradict the guarantee; empty if they don't, or there are none. */
+  public static Optional<String> violation(Observation observation) {
+    if (!applyTo(observation.point())) {
+      return Optional.empty();
+    }
+    Double perCommit = observation.metrics().get(PER_COMMIT);
+    Double loneShare = observation.metrics().get(LONE_SHARE);
+    int inFlight = observation.point().writers();
+    String start = "it guarantees to survive a power loss, but ";
+    if (perCommit != null && perCommit * inFlight < MIN_SHARE) {
+      return Optional.of(start + tooFew(perCommit, inFlight));
+    }
+    if (loneShare != null && loneShare < MIN_SHARE) {
+      return Optional.of(
+          start
+              + String.format(
+                  Locale.ROOT,
+                  "acknowledged %.0f %% of single commits without a sync of the disk",
+                  100 * (1 - loneShare)));
+    }
+    return Optional.empty();
+  }
+
+  private static String tooFew(double syncsPerCommit, int inFlight) {
+    return syncsPerCommit == 0
+        ? "the disk completed no sync while it acknowledged commits"
+        : "acknowledged %s for each sync of the disk, with only %s in flight"
+            .formatted(Quantities.count((long) Math.ceil(1 / syncsPerCommit), "commit"), inFlight);
+  }
+}

@@ -1,0 +1,151 @@
+package org.ackmark.results.ci;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Observation;
+import org.ackmark.results.ObservationBuilder;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.Samples;
+import org.ackmark.results.answer.ThirdPartyComparison;
+import org.ackmark.results.compare.ChangeKind;
+import org.ackmark.results.compare.Effect;
+import org.ackmark.results.compare.Outcome;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashOutcome;
+import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.CrashSamples;
+import org.ackmark.results.verdict.CountedSyncs;
+import org.ackmark.results.verdict.Verdict;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class GuaranteeCheckTest {
+  private static final Effect FASTER =
+      ComparisonSamples.effect("journal", 5163, ChangeKind.IMPROVED);
+  private static final Observation UNCOUNTED = journal(Guarantee.POWER_LOSS, 64).ok();
+  private static final Observation SYNCED = counted(64, 0.5, 1);
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, 1, 1, IMPROVED",
+    "1, 2, 1, IMPROVED", // a journal's flush in addition
+    "64, 0.015625, 1, IMPROVED", // perfect batching
+    "64, 0.0155, 0.97, IMPROVED", // a request was counted late
+    "1, 0, 0, BROKEN",
+    "1, 0.5, 1, BROKEN",
+    "64, 0.0078, 1, BROKEN", // skips syncs only under load
+    "64, 0.024, 0.6, BROKEN" // a fast timer, which looks like batching under load
+  })
+  void shouldFailALogThatAcknowledgesMoreThanItsSyncsCover(
+      int writers, double syncsPerCommit, double loneShare, Outcome expected) {
+    assertEquals(expected, gate(counted(writers, syncsPerCommit, loneShare)).outcome());
+  }
+
+  @Test
+  void shouldFailIfOnlyOneBlockLacksSyncs() {
+    GuaranteeCheck check =
+        new GuaranteeCheck(
+            List.of(SYNCED, counted(64, 0, 0), SYNCED), List.of(FASTER), List.of(), List.of());
+    assertInstanceOf(Verdict.Failed.class, check.verdict().orElseThrow());
+  }
+
+  @Test
+  void shouldFailALossInACrashAlthoughTheCountsSuffice() {
+    GateResult result = gate(SYNCED, row(CrashClass.POWER, CrashSamples.lost(3, 1)));
+    assertEquals(Outcome.BROKEN, result.outcome());
+    assertTrue(result.sentence().startsWith("journal: power lost on ext4: lost"), result::sentence);
+  }
+
+  @Test
+  void shouldShowNoSpeedOfALogThatLosesData() {
+    GateResult result = gate(counted(64, 0, 0));
+    String summary = StepSummary.render(result, StepSummary.MAX_BYTES);
+    assertTrue(summary.startsWith("## Ackmark: BROKEN\n\njournal: it guarantees"), summary);
+    assertFalse(summary.contains("5163") || summary.contains("IMPROVED"), summary);
+    assertNull(result.comparisons().getFirst().verdict());
+    assertTrue(JUnitReport.render(result).contains("<error type=\"broken\""));
+    assertTrue(Annotations.render(result).startsWith("::error title=Ackmark%3A broken::"));
+  }
+
+  @Test
+  void shouldFailABrokenGuaranteeWithoutABaseline() {
+    Verdict lost = check(counted(1, 0, 0)).orElseThrow();
+    assertEquals(Outcome.BROKEN, ComparisonSamples.unable("no baseline").with(lost).outcome());
+  }
+
+  @Test
+  void shouldFailACandidateThatGuaranteesLessThanItsBase() {
+    GateResult result = gate(journal(Guarantee.PROCESS_CRASH, 64).ok());
+    assertEquals(
+        "journal: its guarantee was lowered from 'power loss' to 'process crash'",
+        result.sentence());
+  }
+
+  @Test
+  void shouldNotPassWithoutCountsUnlessAPowerLossWasTested() {
+    CrashOutcome kept = CrashSamples.nothingLost(5);
+    assertEquals(Outcome.INCONCLUSIVE, gate(UNCOUNTED).outcome());
+    assertTrue(gate(UNCOUNTED).sentence().contains("--crashes"));
+    assertEquals(Outcome.INCONCLUSIVE, gate(UNCOUNTED, row(CrashClass.KILL, kept)).outcome());
+    assertEquals(Outcome.IMPROVED, gate(UNCOUNTED, row(CrashClass.POWER, kept)).outcome());
+  }
+
+  @Test
+  void shouldNotPassIfTheSuppliedCrashTestHasNoVerdict() {
+    CrashRow oneRun = row(CrashClass.POWER, CrashSamples.nothingLost(1));
+    assertEquals(Outcome.INCONCLUSIVE, gate(SYNCED, oneRun).outcome());
+  }
+
+  @Test
+  void shouldSayWhatWasNotTested() {
+    assertEquals(
+        "the kernel counted enough syncs for the commits of journal; no power loss was tested",
+        check(SYNCED).orElseThrow().sentence());
+    assertEquals(
+        "the kernel counted enough syncs for the commits of journal; journal passed 11,870 crash"
+            + " states (power)",
+        check(SYNCED, row(CrashClass.POWER, CrashSamples.nothingLost(5))).orElseThrow().sentence());
+  }
+
+  @Test
+  void shouldClaimNothingAboutAReleasedRunOfABuiltInLog() {
+    Observation old = Samples.ok(Samples.group(), 0, 1_000, 1_000);
+    assertEquals(Optional.empty(), check(old));
+  }
+
+  private static GateResult gate(Observation observation, CrashRow... supplied) {
+    return ComparisonSamples.result(ComparisonSamples.comparison(ChangeKind.IMPROVED, FASTER))
+        .with(check(observation, supplied).orElseThrow());
+  }
+
+  private static Optional<Verdict> check(Observation observation, CrashRow... supplied) {
+    return new GuaranteeCheck(List.of(observation), List.of(FASTER), List.of(supplied), List.of())
+        .verdict();
+  }
+
+  private static CrashRow row(CrashClass crash, CrashOutcome outcome) {
+    return CrashRow.of(CrashSamples.log("journal", Guarantee.POWER_LOSS), crash, "ext4", outcome);
+  }
+
+  private static Observation counted(int writers, double syncsPerCommit, double loneShare) {
+    return journal(Guarantee.POWER_LOSS, writers)
+        .metric(CountedSyncs.PER_COMMIT, syncsPerCommit)
+        .metric(CountedSyncs.LONE_SHARE, loneShare)
+        .ok();
+  }
+
+  private static ObservationBuilder journal(Guarantee guarantee, int writers) {
+    return Samples.observation(Samples.point("journal", guarantee, writers), 0)
+        .knobs(Parameters.of(Map.of(ThirdPartyComparison.RIVAL, true)))
+        .cost(Samples.cost(40_000, 1));
+  }
+}
