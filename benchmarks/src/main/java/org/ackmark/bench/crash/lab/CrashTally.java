@@ -30,6 +30,7 @@ public final class CrashTally {
   private final List<State> states = new ArrayList<>();
   private final Map<ContentFault, Long> faults = new EnumMap<>(ContentFault.class);
   private int runs;
+  private int runsBegun; // with those that did not count
   private long tried;
   private int runsLostWhole; // excludes the newest run
   private int firstOfRun; // index of the newest run's first state
@@ -48,6 +49,7 @@ public final class CrashTally {
 
   /** Begins a run that is no evidence for a verdict of "none"; see {@link #addUncounted}. */
   public synchronized void addUncountedRun() {
+    runsBegun++;
     runsLostWhole = runsLostWhole();
     firstOfRun = states.size();
     hashesOfRun.clear();
@@ -110,6 +112,10 @@ public final class CrashTally {
             verdict.ackedLsn(),
             found.valid() ? verdict.loss() : LostRecords.NONE,
             found.recoveryNs()));
+  }
+
+  synchronized int runsBegun() {
+    return runsBegun;
   }
 
   public synchronized long tried() {

@@ -19,7 +19,13 @@ public record StateBudget(long states, long timeNs, boolean byClock) {
   public static final Gap INTERRUPTED =
       new Gap("the test was interrupted", "continue it with --resume");
 
-  private static final int MAX_TIMES = 12; // the time is extended at most by this factor
+  /**
+   * A subject may have too few distinct states. The search ends after this multiple of the time and
+   * this many runs, so that a slow machine alone never ends it.
+   */
+  private static final int MAX_TIMES = 12;
+
+  private static final int MAX_RUNS = 2 * CrashOutcome.MIN_STATES;
 
   public StateBudget(long states, long timeNs) {
     this(states, timeNs, false);
@@ -66,7 +72,8 @@ public record StateBudget(long states, long timeNs, boolean byClock) {
   }
 
   public boolean spentAfter(CrashTally tally, long tookNs) {
+    boolean futile = tookNs / MAX_TIMES >= timeNs && tally.runsBegun() >= MAX_RUNS;
     return (tally.distinct() >= states && (states < CrashOutcome.MIN_STATES || tally.isTelling()))
-        || tookNs >= timeNs && (byClock || tally.isTelling() || tookNs / MAX_TIMES >= timeNs);
+        || tookNs >= timeNs && (byClock || tally.isTelling() || futile);
   }
 }

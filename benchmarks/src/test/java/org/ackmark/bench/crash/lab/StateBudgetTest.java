@@ -34,9 +34,21 @@ class StateBudgetTest {
   void shouldExtendTheTimeWhileTheResultIsInconclusive() {
     StateBudget budget = new StateBudget(STATES, TIME_NS);
 
-    assertEquals(List.of(false, false, true), spent(budget, ENOUGH - 1));
+    assertEquals(List.of(false, false, false), spent(budget, ENOUGH - 1));
     assertEquals(List.of(false, true, true), spent(budget, ENOUGH));
     assertEquals(List.of(true, true, true), spent(budget, (int) STATES));
+  }
+
+  @Test
+  void shouldGiveUpOnlyIfManyRunsFindTooFewStates() {
+    StateBudget budget = new StateBudget(STATES, TIME_NS);
+    CrashTally tally = tally(6);
+    assertFalse(budget.spentAfter(tally, 1_000 * TIME_NS), "a slow machine");
+    for (int run = 0; run < 2 * ENOUGH; run++) {
+      tally.addUncountedRun();
+    }
+    assertFalse(budget.spentAfter(tally, 11 * TIME_NS));
+    assertTrue(budget.spentAfter(tally, 12 * TIME_NS));
   }
 
   @Test
