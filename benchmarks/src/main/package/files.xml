@@ -48,14 +48,25 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
-    <!-- To compile and change: a log of one's own. -->
+    <!-- To compile and change: a log of one's own, with its CI jobs. -->
     <fileSet>
       <directory>${project.basedir}/src/main/my-log</directory>
       <outputDirectory>my-log</outputDirectory>
       <excludes>
         <exclude>*.class</exclude>
+        <exclude>ackmark-ci</exclude>
       </excludes>
+      <useDefaultExcludes>false</useDefaultExcludes> <!-- they include .gitignore -->
       <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/src/main/my-log</directory>
+      <outputDirectory>my-log</outputDirectory>
+      <includes>
+        <include>ackmark-ci</include>
+      </includes>
+      <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
   </fileSets>

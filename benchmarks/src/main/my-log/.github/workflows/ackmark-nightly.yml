@@ -1,0 +1,30 @@
+# Needs the same runner each night. To accept a slower level, start it by hand with "accept".
+name: ackmark nightly
+on:
+  schedule:
+    - cron: "17 3 * * *"
+  workflow_dispatch:
+    inputs:
+      accept:
+        description: Accept last night's slower level
+        type: boolean
+concurrency:
+  group: ackmark-gate # one disk, one measurement
+  queue: max
+permissions:
+  contents: read
+jobs:
+  nightly:
+    runs-on: [self-hosted, ackmark]
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v7
+      - if: inputs.accept
+        run: ./ackmark-ci accept
+      - if: ${{ !inputs.accept }} # 3 is inconclusive, as in the first nights; the gate fails if that goes on
+        run: ./ackmark-ci nightly || [ $? = 3 ]
+      - if: always()
+        uses: actions/upload-artifact@v7
+        with:
+          name: ackmark
+          path: ackmark-out

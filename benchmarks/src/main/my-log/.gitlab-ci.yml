@@ -1,0 +1,37 @@
+# Needs a Linux runner with the shell executor that runs nothing else meanwhile; ackmark-ci lists its settings.
+# A merge request runs its code on that runner, as root if sudo allows it.
+default:
+  tags: [ackmark]
+  timeout: 20m
+  artifacts:
+    when: always
+    paths: [ackmark-out]
+    reports:
+      junit: ackmark-out/junit.xml
+
+merge-request:
+  resource_group: ackmark # one disk, one measurement
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+  variables:
+    GIT_DEPTH: "0"
+  script:
+    - ./ackmark-ci pull-request "${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}"
+
+nightly:
+  resource_group: ackmark
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "schedule"
+  script:
+    - ./ackmark-ci nightly
+  allow_failure:
+    exit_codes: 3 # inconclusive, as in the first nights; the gate fails if that goes on
+
+accept:
+  resource_group: ackmark
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "schedule"
+      when: manual
+      allow_failure: true
+  script:
+    - ./ackmark-ci accept
