@@ -7,6 +7,7 @@ import org.ackmark.bench.command.AckmarkCommand;
 import org.ackmark.bench.command.CommandGroup;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.results.baseline.Baseline;
+import org.ackmark.results.baseline.BaselineGate;
 import org.ackmark.results.baseline.BaselineStore;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.text.Wrapping;
@@ -32,13 +33,14 @@ import picocli.CommandLine.Parameters;
       "         ackmark baseline list baselines/"
     })
 final class BaselineCommand extends CommandGroup {
-  static final String MAIN = "main";
+  static final String MAIN = BaselineGate.MAIN;
 
   @Command(
       name = "promote",
       description = "Add a run to the baseline of its machine and profile.",
       exitCodeList = {"0:added"},
-      footer = {"", "Example: ackmark baseline promote results/runs/nightly --to baselines/"})
+      footer = {"", "Example: ackmark baseline promote results/runs/nightly --to baselines/",
+ "         ackmark baseline promote out --to baselines/ --accept"})
   static final class Promote extends AckmarkCommand {
     @Parameters(paramLabel = "RUN", description = "The directory of a complete run.")
     private Path run;
@@ -58,11 +60,23 @@ final class BaselineCommand extends CommandGroup {
                 + " (default: ${DEFAULT-VALUE}).")
     private String name;
 
+    @Option(
+        names = "--accept",
+        description =
+            "Make this run the level that later runs are compared with, even if it is worse."
+                + " Without this option, a run never lowers the level.")
+    private boolean accept;
+
     @Override
     protected ExitCode run() {
       StoredRun stored = StoredRun.read(run);
       BaselineStore store = new BaselineStore(folder);
-      terminal.out().println("Saved in " + store.promote(stored, name));
+      if (accept) {
+        terminal.out().println("Accepted as the new level: " + store.accept(stored, name));
+      } else {
+        terminal.out().println("Saved in " + store.promote(stored, name));
+        new BaselineGate(folder, name).caveat(stored, Instant.now()).ifPresent(terminal::note);
+      }
       store
           .of(stored, name)
           .ifPresent(baseline -> terminal.out().println(baseline.sentence(Instant.now())));
@@ -91,8 +105,8 @@ final class BaselineCommand extends CommandGroup {
         String profile = Wrapping.oneLine(baseline.runs().getLast().run().profileName());
         String sentence = Wrapping.oneLine(baseline.sentence(Instant.now()));
         print(
-            "%s, profile %s (%s): %s%n"
-                .formatted(machine, profile, baseline.profileHash(), sentence));
+            "%s, method %s, profile %s (%s): %s%n"
+                .formatted(machine, baseline.methodVersion(), profile, baseline.profileHash(), sentence));
       }
       return ExitCode.OK;
     }

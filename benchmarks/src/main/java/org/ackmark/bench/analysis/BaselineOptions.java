@@ -2,10 +2,13 @@ package org.ackmark.bench.analysis;
 
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
-import org.ackmark.results.baseline.Baseline;
-import org.ackmark.results.baseline.BaselineStore;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.results.baseline.BaselineGate;
+import org.ackmark.results.calibration.Calibration;
+import org.ackmark.results.calibration.CalibrationFile;
 import org.ackmark.results.ci.GateResult;
+import org.ackmark.results.compare.Margin;
+import org.ackmark.results.compare.Margins;
 import org.ackmark.results.files.StoredRun;
 import picocli.CommandLine.Option;
 
@@ -31,35 +34,18 @@ final class BaselineOptions {
   }
 
   GateResult judge(StoredRun candidate, Comparisons comparisons) {
-    String profile = candidate.run().profileName();
-    Baseline baseline = new BaselineStore(baselines).of(candidate, name).orElse(null);
-    String problem = problem(baseline, candidate);
-    if (problem == null) {
-      return GateResult.of(
-          profile,
-          candidate.environment(),
-          List.of(comparisons.runs(baseline.runs(), List.of(candidate))));
-    }
-    return candidate
-        .failure()
-        .map(why -> GateResult.failed(profile, candidate.environment(), why + "; " + problem))
-        .orElseGet(() -> GateResult.unable(profile, candidate.environment(), problem));
+    return new BaselineGate(baselines, name).judge(candidate, margins(comparisons, candidate), Instant.now());
   }
 
-  /** Returns why the baseline can't be used, or null if it can. */
-  private String problem(Baseline baseline, StoredRun candidate) {
-    if (baseline == null) {
-      return "there is no baseline '%s' in %s for this machine (%s) and profile (%s %s); add a run with ackmark baseline promote"
-          .formatted(
-              name,
-              baselines,
-              candidate.environment().fingerprint(),
-              candidate.run().profileName(),
-              candidate.profileHash());
+  private static Margins margins(Comparisons chosen, StoredRun run) {
+    if (chosen.margin() != null) {
+      return Margins.all(new Margin(Comparisons.percent(chosen.margin()), "--margin"));
     }
-    Instant now = Instant.now();
-    return baseline.state(now) == Baseline.State.VALID
-        ? null
-        : "the baseline " + baseline.sentence(now);
+    return chosen.calibration() == null
+        ? new CalibrationFile(Checkout.calibrations())
+            .of(run)
+            .map(Calibration::margins)
+            .orElse(Margins.all(Margin.DEFAULT))
+        : CalibrationFile.read(chosen.calibration(), run).margins();
   }
 }

@@ -4,23 +4,22 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import org.ackmark.results.RunStatus;
+import org.ackmark.results.compare.SessionComparison;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * A named set of benchmark runs, all from one machine and profile, that serves as the reference for
- * regression checks. Immutable.
+ * A named series of benchmark runs of one method version, with which later runs are compared.
+ * Immutable.
  *
- * @param name name of the set, such as {@code main} or a release
- * @param profileHash hash of the runs' profile
- * @param runs oldest first
+ * @param name name of the series, such as {@code main} or a release
+ * @param fingerprint the machine of its latest runs
+ * @param profileHash hash of the profile of its latest runs
+ * @param runs oldest first, beginning with those from before a change of machine or profile
+ * @param accepted the start of the latest run whose level a person accepted; null if there is none
  */
-public record Baseline(String name, String fingerprint, String profileHash, List<StoredRun> runs) {
-  /** The minimum number of runs for estimating the spread between sessions. */
-  public static final int MIN_RUNS = 3;
-
-  /** The minimum number of distinct days, since neighbours and thermal states change by the day. */
-  public static final int MIN_DAYS = 2;
-
+public record Baseline(
+    String name, String fingerprint, String profileHash, List<StoredRun> runs, Instant accepted) {
   /** The lifetime of a baseline after its last run, since machines are patched, moved and worn. */
   public static final Duration EXPIRY = Duration.ofDays(90);
 
@@ -33,38 +32,58 @@ public record Baseline(String name, String fingerprint, String profileHash, List
     FORMING,
     /** It can be used. */
     VALID,
-    /** Its last run is too old. */
+    /** Its last run is too old to pass a run, but a worse run still fails. */
     EXPIRED
   }
 
   public State state(Instant now) {
-    if (runs.size() < MIN_RUNS || days(runs) < MIN_DAYS) {
+    if (!SessionComparison.enough(runs)) {
       return State.FORMING;
     }
     return last().plus(EXPIRY).isBefore(now) ? State.EXPIRED : State.VALID;
   }
 
   public String sentence(Instant now) {
+    long days = SessionComparison.days(runs);
     return switch (state(now)) {
       case FORMING ->
           "%s is forming: it has %s of %s required runs, made on %s of %s required days; promote more runs"
-              .formatted(name, runs.size(), MIN_RUNS, days(runs), MIN_DAYS);
-      case VALID -> "%s is valid: %s runs on %s days".formatted(name, runs.size(), days(runs));
+              .formatted(name, runs.size(), SessionComparison.MIN_RUNS, days, SessionComparison.MIN_DAYS);
+      case VALID -> "%s is valid: %s runs on %s days".formatted(name, runs.size(), days);
       case EXPIRED ->
           "%s has expired: its last run is from %s, more than %s days ago; promote new runs"
               .formatted(name, last().atZone(ZoneOffset.UTC).toLocalDate(), EXPIRY.toDays());
     };
   }
 
-  /** Returns the number of distinct UTC days on which the runs started. */
-  public static long days(List<StoredRun> runs) {
-    return runs.stream()
-        .map(run -> run.run().startedAt().atZone(ZoneOffset.UTC).toLocalDate())
-        .distinct()
-        .count();
+  public int methodVersion() {
+    return runs.getLast().run().methodVersion();
   }
 
-  private Instant last() {
+  /** Returns the index of the first run since the last acceptance. */
+  int first() {
+    return accepted == null
+        ? 0
+        : (int) runs.stream().filter(run -> run.run().startedAt().isBefore(accepted)).count();
+  }
+
+  /** Returns the baseline without the runs that a candidate can't be compared with. */
+  Baseline forJudging(StoredRun candidate) {
+    List<StoredRun> others =
+        runs.stream()
+            .filter(run -> !same(run, candidate) && run.run().status() != RunStatus.INTERRUPTED)
+            .filter(run -> run.run().claimsFigures() || !candidate.run().claimsFigures())
+            .toList();
+    return new Baseline(name, fingerprint, profileHash, others, accepted);
+  }
+
+  /** Returns whether both are copies of one run. An id is only the name of the run's folder. */
+  static boolean same(StoredRun one, StoredRun other) {
+    return one.run().startedAt().equals(other.run().startedAt())
+        && one.observations().equals(other.observations());
+  }
+
+  Instant last() {
     return runs.getLast().run().startedAt();
   }
 }

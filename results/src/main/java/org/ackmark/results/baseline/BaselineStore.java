@@ -1,10 +1,16 @@
 package org.ackmark.results.baseline;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.ackmark.results.ResultsException;
@@ -13,12 +19,16 @@ import org.ackmark.results.Status;
 import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.json.JsonReader;
 
 /**
- * Stores baselines (sets of reference runs) under {@code <fingerprint>_<profile
- * hash>/<name>/<run>/}, so that different machine types can share one directory. Copies only the
- * files that a comparison needs. Errors are reported as {@link ResultsException}. Two processes
- * must not add runs concurrently.
+ * Stores baselines under {@code <fingerprint>_<profile hash>/<name>/<run>/}, so that different
+ * machines can share one directory. Copies only the files that a comparison needs. Errors are
+ * reported as {@link ResultsException}. Not thread-safe, and two processes must not add runs concurrently.
+ *
+ * <p>Two optional files in a run's copy record what happened at its promotion. {@code follows}
+ * names the directory of the machine and profile whose series the run continues. {@code accepted}
+ * says that a person accepted the run's level.
  */
 public final class BaselineStore {
   private static final List<String> COPIED =
@@ -26,67 +36,214 @@ public final class BaselineStore {
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,60}");
 
+  private static final Pattern SETUP = Pattern.compile("[A-Za-z0-9-]+_[A-Za-z0-9]+");
+  private static final String FOLLOWS = "follows";
+  private static final String ACCEPTED = "accepted";
+  private static final int MAX_ID_LENGTH = 100;
+
   private final Path root;
+  private final Map<Path, StoredRun> alreadyRead = new HashMap<>();
 
   /** Uses the given directory, which need not exist yet. */
   public BaselineStore(Path root) {
     this.root = root;
   }
 
-  /** Copies a run into a baseline; rejects one that is incomplete, failed or already there. */
+  /**
+   * Copies a run into a baseline, which never lowers its level. Rejects a run that is incomplete,
+   * failed or already there.
+   */
   public Path promote(StoredRun run, String name) {
     requireName(name);
     requireValid(run);
-    Path target = folder(run.environment().fingerprint(), run.profileHash(), name);
-    Path copy = target.resolve(run.run().id());
-    if (Files.exists(copy)) {
-      throw new ResultsException(copy, "is already in the baseline");
+    Optional<Path> copy = copyOf(run, name);
+    if (copy.isPresent()) {
+      throw new ResultsException(copy.get(), "is already in the baseline");
     }
+    return copy(run, name);
+  }
+
+  /** Makes a run the level of a baseline, and copies it there unless it is there already. */
+  public Path accept(StoredRun run, String name) {
+    requireName(name);
+    requireValid(run);
+    Path copy = copyOf(run, name).orElseGet(() -> copy(run, name));
+    DurableFile.replace(copy.resolve(ACCEPTED), new byte[0]);
+    for (StoredRun other : stored(setup(run), name, run.run().methodVersion())) {
+      if (other.run().startedAt().isAfter(run.run().startedAt())) {
+        try {
+          Files.deleteIfExists(other.path().resolve(ACCEPTED)); // it would overrule this one
+        } catch (IOException e) {
+          throw ResultsException.unwritable(other.path(), e);
+        }
+      }
+    }
+    return copy;
+  }
+
+  /**
+   * Returns the baseline of that name for a run's machine, profile and method version, or else the
+   * one that the run continues (see {@link Succession}); empty if the run starts a new series.
+   */
+  public Optional<Baseline> of(StoredRun run, String name) {
+    requireName(name);
+    return read(setup(run), name, run.run().methodVersion(), Instant.MAX)
+        .or(() -> Succession.nearest(run, named(name)).flatMap(Succession::continued));
+  }
+
+  /** Returns why a run does not continue the nearest other baseline; empty if it does, or none. */
+  Optional<String> whyNewSeries(StoredRun run, String name) {
+    List<Baseline> others = new ArrayList<>(named(name));
+    others.removeIf(
+        each -> setup(each).equals(setup(run)) && each.methodVersion() == run.run().methodVersion());
+    return Succession.nearest(run, others).flatMap(Succession::obstacle);
+  }
+
+  /** Returns all baselines, in the order of their directories and method versions. */
+  public List<Baseline> all() {
+    List<Baseline> all = new ArrayList<>();
+    for (String setup : setups()) {
+      folders(root.resolve(setup))
+          .forEach(set -> all.addAll(versions(setup, set.getFileName().toString())));
+    }
+    return all;
+  }
+
+  private List<Baseline> named(String name) {
+    return setups().stream().flatMap(setup -> versions(setup, name).stream()).toList();
+  }
+
+  private List<String> setups() {
+    return folders(root).stream()
+        .map(folder -> folder.getFileName().toString())
+        .filter(setup -> setup.contains("_"))
+        .toList();
+  }
+
+  private List<Baseline> versions(String setup, String name) {
+    return stored(setup, name).stream()
+        .map(run -> run.run().methodVersion())
+        .distinct()
+        .sorted()
+        .flatMap(method -> read(setup, name, method, Instant.MAX).stream())
+        .toList();
+  }
+
+  /**
+   * Reads the runs that began before {@code end}. A predecessor counts only up to the first run of
+   * its successor, because it may live on as the baseline of another machine.
+   */
+  private Optional<Baseline> read(String setup, String name, int method, Instant end) {
+    List<StoredRun> own =
+        stored(setup, name, method).stream()
+            .filter(run -> run.run().startedAt().isBefore(end))
+            .toList();
+    if (own.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Baseline> before =
+        follows(own).flatMap(other -> read(other, name, method, own.getFirst().run().startedAt()));
+    List<StoredRun> runs = new ArrayList<>(before.map(Baseline::runs).orElse(List.of()));
+    runs.addAll(own);
+    Instant accepted =
+        own.reversed().stream()
+            .filter(run -> Files.exists(run.path().resolve(ACCEPTED)))
+            .map(run -> run.run().startedAt())
+            .findFirst()
+            .or(() -> before.map(Baseline::accepted))
+            .orElse(null);
+    String[] hashes = setup.split("_", 2);
+    return Optional.of(new Baseline(name, hashes[0], hashes[1], runs, accepted));
+  }
+
+  private static Optional<String> follows(List<StoredRun> runs) {
+    return runs.stream()
+        .map(run -> run.path().resolve(FOLLOWS))
+        .filter(Files::exists)
+        .findFirst()
+        .map(BaselineStore::setupIn);
+  }
+
+  private static String setupIn(Path file) {
+    String setup = new String(JsonReader.textOf(file), StandardCharsets.UTF_8).strip();
+    if (!SETUP.matcher(setup).matches()) {
+      throw new ResultsException(file, "does not name a baseline's directory; restore or delete it");
+    }
+    return setup;
+  }
+
+  private List<StoredRun> stored(String setup, String name, int method) {
+    return stored(setup, name).stream().filter(run -> run.run().methodVersion() == method).toList();
+  }
+
+  /** Returns the runs in a baseline's folder, oldest first, and each only once. */
+  private List<StoredRun> stored(String setup, String name) {
+    List<StoredRun> runs = new ArrayList<>();
+    for (Path folder : folders(root.resolve(setup).resolve(name))) {
+      if (Files.exists(folder.resolve(RunDirectory.RUN)) && !StoredRun.ofCrashesOnly(folder)) {
+        StoredRun run = alreadyRead.computeIfAbsent(folder, StoredRun::read);
+        if (runs.stream().noneMatch(other -> Baseline.same(run, other))) {
+          runs.add(run);
+        }
+      }
+    }
+    runs.sort(Comparator.comparing(run -> run.run().startedAt()));
+    return runs;
+  }
+
+  private Optional<Path> copyOf(StoredRun run, String name) {
+    return stored(setup(run), name).stream()
+        .filter(other -> Baseline.same(run, other))
+        .map(StoredRun::path)
+        .findFirst();
+  }
+
+  private Path copy(StoredRun run, String name) {
+    Optional<String> follows =
+        of(run, name)
+            .map(BaselineStore::setup)
+            .filter(other -> !other.equals(setup(run)))
+            .or(() -> follows(stored(setup(run), name, run.run().methodVersion())));
+    Path copy = freeFolder(root.resolve(setup(run)).resolve(name), run);
     try {
-      Path next = Files.createDirectories(target.resolve("." + run.run().id() + ".next"));
+      Path next = Files.createDirectories(copy.resolveSibling("." + copy.getFileName() + ".next"));
+      for (Path leftOver : RunDirectory.entries(next, Files::isRegularFile)) {
+        Files.delete(leftOver);
+      }
       for (String file : COPIED) {
         Path source = run.path().resolve(file);
         if (Files.exists(source)) {
           DurableFile.replace(next.resolve(file), Files.readAllBytes(source));
         }
       }
+      // Every run has the link, so that any of them can be deleted.
+      follows.ifPresent(other ->
+          DurableFile.replace(next.resolve(FOLLOWS), (other + "\n").getBytes(StandardCharsets.UTF_8)));
       Files.move(next, copy);
     } catch (IOException e) {
       throw ResultsException.unwritable(copy, e);
     }
+    alreadyRead.remove(copy);
     return copy;
   }
 
-  /** Returns the baseline of that name for a run's machine and profile; empty if there is none. */
-  public Optional<Baseline> of(StoredRun run, String name) {
-    requireName(name);
-    return read(run.environment().fingerprint(), run.profileHash(), name);
-  }
-
-  /** Returns all baselines, in the order of their directories. */
-  public List<Baseline> all() {
-    List<Baseline> all = new ArrayList<>();
-    for (Path machine : folders(root)) {
-      String[] hashes = machine.getFileName().toString().split("_", 2);
-      if (hashes.length == 2) {
-        folders(machine)
-            .forEach(set ->
-                read(hashes[0], hashes[1], set.getFileName().toString()).ifPresent(all::add));
-      }
+  /** Names a copy by its run's id, with a number if needed: a job uses one id every night. */
+  private static Path freeFolder(Path baseline, StoredRun run) {
+    String id = run.run().id().replaceAll("^\\.|[^A-Za-z0-9._-]", "_");
+    String stem = id.substring(0, Math.min(id.length(), MAX_ID_LENGTH));
+    Path folder = baseline.resolve(stem);
+    for (int number = 2; Files.exists(folder, LinkOption.NOFOLLOW_LINKS); number++) {
+      folder = baseline.resolve(stem + "-" + number);
     }
-    return all;
+    return folder;
   }
 
-  private Optional<Baseline> read(String fingerprint, String profileHash, String name) {
-    Path folder = folder(fingerprint, profileHash, name);
-    return folders(folder).isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Baseline(name, fingerprint, profileHash, StoredRun.oneOrAllUnder(folder)));
+  private static String setup(StoredRun run) {
+    return run.environment().fingerprint() + "_" + run.profileHash();
   }
 
-  private Path folder(String fingerprint, String profileHash, String name) {
-    return root.resolve(fingerprint + "_" + profileHash).resolve(name);
+  private static String setup(Baseline baseline) {
+    return baseline.fingerprint() + "_" + baseline.profileHash();
   }
 
   private static List<Path> folders(Path parent) {

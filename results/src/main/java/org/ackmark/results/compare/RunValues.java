@@ -50,10 +50,14 @@ final class RunValues {
 
   /** Returns the median over the blocks of each run that has values. */
   double[] sessions(Point point, Metric metric) {
+    return Arrays.stream(byRun(point, metric)).filter(value -> !Double.isNaN(value)).toArray();
+  }
+
+  /** Returns the median over the blocks of each run; NaN for a run without values. */
+  double[] byRun(Point point, Metric metric) {
     return runs.stream()
         .map(run -> values(run, point, metric))
-        .filter(values -> values.length > 0)
-        .mapToDouble(Spread::median)
+        .mapToDouble(values -> values.length == 0 ? Double.NaN : Spread.median(values))
         .toArray();
   }
 

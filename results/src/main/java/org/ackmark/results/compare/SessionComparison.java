@@ -1,5 +1,6 @@
 package org.ackmark.results.compare;
 
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -7,7 +8,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,7 +17,6 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
-import org.ackmark.results.baseline.Baseline;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.stats.Interval;
 import org.ackmark.results.stats.RankSum;
@@ -34,6 +33,12 @@ import org.ackmark.results.verdict.Gap;
  * far more between runs than within a run.
  */
 public final class SessionComparison {
+  /** The minimum number of runs for estimating the spread between sessions. */
+  public static final int MIN_RUNS = 3;
+
+  /** The minimum number of distinct days, since neighbours and thermal states change by the day. */
+  public static final int MIN_DAYS = 2;
+
   private final List<StoredRun> base;
   private final List<StoredRun> candidate;
   private final RunValues baseValues;
@@ -41,7 +46,7 @@ public final class SessionComparison {
   private final Contrast contrast;
   private final Margins margins;
 
-  private SessionComparison(List<StoredRun> base, List<StoredRun> candidate, Margins margins) {
+  SessionComparison(List<StoredRun> base, List<StoredRun> candidate, Margins margins) {
     if (base.isEmpty() || candidate.isEmpty()) {
       throw new IllegalArgumentException(
           "base="
@@ -66,10 +71,10 @@ public final class SessionComparison {
     List<StoredRun> others = base.stream().filter(each -> seen.add(each.run())).toList();
     return others.isEmpty()
         ? new SessionComparison(base, candidates, margins)
-            .comparison(
+            .withoutVerdict(
                 Design.TWO_RUNS,
                 List.of(),
-                "every run of the base is also a candidate; specify different runs")
+                "every run of the base is also a candidate; specify different runs", List.of())
         : new SessionComparison(others, candidates, margins).compared();
   }
 
@@ -83,12 +88,45 @@ public final class SessionComparison {
             ? "environments are compared: differences are attributed to the environment, not a"
                 + " regression"
             : String.join("; ", obstacles);
-    return comparison.comparison(Design.ENVIRONMENTS, differences, why);
+    return comparison.withoutVerdict(Design.ENVIRONMENTS, differences, why, List.of());
+  }
+
+  /** Returns whether there are enough runs, of enough days, to estimate the noise between runs. */
+  public static boolean enough(List<StoredRun> runs) {
+    return runs.size() >= MIN_RUNS && days(runs) >= MIN_DAYS;
+  }
+
+  /** Returns the number of distinct UTC days on which the runs started. */
+  public static long days(List<StoredRun> runs) {
+    return runs.stream()
+        .map(run -> run.run().startedAt().atZone(ZoneOffset.UTC).toLocalDate())
+        .distinct()
+        .count();
   }
 
   private Comparison compared() {
     List<String> reasons = new ArrayList<>(methodAndProfile(base, candidate));
     reasons.addAll(sessions(base, candidate));
+    reasons.addAll(unmeasured());
+    if (!reasons.isEmpty()) {
+      return withoutVerdict(Design.TWO_RUNS, List.of(), String.join("; ", reasons), List.of());
+    }
+    List<LogEffect> primaries = contrast.effects(true, this::bySession);
+    return withVerdict(new Family(Design.SESSIONS).judged(primaries), this::bySession, List.of());
+  }
+
+  /** Returns what rules out a verdict even where machine and profile may differ; else null. */
+  String obstaclesInSeries() {
+    List<String> reasons = new ArrayList<>(methodAndProfile(candidate, candidate));
+    reasons.addAll(unmeasured());
+    return reasons.isEmpty() ? null : String.join("; ", reasons);
+  }
+
+  private List<String> unmeasured() {
+    List<String> reasons = new ArrayList<>();
+    Stream.concat(base.stream(), candidate.stream())
+        .filter(r -> r.run().status() == RunStatus.INTERRUPTED)
+        .forEach(r -> reasons.add("run " + r.run().id() + " was interrupted"));
     if (contrast.points().stream().noneMatch(this::held)) {
       boolean disjoint = contrast.points().stream().noneMatch(this::observedByBoth);
       reasons.add(
@@ -96,26 +134,42 @@ public final class SessionComparison {
               ? "base and candidate have no benchmark in common"
               : "no benchmark has valid results for both base and candidate");
     }
-    return reasons.isEmpty()
-        ? comparison(Design.SESSIONS, List.of(), null)
-        : comparison(Design.TWO_RUNS, List.of(), String.join("; ", reasons));
+    return reasons;
   }
 
-  /** Gives a verdict by sessions. If {@code noVerdict} gives a reason, it only shows the blocks. */
-  private Comparison comparison(Design design, List<String> differences, String noVerdict) {
+  Contrast contrast() {
+    return contrast;
+  }
+
+  /** Completes the judged primary metrics with the others, which {@code others} estimates. */
+  Comparison withVerdict(List<Effect> judged, Contrast.Estimator others, List<String> notes) {
+    return comparison(Design.SESSIONS, judged, others, List.of(), null, notes);
+  }
+
+  /** Only shows the blocks. */
+  Comparison withoutVerdict(
+      Design design, List<String> differences, String why, List<String> notes) {
+    List<Effect> shown = new Family(design).shown(contrast.effects(true, this::byBlock), true);
+    return comparison(design, shown, this::byBlock, differences, why, notes);
+  }
+
+  private Comparison comparison(
+      Design design,
+      List<Effect> primaries,
+      Contrast.Estimator others,
+      List<String> differences,
+      String noVerdict,
+      List<String> lastNotes) {
     boolean judging = noVerdict == null;
-    Contrast.Estimator estimator = judging ? this::bySession : this::byBlock;
-    Family family = new Family(design);
-    List<LogEffect> primaries = contrast.effects(true, estimator);
-    List<Effect> effects =
-        new ArrayList<>(judging ? family.judged(primaries) : family.shown(primaries, true));
+    List<Effect> effects = new ArrayList<>(primaries);
     Run run = candidate.getFirst().run();
     Overall overall = Overall.of(effects, List.of(), run, wrongBuild());
-    effects.addAll(family.shown(contrast.effects(false, estimator), false));
+    effects.addAll(new Family(design).shown(contrast.effects(false, others), false));
     List<String> notes = notes();
     if (overall.advice() != null) {
       notes.add(overall.advice());
     }
+    notes.addAll(lastNotes);
     return new Comparison(
         Comparison.SCHEMA,
         run.methodVersion(),
@@ -198,32 +252,32 @@ public final class SessionComparison {
         .orElse(null);
   }
 
-  /** An effect in logarithms, with its interval and p value. */
-  private record Estimate(double center, Interval interval, double p) {}
+  /** An effect in logarithms, with its interval, its p value and the deviation of one sample. */
+  record Estimate(double center, Interval interval, double p, double deviation) {}
 
   private LogEffect bySession(Point point, Metric metric) {
     double[] before = baseValues.sessions(point, metric);
     double[] after = candidateValues.sessions(point, metric);
-    return effect(point, metric, before, after, Baseline.MIN_RUNS, this::betweenSessions);
+    return before.length < MIN_RUNS || after.length == 0 ? none(point, metric, before, after) : effect(point, metric, before, after, betweenSessions(before, after));
   }
 
   private Estimate betweenSessions(double[] before, double[] after) {
     Interval interval = SessionSpread.effect(before, after, Rules.STANDARD.confidence());
     double center = (interval.low() + interval.high()) / 2;
-    return new Estimate(center, interval, SessionSpread.pValue(before, after));
+    return new Estimate(center, interval, SessionSpread.pValue(before, after), Spread.standardDeviation(before));
   }
 
   private LogEffect byBlock(Point point, Metric metric) {
     double[] before = baseValues.blocks(point, metric);
     double[] after = candidateValues.blocks(point, metric);
-    return effect(point, metric, before, after, 1, this::betweenBlocks);
+    return before.length == 0 || after.length == 0 ? none(point, metric, before, after) : effect(point, metric, before, after, betweenBlocks(before, after));
   }
 
   private Estimate betweenBlocks(double[] before, double[] after) {
     return new Estimate(
         RankSum.shift(before, after),
         RankSum.shiftInterval(before, after, Rules.STANDARD.confidence()),
-        RankSum.pValue(before, after));
+        RankSum.pValue(before, after), Spread.standardDeviation(before));
   }
 
   /** Returns why there is nothing to compare although the candidate ran. */
@@ -236,23 +290,17 @@ public final class SessionComparison {
     return why != null
         ? why
         : "only %s base runs measured %s, but %s runs are needed"
-            .formatted(before.length, metric.label(), Baseline.MIN_RUNS);
+            .formatted(before.length, metric.label(), MIN_RUNS);
   }
 
-  private LogEffect effect(
-      Point point,
-      Metric metric,
-      double[] before,
-      double[] after,
-      int minBefore,
-      BiFunction<double[], double[], Estimate> estimator) {
+  /** Returns an effect for which there are too few values. */
+  LogEffect none(Point point, Metric metric, double[] before, double[] after) {
     Gaps gaps = gaps(point, metric);
-    Margin margin = margins.of(point, metric);
-    if (before.length < minBefore || after.length == 0) {
-      String why = gaps.complete() ? missing(point, metric, before, after) : null;
-      return LogEffect.none(point, metric, before, after, margin, why, gaps);
-    }
-    Estimate estimate = estimator.apply(before, after);
+    String why = gaps.complete() ? missing(point, metric, before, after) : null;
+    return LogEffect.none(point, metric, before, after, margins.of(point, metric), why, gaps);
+  }
+
+  LogEffect effect(Point point, Metric metric, double[] before, double[] after, Estimate estimate) {
     return new LogEffect(
         point,
         metric,
@@ -262,10 +310,10 @@ public final class SessionComparison {
         estimate.center,
         estimate.interval,
         estimate.p,
-        Spread.standardDeviation(before),
-        margin,
+        estimate.deviation,
+        margins.of(point, metric),
         null,
-        gaps);
+        gaps(point, metric));
   }
 
   /** Returns the reasons that rule out any comparison, such as different methods or profiles. */
@@ -292,19 +340,15 @@ public final class SessionComparison {
     difference(base, candidate, "fingerprint of the machine", r -> r.environment().fingerprint())
         .map(reason -> reason + " (compare --across environment shows what differs)")
         .forEach(reasons::add);
-    long days = Baseline.days(base);
-    if (base.size() < Baseline.MIN_RUNS || days < Baseline.MIN_DAYS) {
+    if (!enough(base)) {
       reasons.add(
           "the base has %s on %s; a verdict needs at least %s runs on %s days, to estimate the noise between runs"
               .formatted(
                   Quantities.count(base.size(), "run"),
-                  Quantities.count(days, "day"),
-                  Baseline.MIN_RUNS,
-                  Baseline.MIN_DAYS));
+                  Quantities.count(days(base), "day"),
+                  MIN_RUNS,
+                  MIN_DAYS));
     }
-    Stream.concat(base.stream(), candidate.stream())
-        .filter(r -> r.run().status() == RunStatus.INTERRUPTED)
-        .forEach(r -> reasons.add("run " + r.run().id() + " was interrupted"));
     return reasons;
   }
 

@@ -1,0 +1,144 @@
+package org.ackmark.results.baseline;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.ci.GateResult;
+import org.ackmark.results.compare.Comparison;
+import org.ackmark.results.compare.Effect;
+import org.ackmark.results.compare.Margin;
+import org.ackmark.results.compare.Margins;
+import org.ackmark.results.compare.Outcome;
+import org.ackmark.results.compare.SeriesComparison;
+import org.ackmark.results.compare.SessionComparison;
+import org.ackmark.results.compare.SetupChange;
+import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.text.Phrases;
+
+/**
+ * Judges a run by a stored baseline. It only reads, and throws a {@code ResultsException} if the
+ * baseline can't be read. Not thread-safe.
+ */
+public final class BaselineGate {
+  /** The name of a baseline unless the user gives one. */
+  public static final String MAIN = "main";
+
+  private final Path root;
+  private final String name;
+  private final BaselineStore store;
+
+  public BaselineGate(Path root, String name) {
+    this.root = root;
+    this.name = name;
+    this.store = new BaselineStore(root);
+  }
+
+  /** Returns the verdict. A run passes only against a valid baseline, but can fail an expired one. */
+  public GateResult judge(StoredRun run, Margins margins, Instant now) {
+    Baseline baseline = store.of(run, name).map(found -> found.forJudging(run)).orElse(null);
+    if (baseline == null) {
+      return unable(run, store.whyNewSeries(run, name).orElse(null), missing(run));
+    }
+    if (baseline.state(now) == Baseline.State.FORMING) {
+      return unable(
+          run,
+          store.whyNewSeries(run, name).orElse(null),
+          "the baseline " + baseline.sentence(now),
+          change(baseline, run),
+          earlyLoss(baseline, run, margins).orElse(null));
+    }
+    if (baseline.first() == baseline.runs().size()) {
+      return unable(run, "this run is the accepted level, so there is nothing to compare it with");
+    }
+    Comparison comparison = compared(baseline, run, margins);
+    boolean fails = comparison.outcome().compareTo(Outcome.INCONCLUSIVE) < 0;
+    return fails || baseline.state(now) == Baseline.State.VALID
+        ? GateResult.of(run.run().profileName(), run.environment(), List.of(comparison))
+        : unable(run, "the baseline " + baseline.sentence(now), change(baseline, run));
+  }
+
+  /** Returns a warning if a promoted run is worse than the level, by the default margin. */
+  public Optional<String> caveat(StoredRun run, Instant now) {
+    Margins margins = Margins.all(Margin.DEFAULT);
+    return store
+        .of(run, name)
+        .map(baseline -> baseline.forJudging(run))
+        .filter(baseline -> baseline.first() < baseline.runs().size())
+        .flatMap(baseline ->
+            baseline.state(now) == Baseline.State.FORMING
+                ? earlyLoss(baseline, run, margins)
+                : loss(compared(baseline, run, margins), run));
+  }
+
+  private Comparison compared(Baseline baseline, StoredRun run, Margins margins) {
+    return SeriesComparison.of(baseline.runs(), baseline.first(), run, margins, acceptance(run));
+  }
+
+  /** Without a known noise there is no verdict, but the user must hear of a loss. */
+  private Optional<String> earlyLoss(Baseline baseline, StoredRun run, Margins margins) {
+    return baseline.runs().stream()
+        .skip(baseline.first())
+        .findFirst()
+        .flatMap(first -> loss(SessionComparison.of(List.of(first), List.of(run), margins), run));
+  }
+
+  private Optional<String> loss(Comparison comparison, StoredRun run) {
+    return comparison.judged().stream()
+        .filter(BaselineGate::beyondMargin)
+        .findFirst()
+        .map(effect ->
+            "%s is worse than the baseline (%s %s), which keeps its level unless you accept this one: %s"
+                .formatted(
+                    effect.point().variant(),
+                    effect.metric(),
+                    Quantities.change(effect.effectPercent()),
+                    acceptance(run)));
+  }
+
+  private static boolean beyondMargin(Effect effect) {
+    return effect.worse()
+        && Math.abs(Math.log1p(effect.effectPercent() / 100))
+            > Math.log1p(effect.marginPercent() / 100);
+  }
+
+  private static String change(Baseline baseline, StoredRun run) {
+    return baseline.runs().isEmpty()
+        ? null
+        : SetupChange.sentence("its last run", baseline.runs().getLast(), run).orElse(null);
+  }
+
+  private String missing(StoredRun run) {
+    return "there is no baseline '%s' in %s for this machine (%s) and profile (%s %s); add a run with ackmark baseline promote"
+        .formatted(
+            name,
+            root,
+            run.environment().fingerprint(),
+            run.run().profileName(),
+            run.profileHash());
+  }
+
+  /** A failed benchmark fails the gate even if nothing can be compared. */
+  private static GateResult unable(StoredRun run, String... reasons) {
+    String profile = run.run().profileName();
+    String problem = Phrases.joined("; ", reasons);
+    return run.failure()
+        .map(why -> GateResult.failed(profile, run.environment(), why + "; " + problem))
+        .orElseGet(() -> GateResult.unable(profile, run.environment(), problem));
+  }
+
+  private String acceptance(StoredRun run) {
+    return "ackmark baseline promote %s --to %s%s --accept"
+        .formatted(word(run.path()), word(root), name.equals(MAIN) ? "" : " --name " + name);
+  }
+
+  /** Returns a path for a shell, without the home directory: the command is stored with the run. */
+  private static String word(Path path) {
+    Path home = Path.of(System.getProperty("user.home"));
+    boolean atHome = home.getNameCount() > 0 && path.startsWith(home);
+    String text = (atHome ? home.relativize(path) : path).toString();
+    String quoted = text.matches("[\\w./+-]*") ? text : "'" + text.replace("'", "'\\''") + "'";
+    return (atHome ? "~/" : text.startsWith("-") ? "./" : "") + quoted;
+  }
+}

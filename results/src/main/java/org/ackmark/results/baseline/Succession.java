@@ -1,0 +1,81 @@
+package org.ackmark.results.baseline;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
+import org.ackmark.results.compare.SetupChange;
+import org.ackmark.results.compare.SetupChange.Part;
+import org.ackmark.results.files.StoredRun;
+
+/**
+ * Decides which baseline a run continues if its machine and profile have none. Stored runs hold no
+ * host name, so a changed machine can't be told from a similar second one. The run continues the
+ * most similar baseline, and the gate names every difference. Immutable.
+ *
+ * @param changed the parts in which the run differs from the baseline's last run
+ */
+record Succession(StoredRun run, Baseline baseline, Set<Part> changed) {
+  private static final Comparator<Succession> NEAREST_FIRST =
+      Comparator.comparing(Succession::otherMachine)
+          .thenComparing(Succession::otherBenchmarks)
+          .thenComparing(each -> each.changed.contains(Part.CPU))
+          .thenComparing(each -> each.changed.contains(Part.DISK))
+          .thenComparing(each -> each.changed.contains(Part.PROFILE))
+          .thenComparing(each -> each.changed.contains(Part.SETTINGS))
+          .thenComparing(Succession::otherMethod)
+          .thenComparing(each -> each.changed.contains(Part.JDK))
+          .thenComparing(each -> each.changed.contains(Part.KERNEL))
+          .thenComparing(each -> each.baseline.last(), Comparator.reverseOrder());
+
+  static Optional<Succession> nearest(StoredRun run, List<Baseline> baselines) {
+    return baselines.stream().map(baseline -> of(run, baseline)).min(NEAREST_FIRST);
+  }
+
+  private static Succession of(StoredRun run, Baseline baseline) {
+    List<SetupChange> changes = SetupChange.between(baseline.runs().getLast(), run);
+    return new Succession(
+        run, baseline, changes.stream().map(SetupChange::part).collect(Collectors.toSet()));
+  }
+
+  /** Returns the baseline, unless there is an obstacle. */
+  Optional<Baseline> continued() {
+    return obstacle().isEmpty() ? Optional.of(baseline) : Optional.empty();
+  }
+
+  /** Returns why the run starts a new series; empty if it continues the baseline. */
+  Optional<String> obstacle() {
+    if (otherMachine()) {
+      return Optional.of(
+          "another machine starts a new series: both CPU and disk differ from those of "
+              + baseline.fingerprint());
+    }
+    if (otherBenchmarks()) {
+      return Optional.of(
+          "a new profile starts a new series: it has no benchmark in common with profile "
+              + baseline.profileHash());
+    }
+    return otherMethod()
+        ? Optional.of(
+            "a new method version starts a new series: this run has version %s, the stored runs have %s"
+                .formatted(run.run().methodVersion(), baseline.methodVersion()))
+        : Optional.empty();
+  }
+
+  private boolean otherMachine() {
+    return changed.contains(Part.CPU) && changed.contains(Part.DISK);
+  }
+
+  private boolean otherBenchmarks() {
+    Set<Point> own = run.observations().stream().map(Observation::point).collect(Collectors.toSet());
+    return changed.contains(Part.PROFILE)
+        && baseline.runs().getLast().observations().stream().noneMatch(o -> own.contains(o.point()));
+  }
+
+  private boolean otherMethod() {
+    return run.run().methodVersion() != baseline.methodVersion();
+  }
+}

@@ -1,0 +1,270 @@
+package org.ackmark.results.compare;
+
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import org.ackmark.results.Metric;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
+import org.ackmark.results.compare.SessionComparison.Estimate;
+import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.stats.NightlyNoise;
+import org.ackmark.results.text.Phrases;
+
+/**
+ * Compares a run with the {@link Reference} of a series of earlier runs, also across a change of
+ * machine or profile. Pure: nothing is remembered but the runs, so any margin can be applied later.
+ *
+ * <p>A benchmark that the run alone leaves inconclusive is judged again:
+ *
+ * <ol>
+ *   <li>It passes if only the better end of its interval lies beyond the margin.
+ *   <li>It has regressed if it and the mean of the last three runs are worse than the margin
+ *       allows, and that mean differs from the reference beyond doubt. This finds a drift.
+ *   <li>After seven inconclusive runs in a row, their mean must pass. Otherwise it fails, since the
+ *       job has guarded nothing for a week.
+ * </ol>
+ */
+public final class SeriesComparison {
+  private static final int DRIFT_RUNS = 3;
+
+  /** Stricter than for one run: the test is repeated every night, and ignores the margin. */
+  private static final double DRIFT_ALPHA = 0.01;
+
+  private static final int MAX_INCONCLUSIVE = 7;
+
+  private final List<StoredRun> series;
+  private final int first;
+  private final StoredRun candidate;
+  private final Margins margins;
+  private final RunValues values;
+  private final RunValues candidateValues;
+  private final Map<Point, List<Integer>> references = new HashMap<>();
+  private final List<StoredRun> base;
+  private final SessionComparison sessions;
+  private final Family family = new Family(Design.SESSIONS);
+  private final Map<Integer, Set<Point>> passedInRun = new HashMap<>();
+
+  private SeriesComparison(
+      List<StoredRun> series, int first, StoredRun candidate, Margins margins) {
+    this.series = series;
+    this.first = first;
+    this.candidate = candidate;
+    this.margins = margins;
+    this.candidateValues = new RunValues("the candidate", List.of(candidate));
+    List<StoredRun> shared = series.stream().map(this::withoutRemovedPoints).toList();
+    this.values = new RunValues("the base", shared);
+    for (Point point : values.coverage().points()) {
+      Metric metric = primary(point);
+      double[] all = values.byRun(point, metric);
+      references.put(
+          point, Reference.of(all, first, margins.of(point, metric), metric.higherIsBetter()));
+    }
+    List<StoredRun> chosen =
+        references.values().stream()
+            .flatMap(List::stream)
+            .distinct()
+            .sorted()
+            .map(shared::get)
+            .toList();
+    this.base = chosen.isEmpty() ? shared.subList(first, shared.size()) : chosen;
+    this.sessions = new SessionComparison(base, List.of(candidate), margins);
+  }
+
+  /**
+   * Compares a run with a series of the same method version.
+   *
+   * @param series at least three runs, oldest first, without the candidate
+   * @param first the index of the run whose level a person accepted last, or 0
+   * @param acceptance the command that accepts the candidate's level
+   */
+  public static Comparison of(
+      List<StoredRun> series, int first, StoredRun candidate, Margins margins, String acceptance) {
+    return new SeriesComparison(series, first, candidate, margins).compared(acceptance);
+  }
+
+  private Comparison compared(String acceptance) {
+    String noVerdict = sessions.obstaclesInSeries();
+    List<String> notes = changes();
+    if (noVerdict != null) {
+      return sessions.withoutVerdict(Design.TWO_RUNS, List.of(), noVerdict, notes);
+    }
+    List<Effect> alone = alone();
+    List<Effect> judged = alone.stream().map(e -> withEarlierRuns(e, alone.size())).toList();
+    boolean acceptable =
+        judged.stream()
+            .anyMatch(e -> e.verdict() == ChangeKind.REGRESSED || e.failure() != null);
+    if (acceptable && candidate.failure().isEmpty()) {
+      notes.add("to accept this run as the new level: " + acceptance);
+    }
+    return sessions.withVerdict(judged, (point, metric) -> effect(point, metric, 1), notes);
+  }
+
+  private List<String> changes() {
+    StoredRun oldest = base.getFirst();
+    StoredRun last = series.getLast();
+    String reference =
+        "the reference of " + oldest.run().startedAt().atZone(ZoneOffset.UTC).toLocalDate();
+    List<String> notes = new ArrayList<>();
+    SetupChange.sentence(reference, oldest, candidate).ifPresent(notes::add);
+    if (!SetupChange.between(oldest, last).isEmpty()) {
+      SetupChange.sentence("the last run", last, candidate).ifPresent(notes::add);
+    }
+    if (!last.environment().fingerprint().equals(candidate.environment().fingerprint())) {
+      notes.add(
+          "compared across the change with the baseline of %s; if that is another machine, give each its own --name"
+              .formatted(last.environment().fingerprint()));
+    }
+    return notes;
+  }
+
+  /** Judges each benchmark by the candidate alone. */
+  private List<Effect> alone() {
+    List<LogEffect> primaries =
+        sessions.contrast().effects(true, (point, metric) -> effect(point, metric, 1));
+    List<Effect> judged = new ArrayList<>(family.judged(primaries));
+    for (int i = 0; i < judged.size(); i++) {
+      Effect effect = judged.get(i);
+      LogEffect log = primaries.get(i);
+      if (effect.outcome() == Outcome.INCONCLUSIVE && noWorse(log)) {
+        boolean improved = -loss(log) > log.margin().log() && worstLoss(log) < 0;
+        ChangeKind verdict = improved ? ChangeKind.IMPROVED : ChangeKind.SAME;
+        judged.set(i, revised(effect, verdict, null, null));
+      }
+    }
+    return judged;
+  }
+
+  private Effect withEarlierRuns(Effect effect, int benchmarks) {
+    if (effect.outcome() != Outcome.INCONCLUSIVE) {
+      return effect;
+    }
+    Point point = effect.point();
+    LogEffect own = effect(point, primary(point), 1);
+    boolean beyond = loss(own) > own.margin().log();
+    LogEffect recent = effect(point, primary(point), DRIFT_RUNS);
+    if (beyond && loss(recent) > own.margin().log() && recent.p() * benchmarks <= DRIFT_ALPHA) {
+      String note = "a lasting loss, shown as the mean of the last " + DRIFT_RUNS + " runs";
+      return revised(shown(recent), ChangeKind.REGRESSED, note, null);
+    }
+    if (!inconclusiveBefore(point)) {
+      return effect;
+    }
+    LogEffect week = effect(point, primary(point), MAX_INCONCLUSIVE);
+    if (noWorse(week)) {
+      String note = "shown as the mean of the last " + MAX_INCONCLUSIVE + " runs";
+      return beyond ? effect : revised(shown(week), ChangeKind.SAME, note, null);
+    }
+    String failure =
+        "inconclusive in %s runs in a row, so a regression could go unnoticed: find the cause, widen --margin, or accept the level"
+            .formatted(MAX_INCONCLUSIVE);
+    return revised(effect, effect.verdict(), Phrases.joined("; ", failure, effect.note()), failure);
+  }
+
+  /** Returns whether the benchmark passed in none of the latest runs, although it could have. */
+  private boolean inconclusiveBefore(Point point) {
+    for (int run = series.size() - 1; run > series.size() - MAX_INCONCLUSIVE; run--) {
+      if (run <= first
+          || !SessionComparison.enough(series.subList(0, run))
+          || series.get(run).observations().stream().noneMatch(o -> o.point().equals(point))
+          || passedInRun.computeIfAbsent(run, this::passed).contains(point)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private Set<Point> passed(int run) {
+    return new SeriesComparison(series.subList(0, run), first, series.get(run), margins)
+        .alone().stream()
+            .filter(e -> e.outcome() == Outcome.SAME || e.outcome() == Outcome.IMPROVED)
+            .map(Effect::point)
+            .collect(Collectors.toSet());
+  }
+
+  /** Compares the reference with the mean of so many latest runs, the candidate being the last. */
+  private LogEffect effect(Point point, Metric metric, int runs) {
+    double[] all = values.byRun(point, metric);
+    List<Integer> reference = references.getOrDefault(point, List.of());
+    double[] known = Reference.known(all);
+    double[] own = candidateValues.sessions(point, metric);
+    double[] before = Reference.at(all, reference);
+    if (before.length == 0 || own.length == 0 || known.length < SessionComparison.MIN_RUNS) {
+      double[] measured = Reference.known(Arrays.copyOfRange(all, first, all.length));
+      return sessions.none(point, metric, before.length == 0 ? measured : before, own);
+    }
+    int from = Math.max(all.length - runs + 1, reference.getLast() + 1);
+    double[] earlier = Reference.known(Arrays.copyOfRange(all, from, all.length));
+    double[] after = DoubleStream.concat(Arrays.stream(earlier), Arrays.stream(own)).toArray();
+    NightlyNoise noise = NightlyNoise.of(known, margins.of(point, metric).log());
+    double change = Reference.mean(after) - Reference.mean(before);
+    Estimate estimate =
+        new Estimate(
+            change,
+            noise.interval(change, before.length, after.length, Rules.STANDARD.confidence()),
+            noise.pValue(change, before.length, after.length),
+            noise.deviation());
+    return sessions.effect(point, metric, before, after, estimate);
+  }
+
+  /** A benchmark that a new profile no longer has is not missing. */
+  private StoredRun withoutRemovedPoints(StoredRun run) {
+    Set<Point> kept = candidateValues.coverage().points();
+    List<Observation> shared =
+        run.observations().stream().filter(o -> kept.contains(o.point())).toList();
+    return shared.size() == run.observations().size()
+            || run.profileHash().equals(candidate.profileHash())
+        ? run
+        : new StoredRun(run.path(), run.run(), run.environment(), shared, run.torn());
+  }
+
+  private Metric primary(Point point) {
+    return candidate.run().primaryMetric(point.variant());
+  }
+
+  private static boolean noWorse(LogEffect e) {
+    return e.gaps().complete() && !e.margin().blind() && worstLoss(e) <= e.margin().log();
+  }
+
+  private static double loss(LogEffect e) {
+    return e.metric().higherIsBetter() ? -e.center() : e.center();
+  }
+
+  private static double worstLoss(LogEffect e) {
+    return e.metric().higherIsBetter() ? -e.interval().low() : e.interval().high();
+  }
+
+  private Effect shown(LogEffect effect) {
+    return family.shown(List.of(effect), true).getFirst();
+  }
+
+  private static Effect revised(Effect e, ChangeKind verdict, String note, String failure) {
+    return new Effect(
+        e.point(),
+        e.metric(),
+        e.higherIsBetter(),
+        e.primary(),
+        e.base(),
+        e.candidate(),
+        e.samples(),
+        e.effectPercent(),
+        e.lowPercent(),
+        e.highPercent(),
+        e.p(),
+        e.pAdjusted(),
+        e.marginPercent(),
+        e.marginSource(),
+        e.noisePercent(),
+        e.detectablePercent(),
+        verdict,
+        null,
+        note,
+        failure);
+  }
+}

@@ -1,0 +1,87 @@
+package org.ackmark.results.baseline;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
+import org.ackmark.results.Run;
+import org.ackmark.results.RunStatus;
+import org.ackmark.results.Samples;
+import org.ackmark.results.compare.Runs;
+import org.ackmark.results.environment.Cpu;
+import org.ackmark.results.environment.Device;
+import org.ackmark.results.environment.Environment;
+import org.ackmark.results.environment.Jdk;
+import org.ackmark.results.environment.Kernel;
+import org.ackmark.results.environment.Target;
+import org.ackmark.results.files.ObservationLog;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.json.Redactor;
+
+/** Makes up the runs of a nightly job, which all have the id {@code out}. */
+final class Night {
+  String cpu = "EPYC";
+  String disk = "PM9A3";
+  String kernel = "6.1";
+  String jdk = "25.0.1";
+  String metric = "commitsPerSecond";
+  int seconds = 2;
+  int writers = 64;
+  int method = 1;
+  int day;
+
+  Instant now() {
+    return Samples.START.plus(Duration.ofDays(day));
+  }
+
+  /** Returns the run of the next night, with one benchmark for each speed. */
+  StoredRun next(double... speeds) {
+    day++;
+    ObjectNode profile = JsonNodeFactory.instance.objectNode();
+    profile.put("seed", day).put("seconds", seconds).put("writers", writers);
+    List<Observation> observations = new ArrayList<>();
+    for (int i = 0; i < speeds.length; i++) {
+      Point point = Samples.point("log" + i, Guarantee.POWER_LOSS, writers);
+      profile.withArray("variants").addObject().put("label", "log" + i).put("primaryMetric", metric);
+      observations.add(Runs.ok(point, null, 0, 1e5 * speeds[i]));
+    }
+    Run run =
+        Run.started("out", method, "test", "gate", profile, 1, List.of("run"), null, now())
+            .ended(RunStatus.COMPLETE, null, now());
+    return new StoredRun(Path.of("out"), run, environment(), observations, false);
+  }
+
+  static StoredRun written(StoredRun run, Path folder) {
+    RunDirectory directory = RunDirectory.createAt(folder, Redactor.none());
+    directory.write(run.run());
+    directory.write(run.environment());
+    try (ObservationLog log = directory.observationLog()) {
+      run.observations().forEach(log::append);
+    }
+    return StoredRun.read(folder);
+  }
+
+  private Environment environment() {
+    Device device =
+        new Device("vda", "disk", disk, null, null, null, null, null, null, null, null, null, null);
+    return new Environment(
+        null,
+        now(),
+        null,
+        new Cpu(cpu, "x86_64", 1, 2, 2, null, null, null),
+        new Kernel("Linux", kernel, null, null, null, null),
+        new Jdk("Adoptium", jdk, "OpenJDK", "/opt/jdk", null, false),
+        Samples.environment().memory(),
+        null,
+        List.of(new Target("/data", "ext4", null, null, List.of(device))),
+        null,
+        null);
+  }
+}
