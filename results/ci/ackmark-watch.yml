@@ -28,7 +28,7 @@ jobs:
       - name: Measure
         run: ackmark/ackmark $RUN --dir "$TARGET_DIR" --out out
       # 1 (regressed, also slowly or after an update), 2 (unreadable) and 5 (a benchmark failed, is missing, or was
-      # inconclusive seven times in a row) fail the job. 3 (nothing can be concluded) warns: so it is until there are
+      # inconclusive ten times in a row) fail the job. 3 (nothing can be concluded) warns: so it is until there are
       # three runs of two days to compare with. A run that did not fail joins them, but never lowers their level. To
       # accept a worse level, run the command that the gate prints. See benchmarks/docs/baselines.md.
       - name: Verdict

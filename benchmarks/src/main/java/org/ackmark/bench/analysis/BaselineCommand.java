@@ -39,8 +39,11 @@ final class BaselineCommand extends CommandGroup {
       name = "promote",
       description = "Add a run to the baseline of its machine and profile.",
       exitCodeList = {"0:added"},
-      footer = {"", "Example: ackmark baseline promote results/runs/nightly --to baselines/",
- "         ackmark baseline promote out --to baselines/ --accept"})
+      footer = {
+        "",
+        "Example: ackmark baseline promote results/runs/nightly --to baselines/",
+        "         ackmark baseline promote out --to baselines/ --accept"
+      })
   static final class Promote extends AckmarkCommand {
     @Parameters(paramLabel = "RUN", description = "The directory of a complete run.")
     private Path run;
@@ -106,7 +109,8 @@ final class BaselineCommand extends CommandGroup {
         String sentence = Wrapping.oneLine(baseline.sentence(Instant.now()));
         print(
             "%s, method %s, profile %s (%s): %s%n"
-                .formatted(machine, baseline.methodVersion(), profile, baseline.profileHash(), sentence));
+                .formatted(
+                    machine, baseline.methodVersion(), profile, baseline.profileHash(), sentence));
       }
       return ExitCode.OK;
     }

@@ -34,7 +34,8 @@ final class BaselineOptions {
   }
 
   GateResult judge(StoredRun candidate, Comparisons comparisons) {
-    return new BaselineGate(baselines, name).judge(candidate, margins(comparisons, candidate), Instant.now());
+    return new BaselineGate(baselines, name)
+        .judge(candidate, margins(comparisons, candidate), Instant.now());
   }
 
   private static Margins margins(Comparisons chosen, StoredRun run) {

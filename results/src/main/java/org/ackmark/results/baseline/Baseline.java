@@ -48,7 +48,8 @@ public record Baseline(
     return switch (state(now)) {
       case FORMING ->
           "%s is forming: it has %s of %s required runs, made on %s of %s required days; promote more runs"
-              .formatted(name, runs.size(), SessionComparison.MIN_RUNS, days, SessionComparison.MIN_DAYS);
+              .formatted(
+                  name, runs.size(), SessionComparison.MIN_RUNS, days, SessionComparison.MIN_DAYS);
       case VALID -> "%s is valid: %s runs on %s days".formatted(name, runs.size(), days);
       case EXPIRED ->
           "%s has expired: its last run is from %s, more than %s days ago; promote new runs"

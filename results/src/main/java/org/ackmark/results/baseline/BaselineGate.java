@@ -35,7 +35,9 @@ public final class BaselineGate {
     this.store = new BaselineStore(root);
   }
 
-  /** Returns the verdict. A run passes only against a valid baseline, but can fail an expired one. */
+  /**
+   * Returns the verdict. A run passes only against a valid baseline, but can fail an expired one.
+   */
   public GateResult judge(StoredRun run, Margins margins, Instant now) {
     Baseline baseline = store.of(run, name).map(found -> found.forJudging(run)).orElse(null);
     if (baseline == null) {

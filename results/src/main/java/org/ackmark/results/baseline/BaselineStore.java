@@ -24,7 +24,8 @@ import org.ackmark.results.json.JsonReader;
 /**
  * Stores baselines under {@code <fingerprint>_<profile hash>/<name>/<run>/}, so that different
  * machines can share one directory. Copies only the files that a comparison needs. Errors are
- * reported as {@link ResultsException}. Not thread-safe, and two processes must not add runs concurrently.
+ * reported as {@link ResultsException}. Not thread-safe, and two processes must not add runs
+ * concurrently.
  *
  * <p>Two optional files in a run's copy record what happened at its promotion. {@code follows}
  * names the directory of the machine and profile whose series the run continues. {@code accepted}
@@ -94,8 +95,8 @@ public final class BaselineStore {
   /** Returns why a run does not continue the nearest other baseline; empty if it does, or none. */
   Optional<String> whyNewSeries(StoredRun run, String name) {
     List<Baseline> others = new ArrayList<>(named(name));
-    others.removeIf(
-        each -> setup(each).equals(setup(run)) && each.methodVersion() == run.run().methodVersion());
+    others.removeIf(each ->
+        setup(each).equals(setup(run)) && each.methodVersion() == run.run().methodVersion());
     return Succession.nearest(run, others).flatMap(Succession::obstacle);
   }
 
@@ -167,7 +168,8 @@ public final class BaselineStore {
   private static String setupIn(Path file) {
     String setup = new String(JsonReader.textOf(file), StandardCharsets.UTF_8).strip();
     if (!SETUP.matcher(setup).matches()) {
-      throw new ResultsException(file, "does not name a baseline's directory; restore or delete it");
+      throw new ResultsException(
+          file, "does not name a baseline's directory; restore or delete it");
     }
     return setup;
   }
@@ -218,7 +220,8 @@ public final class BaselineStore {
       }
       // Every run has the link, so that any of them can be deleted.
       follows.ifPresent(other ->
-          DurableFile.replace(next.resolve(FOLLOWS), (other + "\n").getBytes(StandardCharsets.UTF_8)));
+          DurableFile.replace(
+              next.resolve(FOLLOWS), (other + "\n").getBytes(StandardCharsets.UTF_8)));
       Files.move(next, copy);
     } catch (IOException e) {
       throw ResultsException.unwritable(copy, e);

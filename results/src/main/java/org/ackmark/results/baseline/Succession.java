@@ -70,9 +70,11 @@ record Succession(StoredRun run, Baseline baseline, Set<Part> changed) {
   }
 
   private boolean otherBenchmarks() {
-    Set<Point> own = run.observations().stream().map(Observation::point).collect(Collectors.toSet());
+    Set<Point> own =
+        run.observations().stream().map(Observation::point).collect(Collectors.toSet());
     return changed.contains(Part.PROFILE)
-        && baseline.runs().getLast().observations().stream().noneMatch(o -> own.contains(o.point()));
+        && baseline.runs().getLast().observations().stream()
+            .noneMatch(o -> own.contains(o.point()));
   }
 
   private boolean otherMethod() {

@@ -9,11 +9,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.compare.SessionComparison.Estimate;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.stats.Holm;
 import org.ackmark.results.stats.NightlyNoise;
 import org.ackmark.results.text.Phrases;
 
@@ -26,18 +28,16 @@ import org.ackmark.results.text.Phrases;
  * <ol>
  *   <li>It passes if only the better end of its interval lies beyond the margin.
  *   <li>It has regressed if it and the mean of the last three runs are worse than the margin
- *       allows, and that mean differs from the reference beyond doubt. This finds a drift.
- *   <li>After seven inconclusive runs in a row, their mean must pass. Otherwise it fails, since the
- *       job has guarded nothing for a week.
+ *       allows, and that mean differs from the reference significantly. This finds a drift.
+ *   <li>After ten inconclusive runs in a row, their mean must pass. Otherwise it fails, since the
+ *       job has guarded nothing for that long.
  * </ol>
  */
 public final class SeriesComparison {
   private static final int DRIFT_RUNS = 3;
 
-  /** Stricter than for one run: the test is repeated every night, and ignores the margin. */
-  private static final double DRIFT_ALPHA = 0.01;
-
-  private static final int MAX_INCONCLUSIVE = 7;
+  /** With a noise of 3 %, seven would fail 1 in 100 steady benchmarks each month. */
+  private static final int MAX_INCONCLUSIVE = 10;
 
   private final List<StoredRun> series;
   private final int first;
@@ -98,8 +98,7 @@ public final class SeriesComparison {
     List<Effect> alone = alone();
     List<Effect> judged = alone.stream().map(e -> withEarlierRuns(e, alone.size())).toList();
     boolean acceptable =
-        judged.stream()
-            .anyMatch(e -> e.verdict() == ChangeKind.REGRESSED || e.failure() != null);
+        judged.stream().anyMatch(e -> e.verdict() == ChangeKind.REGRESSED || e.failure() != null);
     if (acceptable && candidate.failure().isEmpty()) {
       notes.add("to accept this run as the new level: " + acceptance);
     }
@@ -128,17 +127,38 @@ public final class SeriesComparison {
   private List<Effect> alone() {
     List<LogEffect> primaries =
         sessions.contrast().effects(true, (point, metric) -> effect(point, metric, 1));
-    List<Effect> judged = new ArrayList<>(family.judged(primaries));
-    for (int i = 0; i < judged.size(); i++) {
-      Effect effect = judged.get(i);
-      LogEffect log = primaries.get(i);
-      if (effect.outcome() == Outcome.INCONCLUSIVE && noWorse(log)) {
-        boolean improved = -loss(log) > log.margin().log() && worstLoss(log) < 0;
-        ChangeKind verdict = improved ? ChangeKind.IMPROVED : ChangeKind.SAME;
-        judged.set(i, revised(effect, verdict, null, null));
-      }
+    double[] p = primaries.stream().mapToDouble(LogEffect::p).toArray();
+    double[] adjusted = p.length == 0 ? p : Holm.adjusted(p);
+    return IntStream.range(0, p.length)
+        .mapToObj(i -> alone(primaries.get(i), adjusted[i]))
+        .toList();
+  }
+
+  private Effect alone(LogEffect e, double adjusted) {
+    double margin = e.margin().log();
+    ChangeKind verdict =
+        VerdictRule.of(
+            e.interval(), adjusted, margin, Rules.STANDARD.alpha(), e.metric().higherIsBetter());
+    String why = e.note();
+    if (noWorse(e)) {
+      verdict = -loss(e) > margin && worstLoss(e) < 0 ? ChangeKind.IMPROVED : ChangeKind.SAME;
+    } else if (verdict != ChangeKind.REGRESSED) {
+      verdict = ChangeKind.INCONCLUSIVE;
+      why = e.samples() == 0 ? why : doubt(e);
     }
-    return judged;
+    return judged(
+        e, e.samples() == 0 ? null : adjusted, verdict, e.gaps().with(why), e.gaps().failure());
+  }
+
+  private static String doubt(LogEffect e) {
+    String margin = Margin.range(e.margin().percent());
+    if (e.margin().blind()) {
+      return "a margin of %s is too wide to detect a 20 %% slowdown: calibrate again, or set --margin"
+          .formatted(margin);
+    }
+    return worstLoss(e) > e.margin().log()
+        ? "a loss beyond the margin of %s is neither shown nor ruled out".formatted(margin)
+        : null;
   }
 
   private Effect withEarlierRuns(Effect effect, int benchmarks) {
@@ -149,22 +169,30 @@ public final class SeriesComparison {
     LogEffect own = effect(point, primary(point), 1);
     boolean beyond = loss(own) > own.margin().log();
     LogEffect recent = effect(point, primary(point), DRIFT_RUNS);
-    if (beyond && loss(recent) > own.margin().log() && recent.p() * benchmarks <= DRIFT_ALPHA) {
+    double adjusted = Math.min(1, recent.p() * benchmarks); // Bonferroni
+    if (beyond && loss(recent) > own.margin().log() && adjusted <= Rules.STANDARD.alpha()) {
       String note = "a lasting loss, shown as the mean of the last " + DRIFT_RUNS + " runs";
-      return revised(shown(recent), ChangeKind.REGRESSED, note, null);
+      return judged(recent, adjusted, ChangeKind.REGRESSED, note, null);
     }
     if (!inconclusiveBefore(point)) {
       return effect;
     }
-    LogEffect week = effect(point, primary(point), MAX_INCONCLUSIVE);
-    if (noWorse(week)) {
-      String note = "shown as the mean of the last " + MAX_INCONCLUSIVE + " runs";
-      return beyond ? effect : revised(shown(week), ChangeKind.SAME, note, null);
+    LogEffect all = effect(point, primary(point), MAX_INCONCLUSIVE);
+    if (noWorse(all)) {
+      String note = "shown as the mean of the latest runs, of which each alone is inconclusive";
+      return beyond
+          ? effect
+          : judged(all, Math.min(1, all.p() * benchmarks), ChangeKind.SAME, note, null);
     }
     String failure =
         "inconclusive in %s runs in a row, so a regression could go unnoticed: find the cause, widen --margin, or accept the level"
             .formatted(MAX_INCONCLUSIVE);
-    return revised(effect, effect.verdict(), Phrases.joined("; ", failure, effect.note()), failure);
+    return judged(
+        own,
+        effect.pAdjusted(),
+        effect.verdict(),
+        Phrases.joined("; ", failure, effect.note()),
+        failure);
   }
 
   /** Returns whether the benchmark passed in none of the latest runs, although it could have. */
@@ -202,12 +230,15 @@ public final class SeriesComparison {
     int from = Math.max(all.length - runs + 1, reference.getLast() + 1);
     double[] earlier = Reference.known(Arrays.copyOfRange(all, from, all.length));
     double[] after = DoubleStream.concat(Arrays.stream(earlier), Arrays.stream(own)).toArray();
+    if (after.length < Math.min(runs, DRIFT_RUNS)) {
+      return sessions.none(point, metric, before, after);
+    }
     NightlyNoise noise = NightlyNoise.of(known, margins.of(point, metric).log());
     double change = Reference.mean(after) - Reference.mean(before);
     Estimate estimate =
         new Estimate(
             change,
-            noise.interval(change, before.length, after.length, Rules.STANDARD.confidence()),
+            noise.interval(change, before.length, after.length),
             noise.pValue(change, before.length, after.length),
             noise.deviation());
     return sessions.effect(point, metric, before, after, estimate);
@@ -240,11 +271,9 @@ public final class SeriesComparison {
     return e.metric().higherIsBetter() ? -e.interval().low() : e.interval().high();
   }
 
-  private Effect shown(LogEffect effect) {
-    return family.shown(List.of(effect), true).getFirst();
-  }
-
-  private static Effect revised(Effect e, ChangeKind verdict, String note, String failure) {
+  private Effect judged(
+      LogEffect log, Double adjusted, ChangeKind verdict, String note, String failure) {
+    Effect e = family.shown(List.of(log), true).getFirst();
     return new Effect(
         e.point(),
         e.metric(),
@@ -257,7 +286,7 @@ public final class SeriesComparison {
         e.lowPercent(),
         e.highPercent(),
         e.p(),
-        e.pAdjusted(),
+        adjusted,
         e.marginPercent(),
         e.marginSource(),
         e.noisePercent(),

@@ -74,7 +74,8 @@ public final class SessionComparison {
             .withoutVerdict(
                 Design.TWO_RUNS,
                 List.of(),
-                "every run of the base is also a candidate; specify different runs", List.of())
+                "every run of the base is also a candidate; specify different runs",
+                List.of())
         : new SessionComparison(others, candidates, margins).compared();
   }
 
@@ -258,26 +259,32 @@ public final class SessionComparison {
   private LogEffect bySession(Point point, Metric metric) {
     double[] before = baseValues.sessions(point, metric);
     double[] after = candidateValues.sessions(point, metric);
-    return before.length < MIN_RUNS || after.length == 0 ? none(point, metric, before, after) : effect(point, metric, before, after, betweenSessions(before, after));
+    return before.length < MIN_RUNS || after.length == 0
+        ? none(point, metric, before, after)
+        : effect(point, metric, before, after, betweenSessions(before, after));
   }
 
   private Estimate betweenSessions(double[] before, double[] after) {
     Interval interval = SessionSpread.effect(before, after, Rules.STANDARD.confidence());
     double center = (interval.low() + interval.high()) / 2;
-    return new Estimate(center, interval, SessionSpread.pValue(before, after), Spread.standardDeviation(before));
+    return new Estimate(
+        center, interval, SessionSpread.pValue(before, after), Spread.standardDeviation(before));
   }
 
   private LogEffect byBlock(Point point, Metric metric) {
     double[] before = baseValues.blocks(point, metric);
     double[] after = candidateValues.blocks(point, metric);
-    return before.length == 0 || after.length == 0 ? none(point, metric, before, after) : effect(point, metric, before, after, betweenBlocks(before, after));
+    return before.length == 0 || after.length == 0
+        ? none(point, metric, before, after)
+        : effect(point, metric, before, after, betweenBlocks(before, after));
   }
 
   private Estimate betweenBlocks(double[] before, double[] after) {
     return new Estimate(
         RankSum.shift(before, after),
         RankSum.shiftInterval(before, after, Rules.STANDARD.confidence()),
-        RankSum.pValue(before, after), Spread.standardDeviation(before));
+        RankSum.pValue(before, after),
+        Spread.standardDeviation(before));
   }
 
   /** Returns why there is nothing to compare although the candidate ran. */

@@ -1,6 +1,8 @@
 package org.ackmark.results.stats;
 
 import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.ackmark.results.Checks;
 import org.apache.commons.statistics.distribution.TDistribution;
 
@@ -23,6 +25,9 @@ public record NightlyNoise(double deviation, double degrees) {
   private static final double STEP_IN_MEDIANS = 5;
 
   private static final double CONFIDENCE = 0.95;
+
+  /** Quantiles by degrees of freedom, of which there are few. Each costs a numerical search. */
+  private static final Map<Double, Double> QUANTILES = new ConcurrentHashMap<>();
 
   /**
    * Estimates the noise from the latest values of a series, which is given oldest first.
@@ -52,12 +57,12 @@ public record NightlyNoise(double deviation, double degrees) {
     // Neighbouring differences share a value, so they are worth fewer degrees (Satterthwaite).
     NightlyNoise local =
         new NightlyNoise(Math.sqrt(successive / pairs / 2), 2.0 * pairs * pairs / (3 * pairs - 1));
-    return local.reach(CONFIDENCE) < plain.reach(CONFIDENCE) ? local : plain;
+    return local.reach() < plain.reach() ? local : plain;
   }
 
-  /** Returns the confidence interval of a difference between the means of so many runs. */
-  public Interval interval(double difference, int before, int after, double confidence) {
-    double reach = reach(confidence) * weight(before, after);
+  /** Returns the 95 % confidence interval of a difference between the means of so many runs. */
+  public Interval interval(double difference, int before, int after) {
+    double reach = reach() * weight(before, after);
     return new Interval(difference - reach, difference + reach);
   }
 
@@ -70,8 +75,11 @@ public record NightlyNoise(double deviation, double degrees) {
     return 2 * TDistribution.of(degrees).survivalProbability(t);
   }
 
-  private double reach(double confidence) {
-    return deviation * TDistribution.of(degrees).inverseSurvivalProbability((1 - confidence) / 2);
+  private double reach() {
+    return deviation
+        * QUANTILES.computeIfAbsent(
+            degrees,
+            _ -> TDistribution.of(degrees).inverseSurvivalProbability((1 - CONFIDENCE) / 2));
   }
 
   private static double weight(int before, int after) {

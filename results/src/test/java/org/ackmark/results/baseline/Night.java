@@ -49,7 +49,11 @@ final class Night {
     List<Observation> observations = new ArrayList<>();
     for (int i = 0; i < speeds.length; i++) {
       Point point = Samples.point("log" + i, Guarantee.POWER_LOSS, writers);
-      profile.withArray("variants").addObject().put("label", "log" + i).put("primaryMetric", metric);
+      profile
+          .withArray("variants")
+          .addObject()
+          .put("label", "log" + i)
+          .put("primaryMetric", metric);
       observations.add(Runs.ok(point, null, 0, 1e5 * speeds[i]));
     }
     Run run =

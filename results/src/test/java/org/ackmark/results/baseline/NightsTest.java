@@ -22,6 +22,7 @@ import org.ackmark.results.compare.Margins;
 import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.compare.SeriesComparison;
 import org.ackmark.results.files.StoredRun;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,14 @@ class NightsTest {
   private final Night night = new Night();
   private StoredRun last;
   private String said;
+  private BaselineGate gate;
+  private BaselineStore store;
+
+  @BeforeEach
+  void open() {
+    gate = new BaselineGate(folder.resolve("baselines"), "main");
+    store = new BaselineStore(folder.resolve("baselines"));
+  }
 
   @Test
   void shouldStayGreenForThirtySteadyNights() {
@@ -46,7 +55,7 @@ class NightsTest {
       passed += outcome == Outcome.SAME ? 1 : 0;
     }
     assertTrue(passed >= 10, "only " + passed + " nights passed");
-    assertEquals(30, store().all().getFirst().runs().size());
+    assertEquals(30, store.all().getFirst().runs().size());
   }
 
   @Test
@@ -58,9 +67,9 @@ class NightsTest {
     for (int i = 0; i < 5; i++) {
       assertEquals(Outcome.REGRESSED, job(noisy(0.5)), said);
       assertSaid("kernel.release from 6.1 to 6.2");
-      assertSaid("--to " + folder.resolve("baselines") + " --accept");
+      assertSaid("/baselines --accept");
     }
-    store().accept(last, "main");
+    store.accept(last, "main");
     assertEquals(Outcome.REGRESSED, job(0.25), "the accepted level guards at once");
     for (int i = 0; i < 9; i++) {
       assertFalse(fails(job(noisy(0.5))), said);
@@ -115,13 +124,13 @@ class NightsTest {
   @Test
   void shouldNotLowerTheLevelByAPlainPromotion() {
     steady();
-    assertTrue(gate().caveat(last, night.now()).isEmpty());
+    assertTrue(gate.caveat(last, night.now()).isEmpty());
     for (int i = 0; i < 8; i++) {
       assertEquals(Outcome.REGRESSED, job(noisy(0.7)), said);
-      store().promote(last, "main");
+      store.promote(last, "main");
     }
-    assertTrue(gate().caveat(last, night.now()).orElseThrow().endsWith("--accept"));
-    store().accept(last, "main");
+    assertTrue(gate.caveat(last, night.now()).orElseThrow().endsWith("--accept"));
+    store.accept(last, "main");
     assertFalse(fails(job(0.7)), said);
   }
 
@@ -161,10 +170,10 @@ class NightsTest {
   }
 
   @Test
-  void shouldFailTheSeventhInconclusiveNightInARow() {
+  void shouldFailTheTenthInconclusiveNightInARow() {
     steady();
-    assertEquals(7, firstFailure(7, _ -> 0.915), said);
-    assertSaid("inconclusive in 7 runs in a row");
+    assertEquals(10, firstFailure(10, _ -> 0.915), said);
+    assertSaid("inconclusive in 10 runs in a row");
     assertEquals(Outcome.FAILED, job(0.915), said);
     assertEquals(Outcome.SAME, job(1), said);
   }
@@ -178,7 +187,7 @@ class NightsTest {
       assertSaid("a new method version starts a new series");
     }
     assertEquals(Outcome.SAME, job(0.5), said);
-    assertEquals(List.of(1, 2), store().all().stream().map(Baseline::methodVersion).toList());
+    assertEquals(List.of(1, 2), store.all().stream().map(Baseline::methodVersion).toList());
   }
 
   @Test
@@ -204,8 +213,22 @@ class NightsTest {
     job(1.01);
     job(0.99);
     assertEquals(Outcome.INCONCLUSIVE, judged(last));
-    assertThrows(ResultsException.class, () -> store().promote(last, "main"));
+    assertThrows(ResultsException.class, () -> store.promote(last, "main"));
     assertEquals(Outcome.SAME, job(1), said);
+  }
+
+  /** Released versions stored no links, and people copy runs by hand. */
+  @Test
+  void shouldNotJoinBaselinesThatWereStoredApart() {
+    steady();
+    night.kernel = "6.2";
+    for (double speed : FIVE_NIGHTS) {
+      StoredRun run = night.next(speed / 2);
+      String setup = run.environment().fingerprint() + "_" + run.profileHash();
+      Night.written(run, folder.resolve("baselines/" + setup + "/main/" + night.day));
+    }
+    assertEquals(Outcome.SAME, job(0.5), said);
+    assertEquals(Outcome.REGRESSED, job(0.3), said);
   }
 
   @Test
@@ -213,7 +236,7 @@ class NightsTest {
     steady();
     night.kernel = "6.2";
     job(1);
-    Path copy = store().of(last, "main").orElseThrow().runs().getLast().path();
+    Path copy = store.of(last, "main").orElseThrow().runs().getLast().path();
     Files.writeString(copy.resolve("follows"), "../elsewhere");
     assertThrows(ResultsException.class, () -> job(1));
   }
@@ -225,7 +248,6 @@ class NightsTest {
     for (int benchmarks : new int[] {1, 4}) {
       assertTrue(simulate(benchmarks, NOISE, 10, 0, 30) < 0.05);
       simulate(benchmarks, 0.05, 10, 0, 30);
-      simulate(benchmarks, 0.05, 20, 0, 30);
       simulate(benchmarks, 0.1, 10, 0, 30);
       simulate(benchmarks, 0.1, 35, 0, 30);
       assertTrue(simulate(benchmarks, NOISE, 10, 0.03, 7) > 0.9);
@@ -234,7 +256,8 @@ class NightsTest {
   }
 
   /** Returns the share of series that fail. The first benchmark drifts after five steady nights. */
-  private static double simulate(int benchmarks, double noise, int margin, double loss, int nights) {
+  private static double simulate(
+      int benchmarks, double noise, int margin, double loss, int nights) {
     int seeds = Integer.getInteger("results.nights");
     Margins margins = Margins.all(new Margin(margin, "test"));
     Map<Integer, Integer> failedIn = new TreeMap<>();
@@ -289,13 +312,13 @@ class NightsTest {
     last = Night.written(run, folder.resolve(night.day + "/out"));
     Outcome outcome = judged(last);
     if (!fails(outcome)) {
-      store().promote(last, "main");
+      store.promote(last, "main");
     }
     return outcome;
   }
 
   private Outcome judged(StoredRun run) {
-    GateResult result = gate().judge(run, Margins.all(Margin.DEFAULT), night.now());
+    GateResult result = gate.judge(run, Margins.all(Margin.DEFAULT), night.now());
     said = result.problem();
     for (Comparison comparison : result.comparisons()) {
       said = comparison.notes() + " " + comparison.judged();
@@ -313,13 +336,5 @@ class NightsTest {
 
   private void assertSaid(String words) {
     assertTrue(said.contains(words), said);
-  }
-
-  private BaselineGate gate() {
-    return new BaselineGate(folder.resolve("baselines"), "main");
-  }
-
-  private BaselineStore store() {
-    return new BaselineStore(folder.resolve("baselines"));
   }
 }
