@@ -21,12 +21,14 @@ import java.util.List;
  * @param profile the effective value of every profile key
  * @param seed seed of every random choice; keep it below 2^53, or JavaScript tools round it
  * @param command the command line, as a list of arguments
- * @param git the commit it was built from; absent outside a checkout
+ * @param git the commit that Ackmark was built from; absent outside a checkout
  * @param startedAt when it began
  * @param endedAt when it ended; absent if it was killed, or is still running
  * @param arms the builds or configurations that the run compared; absent if it measured only one
  * @param objectives the objectives and their outcomes; absent if there were none, or if the run has
  *     not ended
+ * @param logGit the commit of the measured third-party log, or of its candidate if two builds were
+ *     compared; absent if it is not known. Since 1.4
  */
 public record Run(
     SchemaVersion schemaVersion,
@@ -43,7 +45,8 @@ public record Run(
     Instant startedAt,
     Instant endedAt,
     List<Arm> arms,
-    List<Objective> objectives) {
+    List<Objective> objectives,
+    Git logGit) {
   private static final String SMOKE = "smoke";
   private static final String NO_FIGURES = "none";
 
@@ -94,20 +97,31 @@ public record Run(
         startedAt,
         null,
         null,
+        null,
         null);
   }
 
   /** Returns a copy that has ended; {@code reason} is null if it is complete. */
   public Run ended(RunStatus status, String reason, Instant endedAt) {
-    return with(status, reason, endedAt, arms, objectives);
+    return with(status, reason, endedAt, arms, objectives, logGit);
   }
 
   public Run withArms(List<Arm> arms) {
-    return with(status, reason, endedAt, arms, objectives);
+    return with(status, reason, endedAt, arms, objectives, logGit);
   }
 
   public Run withObjectives(List<Objective> objectives) {
-    return with(status, reason, endedAt, arms, objectives);
+    return with(status, reason, endedAt, arms, objectives, logGit);
+  }
+
+  /** Returns a copy with the commit of a third-party log, which may be null. */
+  public Run withLogGit(Git logGit) {
+    return with(status, reason, endedAt, arms, objectives, logGit);
+  }
+
+  /** Returns the commit of the measured log, or else Ackmark's; null if neither is known. */
+  public Git measuredGit() {
+    return logGit == null ? git : logGit;
   }
 
   private Run with(
@@ -115,7 +129,8 @@ public record Run(
       String reason,
       Instant endedAt,
       List<Arm> arms,
-      List<Objective> objectives) {
+      List<Objective> objectives,
+      Git logGit) {
     return new Run(
         schemaVersion,
         methodVersion,
@@ -131,7 +146,8 @@ public record Run(
         startedAt,
         endedAt,
         arms,
-        objectives);
+        objectives,
+        logGit);
   }
 
   /**

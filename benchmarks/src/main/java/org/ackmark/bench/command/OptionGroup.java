@@ -38,7 +38,7 @@ public record OptionGroup(String heading, List<OptionSpec> options) {
               "--run --prepare --check --cut-after --exec --promise --operations --cost --user"),
           new Topic("Test disk", "--size --like"),
           new Topic("Examining a saved crash state", "--replay --before --mount"),
-          new Topic("Comparing builds", "--against --handicap"),
+          new Topic("Comparing builds", "--against --build --handicap"),
           new Topic("Your own log or setting", "--log --log-path --tuned"),
           new Topic("Replication", "--quorum --survive --level --protocol --fault --hedging"),
           new Topic(

@@ -4,12 +4,16 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.jar.JarFile;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
-import org.ackmark.wal.spi.LogProvider;
+import org.ackmark.bench.process.Plugin;
+import org.ackmark.bench.process.PluginLoader;
 
 /**
  * Finds the jars and directories that may contain third-party log implementations, without loading
@@ -17,25 +21,78 @@ import org.ackmark.wal.spi.LogProvider;
  * plugins}: one next to the {@code ackmark} launcher script, and one in the current directory.
  */
 final class PluginPaths {
-  static final String SERVICE = "META-INF/services/" + LogProvider.class.getName();
+  static final String SERVICE = PluginLoader.SERVICE;
 
   private PluginPaths() {}
 
   /**
-   * Returns the class path entries.
+   * Returns the plugins: first the given ones, then those in the directories {@code plugins}.
    *
    * @param given jars and directories from the command line; jars in such a directory are used too
    * @param homes directories that may contain {@code plugins}
    * @throws UsageException if one does not exist, or Java can't use it
    */
-  static List<Path> of(List<Path> given, List<Path> homes) {
-    List<Path> all =
-        Stream.concat(given.stream().flatMap(PluginPaths::given), plugins(homes))
-            .map(PluginPaths::real) // a given jar may also be in a directory of plugins
-            .distinct()
-            .toList();
-    all.forEach(PluginPaths::requireNoSeparator);
+  static List<Plugin> of(List<Path> given, List<Path> homes) {
+    List<List<Path>> parts = given.stream().map(place -> real(given(place))).toList();
+    List<Plugin> all = new ArrayList<>(givenPlugins(parts));
+    List<Path> forAll = all.isEmpty() ? parts.stream().flatMap(List::stream).toList() : List.of();
+    for (Path home : homes) {
+      for (Plugin found : plugins(home.resolve("plugins"), forAll)) {
+        // A given jar may also be in a directory of plugins, whose other jars it may need.
+        int same = indexOfSharing(all, found);
+        if (same < 0) {
+          all.add(found);
+        } else {
+          Plugin first = all.get(same);
+          all.set(
+              same,
+              new Plugin(
+                  joined(first.own(), found.own()), joined(first.borrowed(), found.borrowed())));
+        }
+      }
+    }
+    all.forEach(plugin -> plugin.places().forEach(PluginPaths::requireNoSeparator));
     return all;
+  }
+
+  private static int indexOfSharing(List<Plugin> all, Plugin found) {
+    List<Path> logs = found.own().stream().filter(PluginPaths::offersLog).toList();
+    return IntStream.range(0, all.size())
+        .filter(i -> !Collections.disjoint(all.get(i).own(), logs))
+        .findFirst()
+        .orElse(-1);
+  }
+
+  /**
+   * Each directory with a log is a plugin, and all single jars with logs together are one more.
+   * Paths without a log belong to each plugin.
+   */
+  private static List<Plugin> givenPlugins(List<List<Path>> given) {
+    List<List<Path>> withLogs = new ArrayList<>();
+    List<Path> singleJars = new ArrayList<>();
+    for (List<Path> parts : given.stream().distinct().filter(PluginPaths::anyOffersLog).toList()) {
+      if (Files.isDirectory(parts.getFirst())) {
+        withLogs.add(parts);
+      } else {
+        singleJars.addAll(parts);
+      }
+    }
+    withLogs.forEach(singleJars::removeAll);
+    if (!singleJars.isEmpty()) {
+      withLogs.add(singleJars);
+    }
+    List<Path> all = given.stream().flatMap(List::stream).distinct().toList();
+    List<Plugin> plugins = new ArrayList<>();
+    for (List<Path> own : withLogs) {
+      List<Path> others =
+          withLogs.stream().flatMap(List::stream).filter(part -> !own.contains(part)).toList();
+      plugins.add(new Plugin(all.stream().filter(part -> !others.contains(part)).toList(), others));
+    }
+    return plugins;
+  }
+
+  private static List<Path> joined(List<Path> first, List<Path> then) {
+    return Stream.concat(first.stream(), then.stream()).distinct().toList();
   }
 
   static List<Path> homes() {
@@ -56,18 +113,33 @@ final class PluginPaths {
   }
 
   /**
-   * Returns the contents of the {@code plugins} directories and their subdirectories. A directory
-   * without a log is ignored, because other programs have plugins too.
+   * Returns a plugin for a directory {@code plugins} and for each subdirectory. A directory without
+   * a log is ignored, because other programs have plugins too. Subdirectories borrow from the
+   * directory above them, but not from each other.
+   *
+   * @param libraries belong to each plugin
    */
-  private static Stream<Path> plugins(List<Path> homes) {
-    return homes.stream()
-        .map(folder -> folder.resolve("plugins"))
-        .filter(Files::isDirectory)
-        .flatMap(plugins -> Stream.concat(Stream.of(plugins), entries(plugins).stream()))
-        .filter(Files::isDirectory)
-        .map(PluginPaths::parts)
-        .filter(parts -> parts.stream().anyMatch(PluginPaths::offersLog))
-        .flatMap(List::stream);
+  private static List<Plugin> plugins(Path folder, List<Path> libraries) {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    List<Path> top = real(parts(folder).stream());
+    List<Path> above = anyOffersLog(top) ? top : List.of();
+    Stream<Plugin> below =
+        entries(folder).stream()
+            .filter(Files::isDirectory)
+            .map(each -> new Plugin(joined(libraries, real(parts(each).stream())), above));
+    return Stream.concat(Stream.of(new Plugin(joined(libraries, top), List.of())), below)
+        .filter(plugin -> anyOffersLog(plugin.own()))
+        .toList();
+  }
+
+  private static boolean anyOffersLog(List<Path> parts) {
+    return parts.stream().anyMatch(PluginPaths::offersLog);
+  }
+
+  private static List<Path> real(Stream<Path> places) {
+    return places.map(PluginPaths::real).toList();
   }
 
   private static List<Path> parts(Path folder) {

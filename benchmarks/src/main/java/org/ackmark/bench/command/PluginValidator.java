@@ -9,18 +9,19 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.ServiceConfigurationError;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.measure.Watchdog;
-import org.ackmark.bench.process.ClassPath;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.wal.Variant;
@@ -42,22 +43,31 @@ final class PluginValidator {
    * @throws UsageException if one can't be loaded, or has a name that can't be used
    */
   static List<String> names() {
+    return checked(Logs::foreign).stream().map(LogProvider::name).toList();
+  }
+
+  /**
+   * Loads logs and returns them.
+   *
+   * @throws UsageException if one can't be loaded, or has a name that can't be used
+   */
+  static List<LogProvider> checked(Supplier<List<LogProvider>> loading) {
     String loaded = "";
     try {
       Map<String, LogProvider> named = new HashMap<>();
-      List<LogProvider> all = Logs.foreign();
+      List<LogProvider> all = loading.get();
       for (LogProvider log : all) {
-        loaded = log.getClass().getName() + ": ";
+        loaded = Logs.type(log).getName() + ": ";
         requireUsable(log);
-        requireOnce(log.getClass());
+        requireOnce(Logs.type(log));
         LogProvider other = named.put(log.name(), log);
         if (other != null) {
           throw new UsageException(
               "two logs are named '%s': %s and %s; rename or remove one"
-                  .formatted(log.name(), place(other.getClass()), place(log.getClass())));
+                  .formatted(log.name(), place(Logs.type(other)), place(Logs.type(log))));
         }
       }
-      return all.stream().map(LogProvider::name).toList();
+      return all;
     } catch (UsageException e) {
       throw e;
     } catch (Exception | Error e) {
@@ -105,7 +115,7 @@ final class PluginValidator {
 
   private static void requireUsable(LogProvider log) {
     String name = log.name();
-    String type = log.getClass().getName();
+    String type = Logs.type(log).getName();
     if (name == null || name.isBlank() || name.matches(".*[/\\p{Cntrl}].*")) { // it names files
       throw new UsageException(
           "%s returns the name '%s'; a log name must not be blank or contain '/' or control characters"
@@ -120,12 +130,15 @@ final class PluginValidator {
     if (log.guarantee() == null) {
       throw new UsageException(type + " returns null from guarantee()");
     }
+    if (Stream.of(log.version(), log.settings()).anyMatch(Objects::isNull)) {
+      throw new UsageException(type + " returns null from version() or settings()");
+    }
   }
 
   /** Java would use the first of several copies, which may be an old one. */
   private static void requireOnce(Class<?> log) throws IOException {
     String file = log.getName().replace('.', '/') + ".class";
-    List<URL> copies = Collections.list(ClassPath.loader().getResources(file));
+    List<URL> copies = Collections.list(log.getClassLoader().getResources(file));
     if (copies.size() > 1) {
       throw new UsageException(
           "the log %s is on the class path twice: %s and %s; remove one"

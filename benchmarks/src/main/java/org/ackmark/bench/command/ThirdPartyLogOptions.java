@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.ClassPath;
+import org.ackmark.bench.process.Plugin;
+import org.ackmark.bench.process.PluginLoader;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.spi.LogProvider;
@@ -40,10 +42,54 @@ public final class ThirdPartyLogOptions {
   private List<Path> places = new ArrayList<>();
 
   private final List<Path> known = new ArrayList<>();
+  private List<Path> built; // stand for the places if the log was built; else null
+
+  /** Returns the values of {@code --log-path}. */
+  public List<Path> places() {
+    return List.copyOf(places);
+  }
+
+  /** Returns the values of {@code --log}. */
+  public List<String> names() {
+    return List.copyOf(names);
+  }
+
+  /** Uses the products of a build in place of {@code --log-path}. */
+  public void loadFrom(List<Path> products) {
+    built = List.copyOf(products);
+  }
+
+  /** Returns the loaded plugins that come from {@code --log-path}. */
+  public List<Plugin> given() {
+    return ClassPath.plugins().subList(0, plugins(sources()).size());
+  }
+
+  private List<Path> sources() {
+    return built == null ? places : built;
+  }
 
   /**
-   * Returns the third-party logs that are named by {@code --log} or among the variants. Adds their
-   * classes to the class path of this JVM and of those that it starts.
+   * Returns the plugins in some jars and directories, without loading them.
+   *
+   * @throws UsageException if one does not exist, or Java can't use it
+   */
+  public static List<Plugin> plugins(List<Path> paths) {
+    return PluginPaths.of(paths, List.of());
+  }
+
+  /**
+   * Loads the logs of another build, which may have the same names as the logs of this JVM.
+   *
+   * @throws UsageException if one can't be loaded
+   */
+  public static List<LogProvider> logsApart(List<Plugin> plugins) {
+    return PluginValidator.checked(
+        () -> Logs.all(plugins.stream().map(PluginLoader::new).toList()));
+  }
+
+  /**
+   * Returns the third-party logs that are named by {@code --log} or among the variants. Loads their
+   * plugins for this JVM and for those that it starts.
    *
    * @throws UsageException if {@code --log} names none, or a log can't be loaded
    */
@@ -86,8 +132,11 @@ public final class ThirdPartyLogOptions {
   }
 
   public void load() {
-    List<Path> given = Stream.concat(places.stream(), known.stream()).toList();
-    List<Path> all = PluginPaths.of(given, PluginPaths.homes());
+    List<Plugin> all =
+        Stream.of(PluginPaths.of(sources(), PluginPaths.homes()), plugins(known))
+            .flatMap(List::stream)
+            .distinct()
+            .toList();
     ClassPath.add(all);
     if (!all.isEmpty()) {
       PluginValidator.names();

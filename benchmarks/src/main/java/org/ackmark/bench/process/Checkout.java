@@ -18,6 +18,7 @@ import org.ackmark.results.ResultsException;
 import org.ackmark.results.Run;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
+import org.ackmark.wal.spi.LogProvider;
 
 /**
  * Locates the source checkout and the Git commit from which Ackmark was built. A packaged
@@ -46,12 +47,19 @@ public final class Checkout {
   }
 
   private static Optional<Path> above(Predicate<Path> wanted) {
-    return Stream.iterate(location(), Objects::nonNull, Path::getParent).filter(wanted).findFirst();
+    return Stream.iterate(location(Checkout.class), Objects::nonNull, Path::getParent)
+        .filter(wanted)
+        .findFirst();
   }
 
-  private static Path location() {
+  /** Returns the directory of the jars that this program uses, among them that of the SPI. */
+  public static Path libraries() {
+    return location(LogProvider.class).getParent();
+  }
+
+  private static Path location(Class<?> type) {
     try {
-      return Path.of(Checkout.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {
       return null;
     }
@@ -117,7 +125,7 @@ public final class Checkout {
 
   /** The commit that {@code ackmark package} wrote into the jar; null in a checkout. */
   private static Run.Git packedFrom() {
-    Path jar = location();
+    Path jar = location(Checkout.class);
     if (jar == null || !Files.isRegularFile(jar)) {
       return null;
     }

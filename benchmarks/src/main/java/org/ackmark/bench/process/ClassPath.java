@@ -1,65 +1,84 @@
 package org.ackmark.bench.process;
 
 import java.io.File;
-import java.net.MalformedURLException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Adds extra jars and directories to the class path of Ackmark and of every JVM that Ackmark
- * starts. This is needed because {@code java -jar} ignores both the {@code -cp} option and the
- * {@code CLASSPATH} variable. Thread-safe.
+ * Holds the plugins of this JVM, each with a class loader of its own. Every JVM that Ackmark starts
+ * gets the same plugins through a system property. Thread-safe.
  */
 public final class ClassPath {
-  /** All code that builds the command line of another JVM reads this property, including JMH. */
-  private static final String PROPERTY = "java.class.path";
+  /** A list of paths, in which the two words below start the parts of each plugin. */
+  private static final String PROPERTY = "ackmark.plugins";
 
-  private static final String OWN = System.getProperty(PROPERTY);
-  private static final ClassLoader OWN_LOADER = ClassPath.class.getClassLoader();
+  private static final String OWN = "own";
+  private static final String BORROWED = "borrowed";
 
-  private static List<Path> places = List.of(); // guarded by the class
-  private static ClassLoader loader = OWN_LOADER; // guarded by the class
+  private static List<PluginLoader> loaders = // guarded by the class
+      parse(System.getProperty(PROPERTY, "")).stream().map(PluginLoader::new).toList();
 
   private ClassPath() {}
 
-  /** Adds these jars and directories, in place of those of an earlier call. */
-  public static synchronized void add(List<Path> more) {
-    List<Path> absolute = more.stream().map(Path::toAbsolutePath).toList();
-    if (!absolute.equals(places)) { // else each call would load the classes again
-      places = absolute;
-      URL[] urls = absolute.stream().map(ClassPath::url).toArray(URL[]::new);
-      loader = absolute.isEmpty() ? OWN_LOADER : new URLClassLoader(urls, OWN_LOADER);
-      System.setProperty(PROPERTY, with(OWN));
+  /** Adds these plugins, in place of those of an earlier call. */
+  public static synchronized void add(List<Plugin> plugins) {
+    loaders = plugins.stream().map(ClassPath::loader).toList();
+  }
+
+  /** Keeps a loader that exists, because a JVM loads a native library for only one loader. */
+  private static PluginLoader loader(Plugin plugin) {
+    return loaders.stream()
+        .filter(loader -> loader.plugin().equals(plugin))
+        .findFirst()
+        .orElseGet(() -> new PluginLoader(plugin));
+  }
+
+  public static synchronized List<PluginLoader> loaders() {
+    return loaders;
+  }
+
+  public static List<Plugin> plugins() {
+    return loaders().stream().map(PluginLoader::plugin).toList();
+  }
+
+  /** Returns the argument that gives these plugins to a JVM. The last such argument counts. */
+  public static String argument(List<Plugin> plugins) {
+    List<String> words = new ArrayList<>();
+    for (Plugin plugin : plugins) {
+      words.add(OWN);
+      plugin.own().forEach(place -> words.add(place.toString()));
+      words.add(BORROWED);
+      plugin.borrowed().forEach(place -> words.add(place.toString()));
     }
+    return "-D" + PROPERTY + "=" + String.join(File.pathSeparator, words);
   }
 
-  /** Returns a loader for this program's classes and the added ones. */
-  public static synchronized ClassLoader loader() {
-    return loader;
-  }
-
-  /** Returns whether a class came from the added jars and directories. */
-  public static boolean isAdded(Class<?> type) {
-    ClassLoader from = type.getClassLoader();
-    return !OWN_LOADER.equals(from) && loader().equals(from);
-  }
-
-  /**
-   * Returns the class path of another build of this program, with the jars and directories added to
-   * this one.
-   */
-  public static synchronized String with(String build) {
-    return build + places.stream().map(at -> File.pathSeparator + at).collect(Collectors.joining());
-  }
-
-  private static URL url(Path place) {
-    try {
-      return place.toUri().toURL();
-    } catch (MalformedURLException e) {
-      throw new IllegalArgumentException("place=" + place, e);
+  private static List<Plugin> parse(String text) {
+    List<Plugin> plugins = new ArrayList<>();
+    List<String> rest = List.of(text.split(File.pathSeparator));
+    for (int start = rest.lastIndexOf(OWN); start >= 0; start = rest.lastIndexOf(OWN)) {
+      int middle = rest.lastIndexOf(BORROWED);
+      plugins.addFirst(
+          new Plugin(
+              paths(rest.subList(start + 1, middle)),
+              paths(rest.subList(middle + 1, rest.size()))));
+      rest = rest.subList(0, start);
     }
+    return plugins;
+  }
+
+  private static List<Path> paths(List<String> words) {
+    return words.stream().map(Path::of).toList();
+  }
+
+  /** Returns the class path for a build of Ackmark that expects its plugins there. */
+  public static String with(String build) {
+    Stream<String> places =
+        plugins().stream().flatMap(plugin -> plugin.places().stream()).map(Path::toString);
+    return Stream.concat(Stream.of(build), places.distinct())
+        .collect(Collectors.joining(File.pathSeparator));
   }
 }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Builds the command line for a child JVM that uses the same Java installation and class path as
- * the current JVM.
+ * Builds the command line for a child JVM that uses the same Java installation, class path and
+ * plugins as the current JVM.
  */
 public final class JavaCommand {
   private static final List<String> ABOUT_THIS_JVM =
@@ -28,6 +28,9 @@ public final class JavaCommand {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(flags);
+    if (!ClassPath.plugins().isEmpty()) {
+      command.add(ClassPath.argument(ClassPath.plugins()));
+    }
     command.addAll(List.of("-cp", classPath, program));
     command.addAll(words);
     return command;

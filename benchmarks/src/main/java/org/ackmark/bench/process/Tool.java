@@ -62,6 +62,12 @@ public final class Tool {
     return this;
   }
 
+  /** Removes variables from the environment. */
+  Tool without(List<String> variables) {
+    variables.forEach(builder.environment()::remove);
+    return this;
+  }
+
   /** Discards standard error, which is otherwise part of the output. */
   Tool discardingErrors() {
     builder.redirectErrorStream(false).redirectError(ProcessBuilder.Redirect.DISCARD);

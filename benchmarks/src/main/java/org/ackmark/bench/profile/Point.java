@@ -32,7 +32,7 @@ public record Point(
     return new Point(log, benchmark, threadKind, changed);
   }
 
-  Point on(LogSpec other) {
+  public Point on(LogSpec other) {
     return new Point(other, benchmark, threadKind, values);
   }
 

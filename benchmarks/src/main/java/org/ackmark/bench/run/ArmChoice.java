@@ -8,21 +8,28 @@ import org.ackmark.bench.subject.Handicap;
 import org.ackmark.results.Arm;
 
 /**
- * The builds of Ackmark that the user wants to compare within one benchmark run. Immutable.
+ * The builds that the user wants to compare within one benchmark run. Immutable.
  *
- * @param against the build to use as the baseline, given as a jar or a Git reference; empty if no
- *     other build is compared
+ * @param against the build of Ackmark to use as the baseline, given as a jar or a Git reference;
+ *     empty if no other build is compared
  * @param handicaps deliberately slowed copies of the current build, each given as {@code
  *     name:handicap}
  * @param again whether to measure this build twice, to estimate measurement noise
+ * @param logs two builds of the user's logs; empty if all arms have the same plugins
  */
-record ArmChoice(Optional<String> against, List<String> handicaps, boolean again) {
+record ArmChoice(
+    Optional<String> against, List<String> handicaps, boolean again, Optional<LogBuilds> logs) {
   /** Measures only this build, once. */
   static final ArmChoice ONE = new ArmChoice(Optional.empty(), List.of(), false);
 
   static final String BASE = "base";
   static final String CANDIDATE = "candidate";
   static final String CONTROL = "base-again";
+
+  /** Chooses builds of Ackmark. */
+  ArmChoice(Optional<String> against, List<String> handicaps, boolean again) {
+    this(against, handicaps, again, Optional.empty());
+  }
 
   /**
    * Returns the arms in order; empty if there is nothing to compare. The arms always include a
@@ -32,12 +39,12 @@ record ArmChoice(Optional<String> against, List<String> handicaps, boolean again
    */
   List<RunArm> arms() {
     List<RunArm> arms = new ArrayList<>();
-    if (against.isEmpty() && handicaps.isEmpty() && !again) {
+    if (against.isEmpty() && logs.isEmpty() && handicaps.isEmpty() && !again) {
       return arms;
     }
     String other = against.orElse(null);
     arms.add(new RunArm(BASE, Arm.Role.BASE, other, Optional.empty()));
-    if (other != null) {
+    if (other != null || logs.isPresent()) {
       arms.add(new RunArm(CANDIDATE, Arm.Role.CANDIDATE, null, Optional.empty()));
     }
     arms.add(new RunArm(CONTROL, Arm.Role.CONTROL, other, Optional.empty()));

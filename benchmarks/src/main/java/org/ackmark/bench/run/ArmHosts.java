@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.zip.ZipFile;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.measure.TrialRules;
@@ -16,6 +17,7 @@ import org.ackmark.bench.measure.Worker;
 import org.ackmark.bench.process.BuildStep;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.ClassPath;
+import org.ackmark.bench.process.PluginLoader;
 import org.ackmark.bench.session.RunConsole;
 import org.ackmark.bench.subject.Handicap;
 import org.ackmark.results.Arm;
@@ -24,7 +26,7 @@ import org.ackmark.results.Run;
 /**
  * Manages the worker JVMs of a benchmark run. A worker is a child process that runs JMH.
  *
- * <p>Each Ackmark build under test has its own worker, which forks a new JVM for every measurement.
+ * <p>Each build under test has its own worker, which forks a new JVM for every measurement.
  *
  * <p>Measurements that may reuse a JVM ({@link JvmReuse}) need no fork. They run directly in
  * workers from a separate pool.
@@ -42,7 +44,8 @@ final class ArmHosts implements AutoCloseable {
   }
 
   /** Finds or compiles the builds. Their JVMs start with the first request. */
-  static ArmHosts of(List<RunArm> arms, JvmReuse reuse, RunConsole console)
+  static ArmHosts of(
+      List<RunArm> arms, Optional<LogBuilds> logs, JvmReuse reuse, RunConsole console)
       throws IOException, InterruptedException {
     ArmHosts all = new ArmHosts(reuse);
     Map<String, ArmBuild> builds = new HashMap<>(); // by jar or reference; null for this one
@@ -52,13 +55,21 @@ final class ArmHosts implements AutoCloseable {
         builds.put(against, against == null ? ArmBuild.own() : ArmBuild.of(against, console));
       }
       ArmBuild build = builds.get(against);
-      List<String> jvmArguments = arm.handicap().stream().map(Handicap::jvmArgument).toList();
+      List<String> jvmArguments = new ArrayList<>();
+      arm.handicap().map(Handicap::jvmArgument).ifPresent(jvmArguments::add);
+      boolean base = arm.role() != Arm.Role.CANDIDATE;
+      if (base && logs.isPresent()) {
+        jvmArguments.add(ClassPath.argument(logs.get().pluginsOfBase()));
+      }
       all.hosts.put(
           arm.name(),
           new ArmHost(new Worker(build.classPath(), HostMain.class), jvmArguments, true));
       all.compatible |= !build.hasEngine();
       String handicap = arm.handicap().map(Handicap::text).orElse(null);
-      all.arms.add(new Arm(arm.name(), arm.role(), build.title(), handicap));
+      all.arms.add(
+          logs.map(both -> base ? both.base() : both.candidate())
+              .map(log -> new Arm(arm.name(), arm.role(), log.title(), handicap, log.git()))
+              .orElse(new Arm(arm.name(), arm.role(), build.title(), handicap, build.git())));
     }
     if (arms.isEmpty()) {
       all.hosts.put(null, new ArmHost(Worker.of(HostMain.class), List.of(), true));
@@ -77,6 +88,23 @@ final class ArmHosts implements AutoCloseable {
         .filter(Objects::nonNull)
         .distinct()
         .forEach(ArmBuild::require);
+  }
+
+  static String title(Run.Git git) {
+    return git.commit() + (git.dirty() ? " with changes" : "");
+  }
+
+  /**
+   * Returns whether a jar has a class of this name.
+   *
+   * @throws UsageException if it is no jar
+   */
+  static boolean contains(Path jar, Class<?> type) {
+    try (ZipFile classes = new ZipFile(jar.toFile())) {
+      return classes.getEntry(type.getName().replace('.', '/') + ".class") != null;
+    } catch (IOException e) {
+      throw new UsageException(jar + " can't be read as a jar: " + e.getMessage(), e);
+    }
   }
 
   List<Arm> arms() {
@@ -121,18 +149,19 @@ final class ArmHosts implements AutoCloseable {
    * checkout's {@code benchmarks/target/arms} and built by its own launcher, once for each commit.
    *
    * @param title name of the build, for people
+   * @param git its commit; null if that is not known
    * @param hasEngine whether it follows {@link TrialRules}
    */
-  private record ArmBuild(String title, String classPath, boolean hasEngine) {
+  private record ArmBuild(String title, Run.Git git, String classPath, boolean hasEngine) {
     private static final Path ARMS = Path.of("benchmarks", "target", "arms");
     private static final Path JAR = Path.of("benchmarks", "target", "launcher", "ackmark.jar");
     private static final int SHORT_HASH = 12;
 
     static ArmBuild own() {
       Run.Git git = Checkout.git();
-      String title = git == null ? Checkout.version() : git.commit();
       return new ArmBuild(
-          git != null && git.dirty() ? title + " with changes" : title,
+          git == null ? Checkout.version() : ArmHosts.title(git),
+          git,
           System.getProperty("java.class.path"),
           true);
     }
@@ -158,7 +187,7 @@ final class ArmHosts implements AutoCloseable {
         unpack(checkout, commit, folder);
         build(jarOrRef, folder);
       }
-      return new ArmBuild(commit, ClassPath.with(jar.toString()), hasEngine(jar));
+      return of(commit, new Run.Git(commit, false), jar);
     }
 
     static void require(String jarOrRef) {
@@ -174,7 +203,7 @@ final class ArmHosts implements AutoCloseable {
       return Checkout.root()
           .orElseThrow(() ->
               new UsageException(
-                  "'%s' is not a jar, and there is no git checkout in which to look it up"
+                  "'%s' is not a jar, and there is no checkout of Ackmark in which to look it up; for a commit of your own log, add --log-path and --build"
                       .formatted(ref)));
     }
 
@@ -188,18 +217,13 @@ final class ArmHosts implements AutoCloseable {
       if (!Files.isRegularFile(jar)) {
         throw new UsageException(jar + ": no such jar");
       }
-      return new ArmBuild(
-          jar.getFileName().toString(),
-          ClassPath.with(jar.toAbsolutePath().toString()),
-          hasEngine(jar));
+      return of(jar.getFileName().toString(), null, jar.toAbsolutePath());
     }
 
-    private static boolean hasEngine(Path jar) {
-      try (ZipFile classes = new ZipFile(jar.toFile())) {
-        return classes.getEntry(TrialRules.class.getName().replace('.', '/') + ".class") != null;
-      } catch (IOException e) {
-        throw new UsageException(jar + " can't be read as a jar: " + e.getMessage(), e);
-      }
+    private static ArmBuild of(String title, Run.Git git, Path jar) {
+      String classPath =
+          contains(jar, PluginLoader.class) ? jar.toString() : ClassPath.with(jar.toString());
+      return new ArmBuild(title, git, classPath, contains(jar, TrialRules.class));
     }
 
     private static void unpack(Path checkout, String commit, Path folder)

@@ -69,15 +69,21 @@ record ObservationRunner(
    */
   List<ObservationAttempt> run(List<PlannedObservation> arms, Floors floors)
       throws IOException, InterruptedException {
-    PlannedObservation first = arms.getFirst();
-    String refused =
-        first.log().fileMethod().map(floors::refused).or(first.log()::missing).orElse(null);
-    if (refused != null) {
-      return arms.stream()
-          .map(arm -> ObservationAttempt.skipped(arm, Instant.now(), refused))
-          .toList();
+    List<ObservationAttempt> attempts = new ArrayList<>();
+    List<PlannedObservation> able = new ArrayList<>();
+    for (PlannedObservation arm : arms) {
+      arm.log()
+          .fileMethod()
+          .map(floors::refused)
+          .or(arm.log()::missing)
+          .ifPresentOrElse(
+              why -> attempts.add(ObservationAttempt.skipped(arm, Instant.now(), why)),
+              () -> able.add(arm));
     }
-    return first.inTurns() ? inTurns(arms, floors) : oneByOne(arms, floors);
+    if (!able.isEmpty()) {
+      attempts.addAll(able.getFirst().inTurns() ? inTurns(able, floors) : oneByOne(able, floors));
+    }
+    return attempts;
   }
 
   private List<ObservationAttempt> oneByOne(List<PlannedObservation> arms, Floors floors)

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.analysis.ComparisonOptions;
@@ -16,6 +19,8 @@ import org.ackmark.bench.command.TunedOption;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.load.LoadSession;
+import org.ackmark.bench.process.BuildTrees;
+import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.bench.systems.ListedLosses;
@@ -27,6 +32,7 @@ import org.ackmark.results.answer.StoreComparison;
 import org.ackmark.results.answer.ThirdPartyComparison;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.ReplicaLoss;
 import org.ackmark.results.crash.ReplicaLosses;
@@ -59,6 +65,7 @@ import picocli.CommandLine.Parameters;
       "         ackmark run standard --dry-run",
       "         ackmark run quick -p group.maxDelay=200us",
       "         ackmark run gate --against main",
+      "         ackmark run gate --log-path lib --build 'make jar' --against main",
       "         ackmark run --resume results/runs/2026-05-04T10-00-00-gate",
       "",
       "--verbose adds the table legend and all findings of the environment checks."
@@ -86,12 +93,22 @@ public class RunCommand extends RecordingCommand {
 
   @Option(
       names = "--against",
-      paramLabel = "JAR|REF",
+      paramLabel = "JAR|DIR|REF",
       description =
-          "Also measure another build, alternating with this one. Specify an ackmark.jar, or a Git"
-              + " commit, tag or branch. The other build is measured twice, to estimate measurement"
-              + " noise.")
+          "Also measure another build, alternating with this one. For your own log, specify its"
+              + " other jar or directory, or with --build a Git reference or A..B. For Ackmark,"
+              + " specify an ackmark.jar, or a Git commit, tag or branch. The other build is"
+              + " measured twice, to estimate measurement noise.")
   private String against;
+
+  @Option(
+      names = "--build",
+      paramLabel = "COMMAND",
+      description =
+          "Build your own log with this shell command, in the current directory and in a temporary"
+              + " checkout of --against. The command must create --log-path. It finds Ackmark's"
+              + " jars in the directory $ACKMARK_LIB.")
+  private String build;
 
   @Option(
       names = "--handicap",
@@ -133,7 +150,16 @@ public class RunCommand extends RecordingCommand {
 
   @Override
   protected final ExitCode run() throws IOException, InterruptedException {
-    RunPlan plan = resumes() ? resumed() : plan();
+    try (BuildTrees trees = new BuildTrees(terminal.err())) {
+      RunPlan plan = (resumes() ? resumed() : this).plan(trees, dryRun);
+      if (resumes()) {
+        requireSameCode(plan);
+      }
+      return run(plan);
+    }
+  }
+
+  private ExitCode run(RunPlan plan) throws IOException, InterruptedException {
     CostAndLoss session = new CostAndLoss(plan, verbose);
     if (dryRun) {
       ArmHosts.requireBuilds(plan.arms());
@@ -141,6 +167,7 @@ public class RunCommand extends RecordingCommand {
       return dryRunVerdict(plan.session(), session);
     }
     requireOpening(plan.foreign());
+    requireWholeBase(plan);
     Ending ending =
         recordWithResult(plan.session(), session, recorded -> ended(plan, recorded))
             .orElse(new Ending(ExitCode.REFUSED, Optional.empty()));
@@ -241,27 +268,88 @@ public class RunCommand extends RecordingCommand {
     }
   }
 
-  private RunPlan plan() {
+  private RunPlan plan(BuildTrees trees, boolean dry) throws IOException, InterruptedException {
     Optional<String> peers = logs.addPeersIfNamed(profile);
+    String name = peers.orElseGet(this::profile);
+    List<String> variants = tuned.variants(changes.variants, List.of());
+    ComparedBuilds compared = new ComparedBuilds(against, build, logs);
+    if (build != null) { // finds mistakes before the builds take their time
+      RunPlan planned = plan(name, variants, logs.names(), Optional.of(compared.planned(variants)));
+      if (dry) {
+        return planned;
+      }
+      Checkout.requireRoomForResults(planned.session().out());
+    }
+    Optional<LogBuilds> builds = compared.made(trees);
+    RunPlan plan = plan(name, variants, logs.named(List.of()), builds);
+    if (against != null && builds.isEmpty() && !plan.foreign().isEmpty()) {
+      compared.requireMeantAckmark(plan.foreign().getFirst().name());
+    }
+    return plan;
+  }
+
+  private RunPlan plan(
+      String name, List<String> variants, List<String> foreignLogs, Optional<LogBuilds> builds) {
+    Optional<String> ackmark = Optional.ofNullable(against).filter(_ -> builds.isEmpty());
     return RunPlan.of(
         session(replication.hosts(), doctor),
-        peers.orElseGet(this::profile),
-        tuned.variants(changes.variants, List.of()),
+        name,
+        variants,
         Stream.concat(
                 replication.overrides(tuned).stream(),
                 tuned.profileOverrides(changes.overrides).stream())
             .toList(),
-        logs.named(List.of()),
-        new ArmChoice(Optional.ofNullable(against), handicaps, false),
+        foreignLogs,
+        new ArmChoice(ackmark, handicaps, false, builds),
         seed());
+  }
+
+  /**
+   * Refuses a base that lacks a class. Any other failure may only come from opening two builds in
+   * one JVM, and is left to the base's own JVMs.
+   */
+  private void requireWholeBase(RunPlan plan) throws IOException, InterruptedException {
+    if (plan.builds().isEmpty()) {
+      return;
+    }
+    LogBuild base = plan.builds().get().base();
+    try {
+      requireOpening(
+          plan.foreign().stream().flatMap(log -> base.log(log.name()).stream()).toList());
+    } catch (UsageException e) {
+      if (e.getCause() != null && e.getCause().getCause() instanceof NoClassDefFoundError) {
+        throw new UsageException("in the base " + base.name() + ", " + e.getMessage(), e);
+      }
+    }
+  }
+
+  /** One run can't hold the results of a log from before and after a change. */
+  private void requireSameCode(RunPlan plan) {
+    Map<List<String>, Optional<Object>> planned = new HashMap<>();
+    for (PlannedObservation each : plan.schedule().observations()) {
+      planned.computeIfAbsent(
+          Arrays.asList(each.log().name(), each.arm()),
+          _ -> each.log().knobs().value(CrashedLog.CODE_VERSION));
+    }
+    Path results = plan.session().resume().orElseThrow();
+    for (Observation each : RunDirectory.open(results).observations().all()) {
+      String log = each.point().variant();
+      Optional<Object> was = each.knobs().value(CrashedLog.CODE_VERSION);
+      if (!dryRun
+          && was.isPresent()
+          && !was.equals(planned.getOrDefault(Arrays.asList(log, each.arm()), was))) {
+        throw new UsageException(
+            "the log '%s' has changed since the run was stopped; start a new run".formatted(log));
+      }
+    }
   }
 
   private String profile() {
     return profile == null ? replication.profile().orElse(defaultProfile) : profile;
   }
 
-  /** Returns the plan of the stopped run. A profile that is a file may have moved since. */
-  private RunPlan resumed() {
+  /** Returns the command of the stopped run. A profile that is a file may have moved since. */
+  private RunCommand resumed() {
     RunCommand stopped = stopped(RunCommand.class);
     if (LoadPlan.isLoad(resumedRun())) {
       throw new UsageException(
@@ -270,7 +358,7 @@ public class RunCommand extends RecordingCommand {
     }
     stopped.profile = profile == null ? stopped.profile : profile;
     stopped.doctor.add(doctor);
-    return stopped.plan();
+    return stopped;
   }
 
   private static boolean isFile(String profile) {

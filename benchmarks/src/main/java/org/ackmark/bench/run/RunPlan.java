@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,14 +26,20 @@ import org.ackmark.results.summary.Groups;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * The plan of a benchmark run: which configurations to measure, in which order, and which Ackmark
- * builds to compare. The plan is created before any file is written. Immutable.
+ * The plan of a benchmark run: which configurations to measure, in which order, and which builds to
+ * compare. The plan is created before any file is written. Immutable.
  *
  * @param profile the benchmark profile, adjusted for the overrides, log variants and third-party
  *     logs given on the command line
  * @param arms the builds to compare; empty if only the current build is measured
+ * @param builds the builds of the user's logs in the arms; empty if all arms have the same plugins
  */
-record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<RunArm> arms) {
+record RunPlan(
+    SessionOptions session,
+    Profile profile,
+    Schedule schedule,
+    List<RunArm> arms,
+    Optional<LogBuilds> builds) {
 
   /** The control of the simulated power cuts, during which their code is compiled. */
   private static final long POWER_CUT_CONTROL_NS = 2_000_000_000L;
@@ -66,9 +73,12 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
         choice.arms().isEmpty()
             ? KillingFaults.read(name, overrides)
             : ProfileReader.read(name, overrides);
-    Map<String, LogProvider> foreign = providers(variants, foreignLogs, read);
+    Map<String, LogProvider> foreign = providers(variants, foreignLogs, read, choice.logs());
     List<String> named = new ArrayList<>(variants); // none for all
     named.addAll(variants.isEmpty() ? List.of() : foreignLogs);
+    if (variants.isEmpty() && choice.logs().isPresent()) { // the other logs would not differ
+      named.addAll(foreignLogs.isEmpty() ? choice.logs().get().names() : foreignLogs);
+    }
     if (read.finalists() > 0) {
       List.copyOf(named).stream()
           .filter(foreign::containsKey)
@@ -97,7 +107,12 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
         Schedule.of(profile, SessionOptions.newSeed())
             .withArms(arms.stream().map(RunArm::name).toList());
     arms.forEach(arm -> requireReached(arm, profile));
-    return new RunPlan(session, profile, schedule, arms);
+    Schedule ofBuilds =
+        choice
+            .logs()
+            .map(logs -> schedule.withLogs(Set.of(ArmChoice.BASE, ArmChoice.CONTROL), logs::inBase))
+            .orElse(schedule);
+    return new RunPlan(session, profile, ofBuilds, arms, choice.logs());
   }
 
   private static void requireReached(RunArm arm, Profile profile) {
@@ -141,6 +156,14 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
               + " throughput, and this run measures no third-party log");
     }
     return notes;
+  }
+
+  /** Returns what a reader must know about the logs of the compared builds. */
+  List<String> notesOnBuilds() {
+    if (arms.stream().anyMatch(arm -> arm.against() != null) && !foreign().isEmpty()) {
+      return List.of("builds of Ackmark are compared; each plugin is the same in all arms");
+    }
+    return builds.map(it -> it.notes(profile.logs())).orElse(List.of());
   }
 
   /** Returns the providers of the third-party logs. */
@@ -225,14 +248,20 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
    * also their tunings.
    */
   private static Map<String, LogProvider> providers(
-      List<String> variants, List<String> foreignLogs, Profile profile) {
+      List<String> variants,
+      List<String> foreignLogs,
+      Profile profile,
+      Optional<LogBuilds> builds) {
     Map<String, LogProvider> found = new LinkedHashMap<>();
     for (String name : foreignLogs) {
-      found.put(name, Logs.foreign(name).orElseThrow(() -> unknown(name)));
+      Optional<LogProvider> built = builds.flatMap(it -> it.candidate().log(name));
+      found.put(name, built.or(() -> Logs.foreign(name)).orElseThrow(() -> unknown(name)));
     }
     boolean open = found.isEmpty() || !variants.isEmpty();
     if (open && profile.takesForeignLogs()) {
       Logs.added().forEach(log -> found.put(log.name(), log));
+      builds.ifPresent(it ->
+          it.names().forEach(name -> found.put(name, it.candidate().log(name).orElseThrow())));
     }
     if (profile.finalists() > 0) {
       List.copyOf(found.values()).stream()

@@ -76,6 +76,7 @@ final class RunSession implements Experiment {
     return Stream.of(
             Stream.of(plan.estimate().summary()),
             plan.notes().stream(),
+            plan.notesOnBuilds().stream(),
             PortableVariants.sentence().stream())
         .flatMap(Function.identity())
         .toList();
@@ -83,7 +84,7 @@ final class RunSession implements Experiment {
 
   @Override
   public List<Arm> arms(RunConsole console) throws IOException, InterruptedException {
-    hosts = ArmHosts.of(plan.arms(), plan.reuse(), console);
+    hosts = ArmHosts.of(plan.arms(), plan.builds(), plan.reuse(), console);
     if (hosts.compatible()) {
       console
           .notes()
@@ -210,7 +211,8 @@ final class RunSession implements Experiment {
   private static List<List<PlannedObservation>> byPoint(List<PlannedObservation> block) {
     List<List<PlannedObservation>> all = new ArrayList<>();
     for (PlannedObservation subject : block) {
-      boolean next = all.isEmpty() || !all.getLast().getLast().point().equals(subject.point());
+      boolean next =
+          all.isEmpty() || !all.getLast().getLast().point().id().equals(subject.point().id());
       if (next || subject.arm() == null) {
         all.add(new ArrayList<>());
       }

@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
+import org.ackmark.bench.subject.LogSpec;
 
 /**
  * The order of the measurements in a benchmark run. A run consists of rounds, called blocks, each
@@ -56,6 +59,17 @@ record Schedule(long seed, List<List<Point>> blocks, List<String> arms) {
                 block.stream().flatMap(p -> Collections.nCopies(copies, p).stream()).toList())
             .toList(),
         names);
+  }
+
+  /** Returns a copy in which some arms measure another build of each log. */
+  Schedule withLogs(Set<String> ofArms, UnaryOperator<LogSpec> other) {
+    List<List<Point>> changed = blocks.stream().<List<Point>>map(ArrayList::new).toList();
+    for (PlannedObservation each : observations()) {
+      if (ofArms.contains(each.arm())) {
+        changed.get(each.block()).set(each.position(), each.point().on(other.apply(each.log())));
+      }
+    }
+    return new Schedule(seed, changed, arms);
   }
 
   List<PlannedObservation> observations() {

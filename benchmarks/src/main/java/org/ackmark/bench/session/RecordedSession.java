@@ -1,6 +1,7 @@
 package org.ackmark.bench.session;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -15,8 +16,11 @@ import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.doctor.Doctor;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.process.ClassPath;
 import org.ackmark.bench.process.Interruption;
+import org.ackmark.bench.process.Repository;
 import org.ackmark.bench.replicas.ReplicaHosts;
+import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Run;
@@ -128,7 +132,8 @@ public final class RecordedSession {
     Environment environment = EnvironmentReader.read(KernelFiles.live(), List.of(work.path()), now);
     Redactor redactor = redactor(work);
     RunDirectory results = results(now, redactor);
-    Run run = begun(results.id(), now).withArms(arms);
+    Run begun = begun(results.id(), now).withArms(arms);
+    Run run = begun.withLogGit(logGit(begun));
     if (options.resume().isPresent()) {
       run = resumed(results, run, environment);
     } else {
@@ -184,6 +189,23 @@ public final class RecordedSession {
             Checkout.runs(), startedAt, experiment.identity().profileName(), redactor);
   }
 
+  /** Returns the commit of the plugin that a run measures; null if none is known. */
+  private static Run.Git logGit(Run run) {
+    boolean given = run.command().stream().anyMatch(word -> word.startsWith("--log-path"));
+    String profile = run.profile().toString();
+    return Logs.all(ClassPath.loaders()).stream() // those of --log-path come first
+        .filter(log ->
+            given
+                || run.command().contains(log.name())
+                || profile.contains(TextNode.valueOf(log.name()).toString()))
+        .findFirst()
+        .flatMap(Logs::plugin)
+        .flatMap(Repository::of)
+        .filter(repository -> !repository.isAckmarks())
+        .flatMap(Repository::head)
+        .orElse(null);
+  }
+
   private Run begun(String id, Instant startedAt) {
     Experiment.Identity identity = experiment.identity();
     return Run.started(
@@ -212,6 +234,7 @@ public final class RecordedSession {
     same(run, "with blocks:", run.profile().get("blocks"), now.profile().get("blocks"));
     same(run, "with seed", run.seed(), now.seed());
     same(run, "by the build", commit(run), commit(now));
+    same(run, "with the log's commit", logCommit(run), logCommit(now));
     same(run, "with the compared builds", arms(run), arms(now));
     same(run, "on the machine", directory.environment().fingerprint(), environment.fingerprint());
     return run;
@@ -227,6 +250,10 @@ public final class RecordedSession {
 
   private static String commit(Run run) {
     return run.git() == null ? run.toolVersion() : run.git().commit();
+  }
+
+  private static String logCommit(Run run) {
+    return run.logGit() == null ? "unknown" : run.logGit().commit();
   }
 
   private static List<String> arms(Run run) {

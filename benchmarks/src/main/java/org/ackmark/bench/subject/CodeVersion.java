@@ -14,14 +14,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.process.Plugin;
+import org.ackmark.bench.process.PluginLoader;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.spi.LogProvider;
 
 /**
- * Computes a hash of a log implementation's bytecode, as 16 hexadecimal digits. Crash test results
- * apply only to code with the same hash. Comments and line numbers do not affect the hash.
+ * Computes a hash of a log implementation, as 16 hexadecimal digits. Crash test results apply only
+ * to code with the same hash. Comments and line numbers do not affect the hash of Ackmark's own
+ * log.
  */
 final class CodeVersion {
   private static final int SHOWN_BYTES = 8;
@@ -38,11 +44,13 @@ final class CodeVersion {
   private static final String OF_LOG = of(Wal.class, PACKAGE);
 
   /** Computed once for each log, because the verdict on every crash state asks for it. */
-  private static final ClassValue<String> OF_FOREIGN =
+  private static final ClassValue<String> OF_FILES =
       new ClassValue<>() {
         @Override
         protected String computeValue(Class<?> provider) {
-          return of(provider, "");
+          return provider.getClassLoader() instanceof PluginLoader loader
+              ? of(loader.plugin())
+              : of(provider, "");
         }
       };
 
@@ -52,14 +60,40 @@ final class CodeVersion {
     return OF_LOG;
   }
 
-  /**
-   * Returns the hash for a third-party log: all classes in the directory or archive of that class.
-   */
-  static String of(Class<?> provider) {
-    return OF_FOREIGN.get(provider);
+  /** Returns the hash for a third-party log: all that it can load, and what it says of itself. */
+  static String of(LogProvider log) {
+    return hash(
+        List.of(
+            OF_FILES.get(Logs.type(log)),
+            log.name(),
+            log.guarantee().name(),
+            log.version().orElse(""),
+            log.settings().orElse("")));
   }
 
-  private static String of(Class<?> one, String folder) {
+  /** A plugin can also use Ackmark's log and libraries. The names of those jars hold versions. */
+  private static String of(Plugin plugin) {
+    try (Stream<Path> libraries = Files.list(Checkout.libraries())) {
+      List<String> parts = new ArrayList<>(PluginContents.of(plugin.places()));
+      parts.add(OF_LOG);
+      libraries
+          .map(jar -> jar.getFileName().toString())
+          .filter(name -> name.endsWith(".jar") && !name.startsWith("ackmark"))
+          .sorted()
+          .forEach(parts::add);
+      return hash(parts);
+    } catch (IOException e) {
+      throw new UncheckedIOException("can't read the files in " + plugin.places(), e);
+    }
+  }
+
+  private static String hash(List<String> parts) {
+    MessageDigest digest = sha256();
+    parts.forEach(part -> digest.update((part + '\0').getBytes(StandardCharsets.UTF_8)));
+    return HexFormat.of().formatHex(digest.digest(), 0, SHOWN_BYTES);
+  }
+
+  static String of(Class<?> one, String folder) {
     try {
       Path at = Path.of(one.getProtectionDomain().getCodeSource().getLocation().toURI());
       if (Files.isDirectory(at)) {

@@ -41,7 +41,12 @@ public sealed interface LogSpec permits BuiltInLog, PluginLog, EngineLog {
 
   /** Returns the third-party log of a plugin. */
   static LogSpec of(LogProvider provider) {
-    return new PluginLog(provider);
+    return new PluginLog(provider, Optional.empty());
+  }
+
+  /** Returns a third-party log as it is planned for a build that lacks it. */
+  static LogSpec missing(LogProvider provider, String why) {
+    return new PluginLog(provider, Optional.of(why));
   }
 
   /**
@@ -156,6 +161,11 @@ public sealed interface LogSpec permits BuiltInLog, PluginLog, EngineLog {
    * Returns how crash results name one replica's log; empty for an engine, which is never crashed.
    */
   Optional<CrashedLog> crashedLog();
+
+  /** Returns the hash of its code; empty for an engine. */
+  default Optional<String> codeVersion() {
+    return crashedLog().map(CrashedLog::codeVersion);
+  }
 
   /**
    * Opens a single log in a directory, and blocks while it recovers. A third-party log does not use

@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.ackmark.bench.process.ClassPath;
+import org.ackmark.bench.process.Plugin;
+import org.ackmark.bench.process.PluginLoader;
 import org.ackmark.wal.spi.LogProvider;
 
 /** Finds the third-party logs that plugins provide. */
@@ -21,25 +23,55 @@ public final class Logs {
 
   /** Returns the third-party logs whose classes this program can load, in all their settings. */
   public static List<LogProvider> foreign() {
-    return providers()
-        .flatMap(log -> Stream.of(List.of(log), log.otherSettings(), log.tunings()))
+    Stream<LogProvider> onClassPath = providers(Logs.class.getClassLoader()).stream();
+    return inAllSettings(Stream.concat(onClassPath, providers(ClassPath.loaders())));
+  }
+
+  /** Returns the logs of some plugins, in all their settings. */
+  public static List<LogProvider> all(List<PluginLoader> loaders) {
+    return inAllSettings(providers(loaders));
+  }
+
+  private static List<LogProvider> inAllSettings(Stream<LogProvider> logs) {
+    return logs.flatMap(log -> Stream.of(List.of(log), log.otherSettings(), log.tunings()))
         .flatMap(List::stream)
         .toList();
   }
 
-  private static Stream<LogProvider> providers() {
-    return ServiceLoader.load(LogProvider.class, ClassPath.loader()).stream()
-        .map(ServiceLoader.Provider::get);
+  private static Stream<LogProvider> providers(List<PluginLoader> loaders) {
+    return loaders.stream()
+        .flatMap(loader ->
+            ContextProvider.with(loader, () -> providers(loader)).stream()
+                .filter(log -> loader.equals(log.getClass().getClassLoader()))
+                .map(log -> new ContextProvider(log, loader)));
   }
 
-  /**
-   * Returns the third-party logs in the jars and directories that were added to the class path,
-   * without their other settings and without controls.
-   */
-  public static List<LogProvider> added() {
-    return providers()
-        .filter(log -> ClassPath.isAdded(log.getClass()) && !log.isControl())
+  private static List<LogProvider> providers(ClassLoader loader) {
+    return ServiceLoader.load(LogProvider.class, loader).stream()
+        .map(ServiceLoader.Provider::get)
         .toList();
+  }
+
+  /** Returns the logs of this JVM's plugins, without their other settings and without controls. */
+  public static List<LogProvider> added() {
+    return added(ClassPath.loaders());
+  }
+
+  /** Returns the logs of some plugins, as {@link #added()} does. */
+  public static List<LogProvider> added(List<PluginLoader> loaders) {
+    return providers(loaders).filter(log -> !log.isControl()).toList();
+  }
+
+  /** Returns the class that implements a provider. */
+  public static Class<?> type(LogProvider log) {
+    return log instanceof ContextProvider loaded ? loaded.provider().getClass() : log.getClass();
+  }
+
+  /** Returns the plugin of a log; empty for a log on the class path. */
+  public static Optional<Plugin> plugin(LogProvider log) {
+    return log instanceof ContextProvider loaded
+        ? Optional.of(loaded.loader().plugin())
+        : Optional.empty();
   }
 
   public static Optional<LogProvider> foreign(String name) {

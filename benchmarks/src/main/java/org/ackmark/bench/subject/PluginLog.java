@@ -21,8 +21,10 @@ import org.ackmark.wal.spi.LogProvider;
 /**
  * Describes a third-party log that a plugin provides. Such a log accesses its files directly,
  * rather than through Ackmark's disk layer. Immutable.
+ *
+ * @param missing why a compared build can't run it; empty if it can
  */
-record PluginLog(LogProvider plugin) implements LogSpec {
+record PluginLog(LogProvider plugin, Optional<String> missing) implements LogSpec {
   @Override
   public String name() {
     return plugin.name();
@@ -66,11 +68,15 @@ record PluginLog(LogProvider plugin) implements LogSpec {
 
   @Override
   public Parameters knobs() {
+    if (missing.isPresent()) {
+      return Parameters.none();
+    }
     Map<String, Object> stated =
         new TreeMap<>(Map.of(ThirdPartyComparison.RIVAL, !plugin.isControl()));
     plugin.version().ifPresent(text -> stated.put(ThirdPartyComparison.VERSION, text));
     plugin.settings().ifPresent(text -> stated.put(ThirdPartyComparison.SETTINGS, text));
     plugin.adapterWork().ifPresent(text -> stated.put(ThirdPartyComparison.ADAPTER_WORK, text));
+    stated.put(CrashedLog.CODE_VERSION, CodeVersion.of(plugin));
     return Parameters.of(stated);
   }
 
@@ -86,7 +92,7 @@ record PluginLog(LogProvider plugin) implements LogSpec {
 
   @Override
   public Optional<CrashedLog> crashedLog() {
-    String codeVersion = CodeVersion.of(plugin.getClass());
+    String codeVersion = CodeVersion.of(plugin);
     return Optional.of(
         new CrashedLog(name(), guarantee(), Parameters.none(), codeVersion, null, null));
   }

@@ -14,6 +14,8 @@ import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.process.ClassPath;
 import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.bench.process.OwnLogSource;
+import org.ackmark.bench.process.Plugin;
+import org.ackmark.bench.subject.Logs;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,11 +38,19 @@ class ForeignLogIT {
             public String name() { return "outside"; }
             public Guarantee guarantee() { return Guarantee.NOTHING; }
             public ForeignLog open(Path directory) { throw new UnsupportedOperationException(); }
-            public static void main(String[] words) { System.out.print(new Outside().name()); }
+            public static void unused() {}
           }
           """);
 
   @TempDir private Path folder;
+
+  static final class Child {
+    private Child() {}
+
+    public static void main(String[] words) {
+      System.out.print(Logs.added().getFirst().name());
+    }
+  }
 
   @BeforeEach
   void compile() throws IOException {
@@ -68,7 +78,8 @@ class ForeignLogIT {
     Invocation invocation = dryRun("run smoke", "--log", "outside");
     assertEquals(0, invocation.code(), invocation.err());
     assertTrue(invocation.out().contains("\"outside\""), invocation.out());
-    Process child = new ProcessBuilder(JavaCommand.of(List.of(), "Outside", List.of())).start();
+    Process child =
+        new ProcessBuilder(JavaCommand.of(List.of(), Child.class.getName(), List.of())).start();
     assertEquals(
         "outside", new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
   }
@@ -154,7 +165,21 @@ class ForeignLogIT {
     Path home = Files.createDirectory(folder.resolve("home"));
     Path own = SOURCE.compile(Files.createDirectories(home.resolve("plugins/own")));
     Files.createDirectory(home.resolve("plugins/other"));
-    assertEquals(List.of(own.toRealPath()), PluginPaths.of(List.of(own), List.of(home, home, own)));
+    assertEquals(
+        List.of(new Plugin(List.of(own.toRealPath()), List.of())),
+        PluginPaths.of(List.of(own), List.of(home, home, own)));
+  }
+
+  @Test
+  void shouldNotLetTwoPluginsSeeEachOthersFiles() throws IOException {
+    List<Plugin> apart = new ArrayList<>();
+    for (String name : List.of("one", "two")) {
+      Path own = folder.toRealPath().resolve("plugins").resolve(name);
+      Files.createDirectories(own.resolve(PluginPaths.SERVICE).getParent());
+      Files.writeString(own.resolve(PluginPaths.SERVICE), name);
+      apart.add(new Plugin(List.of(own), List.of()));
+    }
+    assertEquals(apart, PluginPaths.of(List.of(), List.of(folder)));
   }
 
   @ParameterizedTest

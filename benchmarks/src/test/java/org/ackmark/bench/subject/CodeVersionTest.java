@@ -32,7 +32,7 @@ class CodeVersionTest {
   @Test
   void shouldNameTheCodeThatRunsHere() {
     assertTrue(CodeVersion.ofLog().matches("[0-9a-f]{16}"), CodeVersion.ofLog());
-    assertNotEquals(CodeVersion.ofLog(), CodeVersion.of(Test.class));
+    assertNotEquals(CodeVersion.ofLog(), CodeVersion.of(Test.class, ""));
   }
 
   private String version(String name, String source) throws IOException {
@@ -51,7 +51,7 @@ class CodeVersionTest {
     Class<?> inAJar = AssertionFailedError.class;
     URI jar = URI.create("jar:" + inAJar.getProtectionDomain().getCodeSource().getLocation());
     try (FileSystem open = FileSystems.newFileSystem(jar, Map.of())) {
-      assertEquals(CodeVersion.hash(open.getPath("/")), CodeVersion.of(inAJar));
+      assertEquals(CodeVersion.hash(open.getPath("/")), CodeVersion.of(inAJar, ""));
     }
   }
 }

@@ -25,6 +25,9 @@ public record CrashedLog(
     Long statedWindowNs,
     Long statedWindowBytes,
     Boolean command) {
+  /** The knob in which an observation of a third-party log stores its {@link #codeVersion}. */
+  public static final String CODE_VERSION = "codeVersion";
+
   public CrashedLog {
     Checks.text("variant", variant);
     Checks.present("guarantee", guarantee);

@@ -1,6 +1,7 @@
 package org.ackmark.results.export;
 
 import java.util.List;
+import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Run;
 import org.ackmark.results.environment.Environment;
@@ -25,11 +26,23 @@ public record ExportedRun(
     return PointSeries.of(observations);
   }
 
-  /** Returns the commit as {@code git describe} marks it; {@code unknown} outside a checkout. */
+  /** Returns the measured commit as {@code git describe} marks it, or {@code unknown}. */
   String commit() {
-    if (run.git() == null) {
+    Run.Git git = git();
+    if (git == null) {
       return "unknown";
     }
-    return run.git().commit() + (run.git().dirty() ? "-dirty" : "");
+    return git.commit() + (git.dirty() ? "-dirty" : "");
+  }
+
+  /** The run's commit is that of the candidate, so another build must not borrow it. */
+  private Run.Git git() {
+    List<Arm> arms = run.arms() == null ? List.of() : run.arms();
+    Arm own = arms.stream().filter(each -> each.name().equals(arm)).findFirst().orElse(null);
+    if (own == null || arms.stream().allMatch(each -> each.git() == null)) {
+      return run.measuredGit();
+    }
+    boolean same = arms.stream().allMatch(each -> each.build().equals(own.build()));
+    return same ? run.measuredGit() : own.git();
   }
 }

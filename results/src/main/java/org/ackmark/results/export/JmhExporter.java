@@ -49,6 +49,9 @@ final class JmhExporter {
     result.set("params", params(point));
     result.set("primaryMetric", metric(primaryValues(series, headline), primaryUnit(headline)));
     result.set("secondaryMetrics", secondary(series, headline));
+    if (run.run().logGit() != null) { // among the parameters, it would start a new series
+      result.put("commit", run.commit());
+    }
     return result;
   }
 

@@ -198,6 +198,9 @@ public final class Page {
       Html.fact(facts, "Command", "ackmark " + String.join(" ", run.command()));
       Html.fact(facts, "Seed", Long.toString(run.seed()));
       Html.fact(facts, "Ackmark", version(run));
+      if (run.logGit() != null) {
+        Html.fact(facts, "Measured log", commit(run.logGit()));
+      }
       String versions = "method " + run.methodVersion() + ", schema " + run.schemaVersion();
       Html.fact(facts, "Versions", versions);
       view.environment().ifPresent(e -> Html.fact(facts, "Machine fingerprint", e.fingerprint()));
@@ -205,11 +208,11 @@ public final class Page {
     }
 
     private static String version(Run run) {
-      if (run.git() == null) {
-        return run.toolVersion();
-      }
-      String dirty = run.git().dirty() ? ", with uncommitted changes" : "";
-      return run.toolVersion() + ", commit " + run.git().commit() + dirty;
+      return run.toolVersion() + (run.git() == null ? "" : ", " + commit(run.git()));
+    }
+
+    private static String commit(Run.Git git) {
+      return "commit " + git.commit() + (git.dirty() ? ", with uncommitted changes" : "");
     }
 
     private Element files(RunView view) {

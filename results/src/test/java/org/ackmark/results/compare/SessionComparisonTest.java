@@ -84,6 +84,7 @@ class SessionComparisonTest {
             was.startedAt(),
             was.endedAt(),
             null,
+            null,
             null);
     StoredRun changed =
         new StoredRun(other.path(), now, other.environment(), other.observations(), false);

@@ -22,6 +22,7 @@ import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.device.LabRequirements;
 import org.ackmark.bench.process.ClassPath;
 import org.ackmark.bench.process.OwnLogSource;
+import org.ackmark.bench.process.Plugin;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.wal.spi.ForeignLog;
 import org.junit.jupiter.api.AfterEach;
@@ -42,7 +43,8 @@ class MyLogIT {
   private final long seed = Long.getLong("seed", 20_261_221);
 
   private void use(OwnLogSource source) throws IOException {
-    ClassPath.add(List.of(source.compile(Files.createDirectory(folder.resolve("classes")))));
+    Path classes = source.compile(Files.createDirectory(folder.resolve("classes")));
+    ClassPath.add(List.of(new Plugin(List.of(classes), List.of())));
   }
 
   @AfterEach

@@ -1,0 +1,127 @@
+package org.ackmark.bench.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.ackmark.bench.input.UsageException;
+
+/**
+ * Builds a user's log with the user's command, in the working tree or in temporary checkouts.
+ * Closing removes the checkouts, and so does the end of the JVM. Not thread-safe.
+ */
+public final class BuildTrees implements AutoCloseable {
+  private static final Duration TIMEOUT = Duration.ofHours(1);
+  private static final int SHOWN_LINES = 20;
+  private static final int SHOWN_BYTES = 16 << 10;
+
+  /** A file takes any amount of output, also from a build daemon that outlives the command. */
+  private static final String INTO_FILE = "exec sh -c \"$1\" >\"$2\" 2>&1";
+
+  private final PrintStream err;
+  private final Thread hook = new Thread(this::stop, "ackmark-build-trees");
+  private volatile Path scratch; // null until it is needed
+
+  /** Creates no file yet. Progress and the output of a failed build go to {@code err}. */
+  public BuildTrees(PrintStream err) {
+    this.err = err;
+  }
+
+  /** Checks out a commit in a new directory, and returns it. See {@link Repository#unpack}. */
+  public Path checkOut(Repository repository, String commit) throws IOException {
+    // Some builds name their product after the directory.
+    Path tree =
+        Files.createTempDirectory(scratch(repository), "tree-")
+            .resolve(Path.of("/").equals(repository.top()) ? "root" : name(repository));
+    repository.unpack(commit, tree, err::println);
+    return tree;
+  }
+
+  private static String name(Repository repository) {
+    return repository.top().getFileName().toString();
+  }
+
+  /**
+   * Runs a build command with {@code sh -c}, and blocks until it ends.
+   *
+   * @param what the name of the build, for people
+   * @throws UsageException if it fails or takes an hour, after its last lines were printed
+   */
+  public void build(Repository repository, String what, String command, Path directory)
+      throws IOException, InterruptedException {
+    err.println("building " + what);
+    Path output = Files.createTempFile(scratch(repository), "build-", ".txt");
+    try {
+      Tool.of(List.of("sh", "-c", INTO_FILE, "sh", command, output.toString()), TIMEOUT)
+          .in(directory)
+          .without(Repository.REDIRECTING)
+          .with(Map.of("ACKMARK_LIB", Checkout.libraries().toString()))
+          .run();
+    } catch (ToolException e) {
+      lastLines(output).forEach(line -> err.println("  | " + line));
+      String how = e.reason() == ToolException.Reason.KILLED ? "took over an hour" : "failed";
+      throw new UsageException(
+          "the build of %s %s; correct the code or the command: %s".formatted(what, how, command),
+          e);
+    }
+  }
+
+  private static List<String> lastLines(Path output) throws IOException {
+    try (InputStream in = Files.newInputStream(output)) {
+      in.skipNBytes(Math.max(0, Files.size(output) - SHOWN_BYTES));
+      List<String> lines =
+          new String(in.readNBytes(SHOWN_BYTES), UTF_8)
+              .lines()
+              .map(line -> line.replaceAll("\\e\\[[\\d;]*[A-Za-z]|[\\p{Cntrl}&&[^\\t]]", ""))
+              .toList();
+      return lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size());
+    }
+  }
+
+  private Path scratch(Repository repository) throws IOException {
+    if (scratch == null) {
+      Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toRealPath();
+      // Inside the working tree, a build would find the files of the other build.
+      Path outside = temporary.startsWith(repository.top()) ? Path.of("/var/tmp") : temporary;
+      scratch = Files.createTempDirectory(outside, "ackmark-builds-").toRealPath();
+      Runtime.getRuntime().addShutdownHook(hook);
+    }
+    return scratch;
+  }
+
+  private void stop() {
+    ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+    remove();
+  }
+
+  private synchronized void remove() {
+    try {
+      try {
+        DirectoryTrees.delete(scratch);
+      } catch (IOException _) { // some build tools leave read-only directories
+        Tool.of(List.of("chmod", "-R", "u+rwX", scratch.toString()), TIMEOUT).runAsIo();
+        DirectoryTrees.delete(scratch);
+      }
+    } catch (IOException e) {
+      err.println("Note: " + scratch + " could not be removed: " + e.getMessage());
+    }
+  }
+
+  @Override
+  public void close() {
+    if (scratch != null) {
+      remove();
+      try {
+        Runtime.getRuntime().removeShutdownHook(hook);
+      } catch (IllegalStateException e) {
+        // the JVM is ending, and the hook finds nothing left
+      }
+    }
+  }
+}

@@ -1,0 +1,203 @@
+package org.ackmark.bench.process;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.results.Run;
+
+/**
+ * The Git repository of a user's log. Nothing here changes its working tree, index or references.
+ * The methods block while git runs. Immutable.
+ *
+ * @param top the real path of its working tree
+ */
+public record Repository(Path top) {
+  /** A Git hook sets these, and they would redirect commands that are meant for another tree. */
+  public static final List<String> REDIRECTING =
+      List.of("GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_COMMON_DIR");
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(15);
+  private static final String SUBMODULE = "160000 commit ";
+
+  /** Returns the repository whose working tree holds a file or directory. */
+  public static Optional<Repository> holding(Path place) {
+    try {
+      return Stream.iterate(place.toRealPath(), Objects::nonNull, Path::getParent)
+          .filter(at -> Files.exists(at.resolve(".git")))
+          .findFirst()
+          .map(Repository::new);
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the repository of the current directory. */
+  public static Optional<Repository> current() {
+    return holding(Path.of(""));
+  }
+
+  /**
+   * Returns the repository to which a plugin belongs: the one that holds it, or else that of the
+   * current directory unless it is Ackmark's.
+   */
+  public static Optional<Repository> of(Plugin plugin) {
+    return plugin.own().stream()
+        .flatMap(place -> holding(place).stream())
+        .findFirst()
+        .or(() -> current().filter(here -> !here.isAckmarks()));
+  }
+
+  /** Returns whether this is the checkout from which the program runs. */
+  public boolean isAckmarks() {
+    return Checkout.root().filter(top::equals).isPresent();
+  }
+
+  /**
+   * Returns the commit that is checked out; empty if git can't tell. Untracked files do not make it
+   * dirty, as in {@code git describe}, because a job leaves its builds and results in the tree.
+   */
+  public Optional<Run.Git> head() {
+    return find("HEAD")
+        .map(commit ->
+            new Run.Git(
+                commit,
+                !ask("status", "--porcelain", "--untracked-files=no").equals(Optional.of(""))));
+  }
+
+  /**
+   * Returns the commit of a reference.
+   *
+   * @throws UsageException if there is none; it says what to fetch
+   */
+  public String commit(String ref) {
+    return find(ref).orElseThrow(() -> new UsageException(unknown(ref)));
+  }
+
+  private Optional<String> find(String ref) {
+    return ref.startsWith("-")
+        ? Optional.empty()
+        : ask("rev-parse", "--verify", "--quiet", ref + "^{commit}");
+  }
+
+  private String unknown(String ref) {
+    Optional<String> shallow = ask("rev-parse", "--is-shallow-repository");
+    if (shallow.isEmpty()) {
+      return "git can't read the repository %s; install git, or see what git status says there"
+          .formatted(top);
+    }
+    String unknown = "'%s' is not a commit in the repository %s; ".formatted(ref, top);
+    if (find("origin/" + ref).isPresent()) {
+      return unknown + "did you mean 'origin/" + ref + "'?";
+    }
+    String fetch =
+        "run git fetch origin %s, and use FETCH_HEAD".formatted(ref.replaceFirst("^origin/", ""));
+    if (shallow.get().equals("true")) {
+      boolean ancestor = ref.contains("^") || ref.contains("~");
+      return unknown
+          + "the clone is shallow, so "
+          + (ancestor ? "run git fetch --unshallow" : fetch);
+    }
+    return unknown + "correct the name, or " + fetch;
+  }
+
+  /**
+   * Checks out a commit with its submodules in an empty directory. The directory becomes a
+   * repository that reads the objects of this one, so that a build can ask git for its version.
+   *
+   * @param notes receives a sentence for each submodule that is left empty
+   * @throws UsageException if the commit of a submodule must be fetched, or git fails
+   */
+  public void unpack(String commit, Path folder, Consumer<String> notes) throws IOException {
+    try {
+      checkOut(commit, Files.createDirectories(folder).toRealPath());
+      for (String entry : run("ls-tree", "-r", "-d", "-z", commit).split("\0", -1)) {
+        if (entry.startsWith(SUBMODULE)) {
+          String[] parts = entry.substring(SUBMODULE.length()).split("\t", 2);
+          unpackSubmodule(parts[0], parts[1], folder, notes);
+        }
+      }
+    } catch (ToolException e) {
+      throw new UsageException(
+          "commit %.12s of %s can't be checked out: %s"
+              .formatted(commit, top, e.lastLine().orElse(e.getMessage())),
+          e);
+    }
+  }
+
+  private void checkOut(String commit, Path folder) throws IOException {
+    Repository copy = new Repository(folder);
+    Path own = folder.resolve(".git");
+    Path shared = top.resolve(run("rev-parse", "--git-common-dir"));
+    boolean sha256 = commit.length() == 64;
+    copy.tool(List.of("init", "--quiet"))
+        .with(Map.of("GIT_DEFAULT_HASH", sha256 ? "sha256" : "sha1"))
+        .runAsIo();
+    Files.writeString(own.resolve("objects/info/alternates"), shared.resolve("objects") + "\n");
+    if (Files.exists(shared.resolve("shallow"))) {
+      Files.copy(shared.resolve("shallow"), own.resolve("shallow"));
+    }
+    String tags = run("for-each-ref", "--format=%(objectname) %(refname)", "refs/tags");
+    Files.writeString(own.resolve("packed-refs"), tags.isEmpty() ? "" : tags + "\n");
+    // This repository writes the files, because it has the filters and the remote of a partial
+    // clone.
+    List<String> words = new ArrayList<>(List.of("--work-tree=" + folder));
+    words.addAll(List.of("-c", "core.sparseCheckout=false", "-c", "core.splitIndex=false"));
+    words.addAll(List.of("read-tree", "--reset", "-u", "--no-recurse-submodules", commit));
+    tool(words).with(Map.of("GIT_INDEX_FILE", own.resolve("index").toString())).runAsIo();
+    copy.tool(List.of("update-ref", "--no-deref", "HEAD", commit)).runAsIo();
+  }
+
+  private void unpackSubmodule(String commit, String path, Path folder, Consumer<String> notes)
+      throws IOException {
+    Repository module = new Repository(top.resolve(path));
+    if (!Files.exists(module.top.resolve(".git"))) {
+      notes.accept(
+          "submodule %s stays empty; if the build needs it, run git submodule update --init"
+              .formatted(path));
+    } else if (module.find(commit).isEmpty()) {
+      throw new UsageException(
+          "submodule %s lacks commit %.12s; run git -C %s fetch origin %s"
+              .formatted(path, commit, module.top, commit));
+    } else {
+      module.unpack(commit, folder.resolve(path), notes);
+    }
+  }
+
+  private Optional<String> ask(String... words) {
+    try {
+      return Optional.of(run(words));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private String run(String... words) throws IOException {
+    return tool(List.of(words)).discardingErrors().runAsIo().strip();
+  }
+
+  /**
+   * Git refuses a repository of another user, whose configuration can start programs. The owner of
+   * this tree already supplies the code that Ackmark runs, so this one tree is trusted for this one
+   * command. That does not hold where anybody can create {@code .git}, as in {@code /tmp}.
+   */
+  private Tool tool(List<String> words) throws IOException {
+    List<String> command = new ArrayList<>(List.of("git", "-C", top.toString()));
+    if (!Files.getPosixFilePermissions(top).contains(PosixFilePermission.OTHERS_WRITE)) {
+      command.addAll(List.of("-c", "safe.directory=" + top));
+    }
+    // Without the last option, root would replace the user's index with a file of its own.
+    command.addAll(List.of("-c", "core.fsmonitor=", "--no-optional-locks"));
+    command.addAll(words);
+    return Tool.of(command, TIMEOUT).without(REDIRECTING);
+  }
+}

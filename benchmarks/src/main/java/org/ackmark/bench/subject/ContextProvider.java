@@ -1,0 +1,81 @@
+package org.ackmark.bench.subject;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.ackmark.bench.process.PluginLoader;
+import org.ackmark.wal.Guarantee;
+import org.ackmark.wal.spi.ForeignLog;
+import org.ackmark.wal.spi.LogProvider;
+
+/**
+ * A plugin's provider, whose methods run with the plugin's loader as the thread's context class
+ * loader. Libraries find their services and configuration through that loader, and the threads that
+ * a log starts inherit it.
+ */
+record ContextProvider(LogProvider provider, PluginLoader loader) implements LogProvider {
+  static <T> T with(ClassLoader loader, Supplier<T> call) {
+    ClassLoader before = ContextLog.enter(loader);
+    try {
+      return call.get();
+    } finally {
+      ContextLog.enter(before);
+    }
+  }
+
+  @Override
+  public String name() {
+    return with(loader, provider::name);
+  }
+
+  @Override
+  public Guarantee guarantee() {
+    return with(loader, provider::guarantee);
+  }
+
+  @Override
+  public ForeignLog open(Path directory) throws IOException {
+    ClassLoader before = ContextLog.enter(loader);
+    try {
+      return ContextLog.of(provider.open(directory), loader);
+    } finally {
+      ContextLog.enter(before);
+    }
+  }
+
+  @Override
+  public Optional<String> version() {
+    return with(loader, provider::version);
+  }
+
+  @Override
+  public List<LogProvider> otherSettings() {
+    return loaded(with(loader, provider::otherSettings));
+  }
+
+  @Override
+  public List<LogProvider> tunings() {
+    return loaded(with(loader, provider::tunings));
+  }
+
+  private List<LogProvider> loaded(List<LogProvider> others) {
+    return others.stream().<LogProvider>map(other -> new ContextProvider(other, loader)).toList();
+  }
+
+  @Override
+  public Optional<String> settings() {
+    return with(loader, provider::settings);
+  }
+
+  @Override
+  public Optional<String> adapterWork() {
+    return with(loader, provider::adapterWork);
+  }
+
+  @Override
+  public boolean isControl() {
+    return with(loader, provider::isControl);
+  }
+}

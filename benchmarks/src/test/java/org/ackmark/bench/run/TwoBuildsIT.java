@@ -1,0 +1,130 @@
+package org.ackmark.bench.run;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.ackmark.bench.cli.Ackmark;
+import org.ackmark.bench.cli.Invocation;
+import org.ackmark.bench.process.JavaCommand;
+import org.ackmark.bench.process.OwnLogSource;
+import org.ackmark.bench.process.TestRepository;
+import org.ackmark.results.Arm;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Run;
+import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.files.StoredRun;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A user compares two commits of a log in its own repository. */
+class TwoBuildsIT {
+  private static final String BUILD = "--build=rm -rf lib && cp -r classes lib";
+
+  @TempDir private static Path folder;
+  private static TestRepository team;
+  private static String base;
+  private static String candidate;
+
+  /** The commits hold class files, so that a build only copies them. */
+  @BeforeAll
+  static void commit() throws IOException {
+    team = TestRepository.in(folder.resolve("team"));
+    Path classes = Files.createDirectory(team.top().resolve("classes"));
+    logging("base").compile(classes);
+    base = team.commit();
+    logging("candidate").with("Guarantee.POWER_LOSS", "Guarantee.NOTHING").compile(classes);
+    candidate = team.commit();
+  }
+
+  /** Returns a log that notes where it was opened. */
+  private static OwnLogSource logging(String build) throws IOException {
+    OwnLogSource template = OwnLogSource.template();
+    String text =
+        template
+            .text()
+            .replaceFirst(
+                "ForeignLog open\\(Path (\\w+)\\)[^{]*\\{",
+                "$0 java.nio.file.Files.writeString(Path.of(\"%s\", \"opened-\" + ProcessHandle.current().pid()), \"%s\");"
+                    .formatted(folder, build));
+    return new OwnLogSource(template.type(), text);
+  }
+
+  private static Invocation run(String options, String... more) throws Exception {
+    List<String> words = new ArrayList<>(List.of(("run smoke --allow-busy " + options).split(" ")));
+    words.addAll(List.of(more));
+    words.addAll(List.of("--dir", folder.resolve("data").toString()));
+    Process process =
+        new ProcessBuilder(JavaCommand.of(JavaCommand.access(), Ackmark.class.getName(), words))
+            .directory(team.top().toFile())
+            .redirectErrorStream(true)
+            .start();
+    String said = new String(process.getInputStream().readAllBytes(), UTF_8);
+    return new Invocation(process.waitFor(), said, "");
+  }
+
+  @Test
+  void shouldMeasureAndDescribeEachArmsOwnBuild() throws Exception {
+    Path out = folder.resolve("out");
+    Invocation invocation =
+        run(
+            "--log-path lib --against HEAD^ -p workloads.writers=1 -p"
+                + " workloads.threadKind=platform",
+            BUILD,
+            "--out=" + out);
+    assertEquals(0, invocation.code(), invocation.out());
+    StoredRun stored = StoredRun.read(out);
+    assertEquals(new Run.Git(candidate, false), stored.run().measuredGit());
+    assertEquals(
+        List.of(base, candidate, base), stored.run().arms().stream().map(Arm::build).toList());
+    Map<String, Observation> byArm = // fails if a built-in variant was measured too
+        stored.observations().stream().collect(Collectors.toMap(Observation::arm, each -> each));
+    assertEquals(Guarantee.POWER_LOSS, byArm.get("base").point().guarantee());
+    assertEquals(Guarantee.NOTHING, byArm.get("candidate").point().guarantee());
+    assertEquals(code(byArm.get("base")), code(byArm.get("base-again")));
+    assertNotEquals(code(byArm.get("base")), code(byArm.get("candidate")));
+    assertEquals(List.of("base", "base", "base", "candidate"), opened());
+  }
+
+  private static Optional<Object> code(Observation observation) {
+    return observation.knobs().value(CrashedLog.CODE_VERSION);
+  }
+
+  /** Returns the build that each JVM opened last. The main JVM opens the base last. */
+  private static List<String> opened() throws IOException {
+    List<String> builds = new ArrayList<>();
+    try (var files = Files.newDirectoryStream(folder, "opened-*")) {
+      for (Path file : files) {
+        builds.add(Files.readString(file));
+      }
+    }
+    return builds.stream().sorted().toList();
+  }
+
+  @Test
+  void shouldNotCompareALogWithItselfForLackOfABuildCommand() throws Exception {
+    Invocation invocation = run("--dry-run --log-path classes --against HEAD^");
+    assertEquals(2, invocation.code(), invocation.out());
+    assertTrue(invocation.out().contains("add --build"), invocation.out());
+  }
+
+  @Test
+  void shouldBuildNothingInADryRun() throws Exception {
+    Invocation invocation =
+        run("--dry-run --log-path new --against HEAD^..HEAD", "--build=mkdir new");
+    assertEquals(0, invocation.code(), invocation.out());
+    assertFalse(invocation.out().contains("building"), invocation.out());
+  }
+}
