@@ -1,5 +1,8 @@
 package org.ackmark.results;
 
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
@@ -19,7 +22,11 @@ public enum Metric {
   SYNCS_PER_COMMIT("syncsPerCommit", false),
   BYTES_PER_COMMIT("bytesPerCommit", false),
   /** Commits per second as a share of what the device floor allows. */
-  EFFICIENCY("efficiency", true);
+  EFFICIENCY("efficiency", true),
+  /** The score of a benchmark from JMH's own JSON, in the mode thrpt. */
+  OPERATIONS_PER_SECOND("operationsPerSecond", true),
+  /** The score of a benchmark from JMH's own JSON, in the modes avgt, sample and ss. */
+  OPERATION_NS("operationNs", false);
 
   private final String label;
   private final boolean higherIsBetter;
@@ -33,6 +40,11 @@ public enum Metric {
     return Stream.of(values()).filter(metric -> metric.label.equals(label)).findFirst();
   }
 
+  /** Returns the metrics that Ackmark measures itself. */
+  public static List<Metric> ofLogs() {
+    return List.copyOf(EnumSet.range(COMMITS_PER_SECOND, EFFICIENCY));
+  }
+
   public String label() {
     return label;
   }
@@ -43,11 +55,11 @@ public enum Metric {
 
   /** Returns this metric's value in an observation; empty if it was not measured. */
   public OptionalDouble of(Observation observation) {
-    return of(observation.cost(), observation.latency());
+    return of(observation.cost(), observation.latency(), observation.metrics());
   }
 
-  /** Returns this metric's value in a cost or latency; empty if it was not measured. */
-  public OptionalDouble of(Cost cost, Latency latency) {
+  /** Returns this metric's value among these; empty if it was not measured. */
+  public OptionalDouble of(Cost cost, Latency latency, Map<String, Double> further) {
     Number value =
         switch (this) {
           case COMMITS_PER_SECOND -> cost.commitsPerSecond();
@@ -57,6 +69,7 @@ public enum Metric {
           case SYNCS_PER_COMMIT -> cost.syncsPerCommit();
           case BYTES_PER_COMMIT -> cost.bytesPerCommit();
           case EFFICIENCY -> cost.efficiency();
+          case OPERATIONS_PER_SECOND, OPERATION_NS -> further.get(label);
         };
     return value == null ? OptionalDouble.empty() : OptionalDouble.of(value.doubleValue());
   }

@@ -1,5 +1,8 @@
 package org.ackmark.results;
 
+import java.util.Map;
+import java.util.Optional;
+
 /**
  * A benchmark configuration (a "point"): one log variant under one workload. Measurements are
  * aggregated or compared only if they have the same configuration.
@@ -21,6 +24,8 @@ public record Point(
     int recordBytes,
     Parameters params) {
 
+  private static final String JMH_MODE = "jmhMode";
+
   public Point {
     Checks.text("benchmark", benchmark);
     Checks.text("variant", variant);
@@ -31,6 +36,30 @@ public record Point(
     params = params == null ? Parameters.none() : params;
   }
 
+  /**
+   * Returns the point of a benchmark from JMH's own JSON. Its writers are JMH's threads. Nothing is
+   * known of its guarantee and records, so it claims none.
+   *
+   * @param benchmark the full name of the method
+   * @param variant class and method, followed by a space and all else that identifies it
+   */
+  public static Point ofJmh(String benchmark, String variant, String mode, int threads) {
+    Parameters params = Parameters.of(Map.of(JMH_MODE, mode));
+    return new Point(
+        benchmark, variant, Guarantee.NOTHING, threads, ThreadKind.PLATFORM, 0, params);
+  }
+
+  /** Returns JMH's mode, such as {@code avgt}; empty if Ackmark measured the point itself. */
+  public Optional<String> jmhMode() {
+    return params.value(JMH_MODE).map(Object::toString);
+  }
+
+  /** Returns a point from {@link #ofJmh} whose variant begins with the package. */
+  public Point withJmhPackage() {
+    String named = benchmark + variant.substring(variant.indexOf(' '));
+    return new Point(benchmark, named, guarantee, writers, threadKind, recordBytes, params);
+  }
+
   public Point with(Parameters params) {
     return new Point(benchmark, variant, guarantee, writers, threadKind, recordBytes, params);
   }
@@ -39,6 +68,9 @@ public record Point(
    * Returns its name for use in a sentence, such as {@code group commit, 64 writers (platform)}.
    */
   public String title() {
+    if (jmhMode().isPresent()) {
+      return writers == 1 ? variant : variant + ", " + writers + " threads";
+    }
     return "%s %s, %s writers (%s)".formatted(variant, benchmark, writers, threadKind.label());
   }
 

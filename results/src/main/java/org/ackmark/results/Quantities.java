@@ -45,6 +45,9 @@ public final class Quantities {
 
   /** Formats the value of a metric with the unit in its name, such as {@code p99Ns}. */
   public static String metricValue(String metric, Number value) {
+    if (metric.equals(Metric.OPERATION_NS.label()) && value != null && value.doubleValue() < 100) {
+      return digits(value.doubleValue()) + " ns"; // a mean, of which fractions matter
+    }
     if (metric.endsWith("Ns")) {
       return time(value);
     }

@@ -31,11 +31,12 @@ import picocli.CommandLine.Parameters;
       "",
       "Example: ackmark compare results/runs/2026-05-04T10-00-00-gate",
       "         ackmark compare before/ after/",
+      "         ackmark compare old-jmh.json new-jmh.json",
       "         ackmark compare --across environment nvme/ network-disk/",
       "",
       "If one run measured both builds (run --against), their results are paired by measurement"
           + " round. For runs made at different times, a verdict requires several base runs from"
-          + " several days."
+          + " several days. Two files from JMH's -rf json need at least 3 forks each."
     })
 final class CompareCommand extends AckmarkCommand {
   @Mixin private ComparisonOptions options;
@@ -45,7 +46,8 @@ final class CompareCommand extends AckmarkCommand {
       paramLabel = "RUN",
       description =
           "Specify one run that measured several builds, or two paths: the base, then the"
-              + " candidate. Each of the two is a run or a directory of runs.")
+              + " candidate. Each of the two is a run, a JSON file of JMH, or a directory of"
+              + " either.")
   private List<Path> runs = new ArrayList<>();
 
   @Option(
@@ -78,7 +80,7 @@ final class CompareCommand extends AckmarkCommand {
       if (across != null) {
         throw new UsageException("--across needs two runs: a base and a candidate");
       }
-      return comparisons.arms(StoredRun.read(runs.getFirst()), options.arm);
+      return comparisons.arms(StoredRun.inPlace(runs.getFirst()), options.arm);
     }
     List<StoredRun> base = StoredRun.oneOrAllUnder(runs.getFirst());
     List<StoredRun> candidate = StoredRun.oneOrAllUnder(runs.getLast());

@@ -3,6 +3,7 @@ package org.ackmark.bench.analysis;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.results.Arm;
@@ -10,6 +11,7 @@ import org.ackmark.results.calibration.Calibration;
 import org.ackmark.results.calibration.CalibrationFile;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.EnvironmentDifference;
+import org.ackmark.results.compare.JmhComparison;
 import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Margins;
 import org.ackmark.results.compare.PairedComparison;
@@ -28,6 +30,10 @@ record Comparisons(String margin, Path calibration) {
 
   /** Compares one arm with the base, or each candidate if null; UsageException if there is none. */
   List<Comparison> arms(StoredRun run, String arm) {
+    if (run.fromJmh()) {
+      throw new UsageException(
+          "a file of JMH holds only one build; specify the base, then the candidate");
+    }
     List<Arm> arms = run.run().arms() == null ? List.of() : run.run().arms();
     if (arms.isEmpty()) {
       throw new UsageException(
@@ -51,10 +57,16 @@ record Comparisons(String margin, Path calibration) {
   }
 
   Comparison runs(List<StoredRun> base, List<StoredRun> candidate) {
-    return SessionComparison.of(base, candidate, margins(candidate.getFirst()));
+    Margins margins = margins(candidate.getFirst());
+    return fromJmh(base, candidate)
+        ? JmhComparison.of(base, candidate, margins)
+        : SessionComparison.of(base, candidate, margins);
   }
 
   Comparison across(List<StoredRun> base, List<StoredRun> candidate) {
+    if (fromJmh(base, candidate)) {
+      return JmhComparison.across(base, candidate, margins(candidate.getFirst()));
+    }
     List<String> differences =
         EnvironmentDifference.between(
                 base.getFirst().environment(), candidate.getFirst().environment())
@@ -64,7 +76,17 @@ record Comparisons(String margin, Path calibration) {
     return SessionComparison.across(base, candidate, differences, margins(candidate.getFirst()));
   }
 
-  private Margins margins(StoredRun run) {
+  /** Returns whether all runs are JMH's own results; throws a UsageException if only some are. */
+  private static boolean fromJmh(List<StoredRun> base, List<StoredRun> candidate) {
+    boolean jmh = candidate.getFirst().fromJmh();
+    if (Stream.concat(base.stream(), candidate.stream()).anyMatch(run -> run.fromJmh() != jmh)) {
+      throw new UsageException(
+          "JMH's JSON can't be compared with a run of Ackmark; specify two of the same kind");
+    }
+    return jmh;
+  }
+
+  Margins margins(StoredRun run) {
     if (margin != null) {
       return Margins.all(new Margin(percent(margin), "--margin"));
     }

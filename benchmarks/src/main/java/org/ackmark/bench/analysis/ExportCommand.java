@@ -22,7 +22,8 @@ import org.ackmark.results.export.ExportedRun;
 import org.ackmark.results.export.Format;
 import org.ackmark.results.export.Selection;
 import org.ackmark.results.files.DurableFile;
-import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.jmh.JmhRun;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -56,7 +57,9 @@ final class ExportCommand extends AckmarkCommand {
   @Parameters(
       arity = "1..*",
       paramLabel = "RUN",
-      description = "The directory of a run. The formats benchfmt and otava accept several runs.")
+      description =
+          "The directory of a run, or a JSON file of JMH. The formats benchfmt and otava accept"
+              + " several.")
   private List<Path> runs = new ArrayList<>();
 
   @Option(
@@ -105,6 +108,9 @@ final class ExportCommand extends AckmarkCommand {
       terminal.note(
           "the runs come from different machines, or from a machine whose settings changed.");
     }
+    if (exported.stream().anyMatch(run -> JmhRun.isProfile(run.run().profile()))) {
+      terminal.note(JmhRun.CAVEAT + ".");
+    }
     write(to.export(exported), folder);
     return ExitCode.OK;
   }
@@ -113,19 +119,20 @@ final class ExportCommand extends AckmarkCommand {
     return facts.distinct().count() > 1;
   }
 
-  /** Reads the run in a directory. Returns empty if none of its observations can be exported. */
-  private Optional<ExportedRun> read(Path folder) {
-    RunDirectory directory = RunDirectory.open(folder);
-    Run run = directory.run();
-    RunDirectory.Observations observations = directory.observations();
-    noteEnd(run, observations.torn());
-    String chosen = arm(run.id(), Selection.arms(observations.all()));
-    Selection selection = Selection.of(observations.all(), chosen, includeUnreliable);
+  /** Reads a run. Returns empty if none of its observations can be exported. */
+  private Optional<ExportedRun> read(Path path) {
+    StoredRun stored = StoredRun.inPlace(path);
+    if (stored.fromJmh() && to == Format.JMH) {
+      throw new UsageException(path + " came from JMH's JSON already; choose another --format");
+    }
+    Run run = stored.run();
+    noteEnd(run, stored.torn());
+    String chosen = arm(run.id(), Selection.arms(stored.observations()));
+    Selection selection = Selection.of(stored.observations(), chosen, includeUnreliable);
     noteLeftOut(run, selection);
     return selection.observations().isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            new ExportedRun(run, directory.environment(), chosen, selection.observations()));
+        : Optional.of(new ExportedRun(run, stored.environment(), chosen, selection.observations()));
   }
 
   private void noteEnd(Run run, boolean torn) {
@@ -199,6 +206,9 @@ final class ExportCommand extends AckmarkCommand {
       return;
     }
     for (Document document : documents) {
+      requireNoInput(folder ? out.resolve(document.name()) : out);
+    }
+    for (Document document : documents) {
       Path file = folder ? out.resolve(document.name()) : out;
       if (document.lacking().isEmpty()) {
         createFolder(folder);
@@ -208,6 +218,18 @@ final class ExportCommand extends AckmarkCommand {
         remove(file);
         terminal.note("not written: " + file + ", because " + document.lacking() + ".");
       }
+    }
+  }
+
+  private void requireNoInput(Path file) {
+    try {
+      for (Path run : runs) {
+        if (Files.exists(file) && Files.isSameFile(file, run)) {
+          throw new UsageException(file + " is being exported; choose another --out");
+        }
+      }
+    } catch (IOException e) {
+      throw ResultsException.unwritable(file, e);
     }
   }
 

@@ -41,7 +41,9 @@ final class HistoryCommand extends ResultCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "DIR",
-      description = "The directory that contains the runs (default: results/runs in the checkout).")
+      description =
+          "The directory that contains the runs, or JSON files of JMH (default: results/runs in the"
+              + " checkout).")
   private Path folder;
 
   @Option(names = "--variant", split = ",", description = "Show only this variant; repeatable.")

@@ -27,7 +27,7 @@ import org.ackmark.wal.WalOptions;
  */
 record VariantReader(Mapping profile, Mapping overrides) {
   private static final String ALL = "all";
-  private static final Rule<Metric> METRIC = Rule.choice(List.of(Metric.values()), Metric::label);
+  private static final Rule<Metric> METRIC = Rule.choice(Metric.ofLogs(), Metric::label);
 
   private static final Rule<String> LABEL =
       Rule.text()

@@ -32,7 +32,10 @@ public final class EffectCells {
   }
 
   static String title(Effect effect) {
-    return effect.point().variant() + " " + effect.point().writersLabel();
+    Point point = effect.point();
+    return point.jmhMode().isPresent()
+        ? point.title()
+        : point.variant() + " " + point.writersLabel();
   }
 
   /**
@@ -43,9 +46,10 @@ public final class EffectCells {
   static Grid grid(List<Effect> effects, boolean folded, TableStyle style) {
     Columns<Effect> columns = Columns.of(effects);
     if (!folded) {
+      boolean jmh = effects.stream().anyMatch(e -> e.point().jmhMode().isPresent());
       columns
-          .text("variant", e -> e.primary() ? e.point().variant() : "")
-          .text("writers", e -> e.primary() ? e.point().writersLabel() : "");
+          .text(jmh ? "benchmark" : "variant", e -> e.primary() ? e.point().variant() : "")
+          .text(jmh ? "threads" : "writers", e -> e.primary() ? e.point().writersLabel() : "");
     }
     columns
         .text("metric", Effect::metric)

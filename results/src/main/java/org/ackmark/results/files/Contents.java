@@ -53,7 +53,7 @@ public record Contents(List<FoundRun> runs, List<Packed> archives, List<String> 
           : NONE;
     }
     if (FoundRun.isRun(path)) {
-      return StoredRun.ofCrashesOnly(path) ? NONE : run(path, within);
+      return StoredRun.ofCrashTest(path) ? NONE : run(path, within);
     }
     try {
       return levels == 0 ? NONE : below(path, within, levels);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.ackmark.results.environment.Fingerprint;
+import org.ackmark.results.jmh.JmhRun;
 
 /**
  * Hashes the effective settings of a benchmark profile to 16 hexadecimal digits. Runs with equal
@@ -20,6 +21,9 @@ public final class ProfileHash {
   private ProfileHash() {}
 
   public static String of(JsonNode profile) {
+    if (JmhRun.isProfile(profile)) {
+      return Fingerprint.hash("jmh"); // a new benchmark must not cut the others off their past
+    }
     JsonNode counted = profile.deepCopy();
     if (counted instanceof ObjectNode fields) {
       fields.remove(NOT_COUNTED);

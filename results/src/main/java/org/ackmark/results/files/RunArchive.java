@@ -74,7 +74,7 @@ public final class RunArchive implements AutoCloseable {
     folders.forEach((folder, files) -> {
       if (outer.stream().noneMatch(folder::startsWith) && FoundRun.isRun(files)) {
         outer.add(folder);
-        if (StoredRun.ofCrashesOnly(files)) {
+        if (StoredRun.ofCrashTest(files)) {
           crashes.add(within(folder));
         } else {
           runs.add(new FoundRun(name(folder), within(folder), files));

@@ -22,6 +22,7 @@ import org.ackmark.results.Run;
 import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.environment.Environment;
 import org.ackmark.results.jmh.JmhResults;
+import org.ackmark.results.jmh.JmhRun;
 import org.ackmark.results.json.JsonReader;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.json.Redactor;
@@ -237,7 +238,11 @@ public final class RunDirectory {
     return reader.object(file(RUN), Run.class);
   }
 
+  /** Reads {@code environment.json}. A run from JMH's JSON has none, and gets a stand-in. */
   public Environment environment() {
+    if (!exists(ENVIRONMENT) && exists(RUN) && JmhRun.isProfile(run().profile())) {
+      return JmhRun.environment(run());
+    }
     return reader.object(file(ENVIRONMENT), Environment.class);
   }
 

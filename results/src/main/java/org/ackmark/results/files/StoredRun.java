@@ -10,6 +10,8 @@ import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 import org.ackmark.results.environment.Environment;
+import org.ackmark.results.jmh.JmhRun;
+import org.ackmark.results.json.Redactor;
 
 /**
  * A benchmark run loaded from disk, with everything needed for a comparison. Immutable.
@@ -21,15 +23,43 @@ import org.ackmark.results.environment.Environment;
  */
 public record StoredRun(
     Path path, Run run, Environment environment, List<Observation> observations, boolean torn) {
+  /** The field in the profile of a crash test that has measured the cost of a driver. */
+  public static final String DRIVER_COST = "driverCost";
+
+  /** The user's notes in a directory of runs. */
+  public static final String ANNOTATIONS = "annotations.json";
+
   private static final String CRASHES = "crash.json";
 
   public StoredRun {
     observations = List.copyOf(observations);
   }
 
-  /** Reads a run; throws a ResultsException if there is none or a file can't be read. */
-  public static StoredRun read(Path directory) {
+  /**
+   * Reads the directory of a run, or a JSON file of JMH. The latter is converted into a temporary
+   * directory, so that {@link #path} is always the directory of a run.
+   *
+   * @throws ResultsException if there is no run, or a file can't be read
+   */
+  public static StoredRun read(Path path) {
+    return Files.isRegularFile(path) ? TemporaryRun.of(inPlace(path)) : inPlace(path);
+  }
+
+  /** Like {@link #read}, but writes nothing, so that {@link #path} may be a file of JMH. */
+  public static StoredRun inPlace(Path path) {
+    if (!Files.isRegularFile(path)) {
+      return inDirectory(path);
+    }
+    JmhRun jmh = JmhRun.read(path, Redactor.standard());
+    return new StoredRun(path, jmh.run(), JmhRun.environment(jmh.run()), jmh.observations(), false);
+  }
+
+  private static StoredRun inDirectory(Path directory) {
     RunDirectory files = RunDirectory.open(directory);
+    if (ofCrashesOnly(directory)) {
+      throw new ResultsException(
+          directory, "holds only crash results; to measure a driver too, use crash --exec --cost");
+    }
     RunDirectory.Observations observations = files.observations();
     return new StoredRun(
         directory, files.run(), files.environment(), observations.all(), observations.torn());
@@ -41,25 +71,48 @@ public record StoredRun(
         && !Files.exists(directory.resolve(RunDirectory.OBSERVATIONS));
   }
 
+  /** Returns whether a run is a crash test, even one that measured the cost of a driver too. */
+  static boolean ofCrashTest(Path directory) {
+    try {
+      return ofCrashesOnly(directory)
+          || (Files.exists(directory.resolve(CRASHES))
+              && RunDirectory.open(directory).run().profile().has(DRIVER_COST));
+    } catch (ResultsException _) {
+      return false; // reading it will report the error
+    }
+  }
+
+  /** Returns whether an entry of a directory of runs is meant to be a JSON file of JMH. */
+  public static boolean isJmhFile(Path entry) {
+    String name = entry.getFileName().toString();
+    return Files.isRegularFile(entry)
+        && name.endsWith(".json")
+        && !name.startsWith(".")
+        && !name.equals(ANNOTATIONS);
+  }
+
   /**
-   * Returns the run in a directory, or the runs in its subdirectories, oldest first. Entries that
-   * are not benchmark runs are skipped; an unreadable run is an error.
+   * Returns the run at a path, or else the runs in its subdirectories, or else the files of JMH in
+   * it, oldest first. Other entries are skipped; an unreadable run is an error.
    *
    * @throws ResultsException if there is no run at all, or one cannot be read
    */
   public static List<StoredRun> oneOrAllUnder(Path directory) {
     if (!Files.isDirectory(directory) || Files.exists(directory.resolve(RunDirectory.RUN))) {
-      return List.of(read(directory));
+      return List.of(inPlace(directory));
     }
     List<Path> runs =
         RunDirectory.entries(
             directory,
             entry -> Files.exists(entry.resolve(RunDirectory.RUN)) && !ofCrashesOnly(entry));
     if (runs.isEmpty()) {
+      runs = RunDirectory.entries(directory, StoredRun::isJmhFile);
+    }
+    if (runs.isEmpty()) {
       throw new ResultsException(directory, "holds no run");
     }
     return runs.stream()
-        .map(StoredRun::read)
+        .map(StoredRun::inPlace)
         .sorted((a, b) -> a.run.startedAt().compareTo(b.run.startedAt()))
         .toList();
   }
@@ -87,6 +140,16 @@ public record StoredRun(
     return run.status() == RunStatus.FAILED && !explained
         ? "the run failed: " + run.reason()
         : null;
+  }
+
+  /** Returns whether it was read from JMH's own JSON. */
+  public boolean fromJmh() {
+    return JmhRun.isProfile(run.profile());
+  }
+
+  /** Returns a text that is equal only for copies of a run. Different runs may have one id. */
+  public String identity() {
+    return run.profile().path(JmhRun.DIGEST).asText(run.startedAt() + " " + run.id());
   }
 
   public String profileHash() {

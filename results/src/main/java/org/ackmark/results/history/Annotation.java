@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.ackmark.results.Checks;
 import org.ackmark.results.SchemaVersion;
+import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.json.JsonReader;
 
 /**
@@ -21,7 +22,7 @@ import org.ackmark.results.json.JsonReader;
  * @param variant the only variant that it concerns; absent if it concerns all
  */
 public record Annotation(String date, String text, String variant) {
-  public static final String FILE = "annotations.json";
+  public static final String FILE = StoredRun.ANNOTATIONS;
 
   public Annotation {
     Checks.text("date", date);

@@ -4,31 +4,37 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.Set;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.jmh.JmhSettings;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.watch.WatchResult;
 
 /**
- * Reads a directory of benchmark runs into time series. Each run is a subdirectory. If a run cannot
- * be used, the reason is recorded. Plain files, hidden directories and the results of {@code
- * ackmark crash} and {@code ackmark watch} are silently ignored. Not thread-safe.
+ * Reads a directory of benchmark runs into time series. Each run is a subdirectory or a JSON file
+ * of JMH. If a run cannot be used, the reason is recorded. Other files, hidden directories and the
+ * results of {@code ackmark crash} and {@code ackmark watch} are silently ignored. Not thread-safe.
  */
 final class HistoryReader {
   private final Metric asked;
   private final Map<Key, List<Session>> sessions = new LinkedHashMap<>();
   private final Map<Key, String> profileNames = new LinkedHashMap<>();
   private final List<LeftOut> leftOut = new ArrayList<>();
+  private final Map<Point, Parameters> jmhSettings = new HashMap<>(); // of the latest run
 
   private HistoryReader(Metric asked) {
     this.asked = asked;
@@ -41,7 +47,16 @@ final class HistoryReader {
   /** Reads the history of a metric; null stands for the one that the profile declares. */
   static History read(Path folder, Metric asked) {
     HistoryReader reader = new HistoryReader(asked);
-    reader.runs(folder).forEach(reader::add);
+    List<StoredRun> runs = reader.runs(folder);
+    // A job that always writes to one directory gives all its runs the same id.
+    boolean idsDiffer = runs.stream().map(run -> run.run().id()).distinct().count() == runs.size();
+    for (StoredRun run : runs) {
+      reader.add(
+          run,
+          idsDiffer && !Files.isRegularFile(run.path())
+              ? run.run().id()
+              : run.path().getFileName().toString());
+    }
     List<Series> series =
         reader.sessions.entrySet().stream()
             .map(entry -> reader.series(entry.getKey(), entry.getValue()))
@@ -52,30 +67,41 @@ final class HistoryReader {
   /** Returns the runs that can be used, oldest first. */
   private List<StoredRun> runs(Path folder) {
     List<StoredRun> runs = new ArrayList<>();
-    for (Path directory : directories(folder)) {
+    for (Path entry : entries(folder)) {
       try {
-        if (!Files.exists(directory.resolve(RunDirectory.RUN))) {
-          leaveOut(directory, "has no " + RunDirectory.RUN);
-        } else if (RunDirectory.open(directory).run().status() == RunStatus.INTERRUPTED) {
-          leaveOut(directory, "interrupted, or still running");
+        if (Files.isRegularFile(entry)) {
+          runs.add(StoredRun.inPlace(entry));
+        } else if (!Files.exists(entry.resolve(RunDirectory.RUN))) {
+          leaveOut(entry, "has no " + RunDirectory.RUN);
+        } else if (RunDirectory.open(entry).run().status() == RunStatus.INTERRUPTED) {
+          leaveOut(entry, "interrupted, or still running");
         } else {
-          runs.add(StoredRun.read(directory));
+          runs.add(StoredRun.read(entry));
         }
       } catch (ResultsException e) {
-        leaveOut(directory, e.shortMessage());
+        leaveOut(entry, e.shortMessage());
       }
     }
     runs.sort(
         Comparator.comparing((StoredRun run) -> run.run().startedAt())
             .thenComparing(run -> run.run().id()));
-    return runs;
+    Set<String> seen = new HashSet<>();
+    List<StoredRun> distinct = new ArrayList<>();
+    for (StoredRun run : runs) {
+      if (seen.add(run.identity())) {
+        distinct.add(run);
+      } else {
+        leaveOut(run.path(), "the directory contains this run twice");
+      }
+    }
+    return distinct;
   }
 
-  private void leaveOut(Path directory, String reason) {
-    leftOut.add(new LeftOut(directory.getFileName().toString(), null, reason));
+  private void leaveOut(Path entry, String reason) {
+    leftOut.add(new LeftOut(entry.getFileName().toString(), null, reason));
   }
 
-  private static List<Path> directories(Path folder) {
+  private static List<Path> entries(Path folder) {
     if (!Files.isDirectory(folder)) {
       throw new ResultsException(
           folder, Files.exists(folder) ? "not a directory" : "no such directory");
@@ -84,41 +110,41 @@ final class HistoryReader {
       throw new ResultsException(
           folder, "is a single run; specify a directory that contains several runs");
     }
-    List<Path> directories =
+    List<Path> entries =
         RunDirectory.entries(
             folder,
             entry ->
-                Files.isDirectory(entry)
-                    && !entry.getFileName().toString().startsWith(".")
-                    && !StoredRun.ofCrashesOnly(entry)
-                    && !WatchResult.isIn(entry));
-    if (directories.isEmpty()) {
+                StoredRun.isJmhFile(entry)
+                    || (Files.isDirectory(entry)
+                        && !entry.getFileName().toString().startsWith(".")
+                        && !StoredRun.ofCrashesOnly(entry)
+                        && !WatchResult.isIn(entry)));
+    if (entries.isEmpty()) {
       throw new ResultsException(folder, "holds no run");
     }
-    return directories;
+    return entries;
   }
 
-  private void add(StoredRun stored) {
+  private void add(StoredRun stored, String name) {
     List<Observation> own = stored.observations().stream().filter(o -> o.arm() == null).toList();
     if (own.isEmpty()) {
-      leftOut.add(new LeftOut(stored.run().id(), null, "contains only a comparison of builds"));
+      leftOut.add(new LeftOut(name, null, "contains only a comparison of builds"));
     }
     if (!stored.run().claimsFigures()) {
-      leftOut.add(
-          new LeftOut(stored.run().id(), null, "its profile is too short to measure performance"));
+      leftOut.add(new LeftOut(name, null, "its profile is too short to measure performance"));
       return;
     }
     for (Summary summary : Summary.of(own)) {
       String variant = summary.point().variant();
-      add(stored, summary, asked == null ? stored.run().primaryMetric(variant) : asked);
+      add(stored, name, summary, asked == null ? stored.run().primaryMetric(variant) : asked);
     }
   }
 
-  private void add(StoredRun stored, Summary summary, Metric metric) {
+  private void add(StoredRun stored, String name, Summary summary, Metric metric) {
     Run run = stored.run();
-    OptionalDouble value = metric.of(summary.cost(), summary.latency());
+    OptionalDouble value = metric.of(summary.cost(), summary.latency(), summary.metrics());
     if (value.isEmpty()) {
-      leftOut.add(new LeftOut(run.id(), summary.point().title(), why(summary, metric)));
+      leftOut.add(new LeftOut(name, summary.point().title(), why(summary, metric)));
       return;
     }
     Key key =
@@ -128,25 +154,40 @@ final class HistoryReader {
             stored.profileHash(),
             summary.point(),
             metric);
-    List<Session> before = sessions.computeIfAbsent(key, _ -> new ArrayList<>());
-    if (before.stream().anyMatch(session -> session.run().equals(run.id()))) {
-      leftOut.add(
-          new LeftOut(run.id(), summary.point().title(), "the directory contains this run twice"));
-      return;
-    }
+
     profileNames.put(key, run.profileName());
-    before.add(session(run, summary, value.getAsDouble()));
+    String note =
+        summary.point().jmhMode().isPresent()
+            ? changedSettings(stored, summary.point())
+            : note(run, summary);
+    sessions
+        .computeIfAbsent(key, _ -> new ArrayList<>())
+        .add(session(run, name, summary, value.getAsDouble(), note));
   }
 
-  private static Session session(Run run, Summary summary, double value) {
+  /** Returns what has changed since the last run of a JMH benchmark, such as the JDK; or null. */
+  private String changedSettings(StoredRun run, Point point) {
+    Parameters now =
+        run.observations().stream()
+            .filter(o -> o.point().equals(point))
+            .findFirst()
+            .orElseThrow()
+            .knobs();
+    Parameters before = jmhSettings.put(point, now);
+    List<String> changes = before == null ? List.of() : JmhSettings.changes(before, now);
+    return changes.isEmpty() ? null : String.join("; ", changes);
+  }
+
+  private static Session session(Run run, String name, Summary summary, double value, String note) {
+    Run.Git git = run.git();
     return new Session(
-        run.id(),
+        name,
         run.startedAt(),
-        run.git() == null ? null : run.git().commit(),
+        git == null ? null : git.commit(),
         value,
         summary.used(),
         summary.unreliable(),
-        note(run, summary),
+        note,
         List.of());
   }
 

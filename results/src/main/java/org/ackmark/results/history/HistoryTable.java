@@ -8,6 +8,7 @@ import java.util.Locale;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.jmh.JmhRun;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Columns;
@@ -29,7 +30,9 @@ public final class HistoryTable {
   private static final double MIN_P = 1e-6;
   private static final int MARGIN = 2;
   private static final int DOTS = 5;
-  private static final int LONGEST_RUN = 44;
+  private static final int LONGEST_RUN = 38;
+  private static final int LONGEST_RUN_BESIDE_COMMIT = 30;
+  private static final int COMMIT_DIGITS = 8;
   private static final int MIN_NOTE_WIDTH = 24;
   private static final int MAX_NAMED = 5;
 
@@ -54,12 +57,23 @@ public final class HistoryTable {
       lines.add("");
     }
     lines.addAll(leftOut());
+    if (history.series().stream().anyMatch(series -> series.point().jmhMode().isPresent())) {
+      String dates =
+          "; a run is dated by its file's name, as in 2026-01-31.json, or else by the file's last"
+              + " change";
+      lines.addAll(style.wrapped("note: " + JmhRun.CAVEAT + dates, MARGIN));
+    }
     lines.add(style.strong(conclusion()));
     return lines;
   }
 
   private List<String> head(Series series) {
     Point point = series.point();
+    if (point.jmhMode().isPresent()) {
+      return style.wrapped(point.withJmhPackage().title(), MARGIN).stream()
+          .map(style::strong)
+          .toList();
+    }
     String title =
         Phrases.joined(
             style.dot(),
@@ -111,16 +125,28 @@ public final class HistoryTable {
   }
 
   private Grid grid(Series series) {
-    return Columns.of(series.sessions())
-        .text("started (UTC)", session -> TIME.format(session.startedAt()))
-        .text("run", session -> shortened(session.run()))
+    boolean commits = series.sessions().stream().anyMatch(session -> session.commit() != null);
+    int longest = commits ? LONGEST_RUN_BESIDE_COMMIT : LONGEST_RUN;
+    Columns<Session> columns =
+        Columns.of(series.sessions())
+            .text("started (UTC)", session -> TIME.format(session.startedAt()))
+            .text("run", session -> shortened(session.run(), longest));
+    if (commits) {
+      columns.text("commit", HistoryTable::commit);
+    }
+    return columns
         .number(
             series.metric(), session -> Quantities.metricValue(series.metric(), session.value()))
         .grid(MARGIN, style);
   }
 
-  private String shortened(String run) {
-    return run.length() <= LONGEST_RUN ? run : run.substring(0, LONGEST_RUN - 1) + style.ellipsis();
+  private static String commit(Session session) {
+    String commit = session.commit() == null ? "" : session.commit();
+    return commit.substring(0, Math.min(COMMIT_DIGITS, commit.length()));
+  }
+
+  private String shortened(String run, int longest) {
+    return run.length() <= longest ? run : run.substring(0, longest - 1) + style.ellipsis();
   }
 
   private List<String> row(Session session, String row, int length) {

@@ -6,7 +6,8 @@ import java.util.List;
 /**
  * One data point in the performance history: the result of one benchmark in one run. Immutable.
  *
- * @param commit the commit that it was built from; absent where that is not known
+ * @param run the run's id; the name of its directory or file if that is needed to tell runs apart
+ * @param commit the commit that was measured; absent where that is not known
  * @param value the median over the run's measurement rounds
  * @param blocks the number of those rounds
  * @param doubtful whether every round was disturbed or fell short of its target rate; such a value

@@ -20,6 +20,7 @@ import org.ackmark.results.Samples;
 import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.environment.Environment;
 import org.ackmark.results.environment.Kernel;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -252,6 +253,31 @@ class HistoryTest {
 
     assertEquals(1, only(history).sessions().size());
     assertEquals("the directory contains this run twice", history.leftOut().getFirst().reason());
+  }
+
+  @Test
+  void shouldNotConfuseRunsThatWereWrittenToTheSameDirectory() throws IOException {
+    for (int night = 0; night < 8; night++) {
+      Path run = runs.night(night, (night < 4 ? 40_000 : 30_000) + night);
+      Path file = run.resolve("run.json");
+      String git =
+          "\"git\": {\"commit\": \"%s\", \"dirty\": false}, \"seed\""
+              .formatted(("c" + night).repeat(20));
+      Files.writeString(
+          file,
+          Files.readString(file)
+              .replace(run.getFileName().toString(), "out")
+              .replace("\"seed\"", git));
+      Files.move(run, folder.resolve("night-" + night));
+    }
+
+    History history = History.read(folder, null).searched(0.05);
+
+    assertEquals(8, only(history).sessions().size());
+    assertEquals("night-4", only(history).changes().getFirst().runAfter());
+    String text = HistoryTable.render(history, TableStyle.plain());
+    assertEquals(1, text.lines().filter(line -> line.contains("worse, p")).count(), text);
+    assertTrue(text.contains("night-4  c4c4c4c4"), text);
   }
 
   @Test

@@ -1,0 +1,60 @@
+package org.ackmark.results.jmh;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.ackmark.results.Point;
+import org.ackmark.results.json.Redactor;
+
+/**
+ * Names the benchmarks of one JMH result file. Class, method, mode and parameters form the point's
+ * variant, as in {@code MapBenchmark.get avgt size=100}, because tables show only the variant. Not
+ * thread-safe.
+ */
+final class JmhPoints {
+  /** A count or a switch, such as {@code tokens=100}, is no secret whatever its name suggests. */
+  private static final Pattern HARMLESS =
+      Pattern.compile("(?i)(?!.*pass)\\w+=(\\d{1,7}|true|false)");
+
+  private final Redactor redactor;
+
+  /** The parameters that have been seen, by their redacted text. */
+  private final Map<String, List<String>> originals = new HashMap<>();
+
+  JmhPoints(Redactor redactor) {
+    this.redactor = redactor;
+  }
+
+  Point of(JsonNode result) {
+    String benchmark = result.path("benchmark").asText();
+    String mode = result.path("mode").asText();
+    List<String> words = new ArrayList<>(List.of(withoutPackage(benchmark), mode));
+    Map<String, String> params = new TreeMap<>();
+    result.path("params").forEachEntry((name, value) -> params.put(name, value.asText()));
+    params.forEach((name, value) -> words.add(redacted(name + "=" + value)));
+    int batch = result.path("measurementBatchSize").asInt(1);
+    if (batch != 1) { // the score is that of a whole batch
+      words.add("batchSize=" + batch);
+    }
+    return Point.ofJmh(benchmark, String.join(" ", words), mode, result.path("threads").asInt(1));
+  }
+
+  private static String withoutPackage(String benchmark) {
+    return benchmark.substring(benchmark.lastIndexOf('.', benchmark.lastIndexOf('.') - 1) + 1);
+  }
+
+  /** Numbers the values that redaction makes equal, so that their benchmarks stay apart. */
+  private String redacted(String parameter) {
+    String text = HARMLESS.matcher(parameter).matches() ? parameter : redactor.redact(parameter);
+    List<String> alike = originals.computeIfAbsent(text, _ -> new ArrayList<>());
+    if (!alike.contains(parameter)) {
+      alike.add(parameter);
+    }
+    int number = alike.indexOf(parameter) + 1;
+    return number == 1 ? text : text + "#" + number;
+  }
+}

@@ -1,0 +1,201 @@
+package org.ackmark.results.jmh;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.ackmark.results.Observation;
+import org.ackmark.results.ObservationBuilder;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.Point;
+import org.ackmark.results.ResultsException;
+import org.ackmark.results.Run;
+import org.ackmark.results.RunStatus;
+import org.ackmark.results.environment.Cpu;
+import org.ackmark.results.environment.Environment;
+import org.ackmark.results.environment.Fingerprint;
+import org.ackmark.results.environment.Jdk;
+import org.ackmark.results.environment.Kernel;
+import org.ackmark.results.environment.Memory;
+import org.ackmark.results.json.Redactor;
+
+/**
+ * The JSON result file of any JMH benchmarks, as a run with one observation for each fork.
+ * Secondary metrics are ignored. All text is redacted already. Immutable.
+ */
+public record JmhRun(Run run, List<Observation> observations) {
+  /** What a reader of such results must be told. */
+  public static final String CAVEAT =
+      "JMH's JSON records no machine, disk, commit or date, and says nothing about durability";
+
+  /** The profile's field for the hash of the results, which is equal for copies of a file. */
+  public static final String DIGEST = "jmhDigest";
+
+  /** The profile's field that is false if a result lacks the values of its forks. */
+  public static final String RAW_DATA = "rawData";
+
+  private static final String UNKNOWN = "unknown";
+  private static final int METHOD_VERSION = 1;
+  private static final int ID_DIGITS = 6;
+  private static final Pattern DATE = Pattern.compile("\\d{4}-\\d{2}-\\d{2}");
+
+  public JmhRun {
+    observations = List.copyOf(observations);
+  }
+
+  /**
+   * Reads a file. The run's date is that in the file's name, such as 2026-01-31, or else the time
+   * of its last change.
+   *
+   * @throws ResultsException if it can't be read, or holds anything but JMH results
+   */
+  public static JmhRun read(Path file, Redactor redactor) {
+    List<ObjectNode> results = results(file);
+    Instant date = date(file);
+    JmhPoints points = new JmhPoints(redactor);
+    Map<Point, Integer> forks = new HashMap<>();
+    Map<String, String> metrics = new LinkedHashMap<>();
+    List<Observation> observations = new ArrayList<>();
+    for (int i = 0; i < results.size(); i++) {
+      try {
+        Point point = points.of(results.get(i));
+        Parameters settings = settings(results.get(i), redactor);
+        for (JmhFork fork : JmhFork.of(results.get(i))) {
+          int block = forks.merge(point, 1, Integer::sum) - 1;
+          metrics.put(point.variant(), fork.metric().label());
+          observations.add(
+              observation(Observation.of(point, block, i).knobs(settings), fork, date));
+        }
+      } catch (IllegalArgumentException e) {
+        throw new ResultsException(
+            file, 0, "[" + i + "] is not a JMH result: " + e.getMessage(), e);
+      }
+    }
+    return new JmhRun(run(file, profile(results, metrics), date), observations);
+  }
+
+  /** Returns whether a run with this profile was read from JMH's JSON. */
+  public static boolean isProfile(JsonNode profile) {
+    return profile.has(DIGEST);
+  }
+
+  /**
+   * Returns a stand-in for the machine of such a run, of which only the JDK is known. It is never
+   * stored.
+   */
+  public static Environment environment(Run run) {
+    JsonNode profile = run.profile();
+    String version = profile.path("jdkVersion").asText(UNKNOWN);
+    return new Environment(
+        UNKNOWN,
+        run.startedAt(),
+        null,
+        new Cpu(UNKNOWN, UNKNOWN, null, null, 1, null, null, null),
+        new Kernel(UNKNOWN, UNKNOWN, null, null, null, null),
+        new Jdk(UNKNOWN, version, profile.path("vmName").textValue(), null, null, false),
+        new Memory(0, null),
+        null,
+        List.of(),
+        null,
+        null);
+  }
+
+  private static List<ObjectNode> results(Path file) {
+    try {
+      List<ObjectNode> results = JmhResults.read(file);
+      if (results.isEmpty()) {
+        throw new ResultsException(file, "holds no benchmark");
+      }
+      return results;
+    } catch (ResultsException e) {
+      if (e.getCause() instanceof FileSystemException) {
+        throw e;
+      }
+      throw new ResultsException(
+          file,
+          e.line().orElse(0),
+          e.problem() + "; specify the directory of a run, or a file from JMH's -rf json",
+          e);
+    }
+  }
+
+  private static Observation observation(ObservationBuilder builder, JmhFork fork, Instant date) {
+    builder.time(date, fork.durationNs());
+    return fork.usable()
+        ? builder.metric(fork.metric().label(), fork.value()).ok()
+        : builder.failed("JMH recorded no score above 0");
+  }
+
+  /** Returns what JMH records of how a benchmark ran. Old versions of JMH record less. */
+  private static Parameters settings(JsonNode result, Redactor redactor) {
+    Map<String, String> settings = new HashMap<>();
+    for (String field : List.of("jmhVersion", "jdkVersion", "vmName", "vmVersion")) {
+      settings.put(field, result.path(field).asText(UNKNOWN));
+    }
+    for (String phase : List.of("warmup", "measurement")) {
+      String time = result.path(phase + "Time").asText(UNKNOWN);
+      settings.put(phase, result.path(phase + "Iterations").asText(UNKNOWN) + " x " + time);
+    }
+    JsonNode arguments = redactor.redact(result.path("jvmArgs"));
+    String all = arguments.valueStream().map(JsonNode::asText).collect(Collectors.joining(" "));
+    settings.put("jvmArgs", arguments.isArray() ? all : UNKNOWN);
+    return Parameters.of(settings);
+  }
+
+  private static ObjectNode profile(List<ObjectNode> results, Map<String, String> metrics) {
+    ObjectNode profile = JsonNodeFactory.instance.objectNode();
+    profile.put(DIGEST, Fingerprint.hash(results.toString()));
+    profile.put(RAW_DATA, results.stream().allMatch(JmhFork::hasRawData));
+    for (String field : List.of("jdkVersion", "vmName")) {
+      profile.put(field, results.getFirst().path(field).asText(UNKNOWN));
+    }
+    ArrayNode variants = profile.putArray("variants");
+    metrics.forEach(
+        (label, metric) -> variants.addObject().put("label", label).put("primaryMetric", metric));
+    return profile;
+  }
+
+  /** The id ends in a hash, because every night's file may have the same name. */
+  private static Run run(Path file, ObjectNode profile, Instant date) {
+    String name =
+        file.getFileName()
+            .toString()
+            .replaceAll("^\\.+|\\.json$", "")
+            .replaceAll("[^A-Za-z0-9._-]+", "-");
+    String id = name + "-" + profile.path(DIGEST).asText().substring(0, ID_DIGITS);
+    return Run.started(id, METHOD_VERSION, UNKNOWN, "jmh", profile, 0, List.of(), null, date)
+        .ended(RunStatus.COMPLETE, null, date);
+  }
+
+  private static Instant date(Path file) {
+    Matcher named = DATE.matcher(file.getFileName().toString());
+    while (named.find()) {
+      try {
+        return LocalDate.parse(named.group()).atStartOfDay(ZoneOffset.UTC).toInstant();
+      } catch (DateTimeParseException _) {
+        // some other number
+      }
+    }
+    try {
+      return Files.getLastModifiedTime(file).toInstant();
+    } catch (IOException e) {
+      throw ResultsException.unreadable(file, e);
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package org.ackmark.results.jmh;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.ackmark.results.Parameters;
+
+/** Names what differs between the settings of two forks of a {@link JmhRun}. Pure. */
+public final class JmhSettings {
+  private static final String ARGUMENTS = "jvmArgs";
+
+  private JmhSettings() {}
+
+  /** Returns phrases such as {@code jdkVersion from 21.0.2 to 25}; none if all is equal. */
+  public static List<String> changes(Parameters before, Parameters after) {
+    Map<String, String> changes = new LinkedHashMap<>();
+    after
+        .values()
+        .forEach((name, now) -> {
+          String was = before.value(name).orElse(now).toString();
+          if (!was.equals(now.toString())) {
+            changes.put(
+                name,
+                name.equals(ARGUMENTS)
+                    ? arguments(was, now.toString())
+                    : "%s from %s to %s".formatted(name, was, now));
+          }
+        });
+    if (changes.containsKey("jdkVersion")) {
+      changes.remove("vmVersion"); // it would say the same
+    }
+    return List.copyOf(changes.values());
+  }
+
+  private static String arguments(String before, String after) {
+    List<String> parts = new ArrayList<>();
+    only(after, before).forEach(argument -> parts.add("with " + argument));
+    only(before, after).forEach(argument -> parts.add("without " + argument));
+    return ARGUMENTS + " now " + (parts.isEmpty() ? "in another order" : String.join(", ", parts));
+  }
+
+  private static Stream<String> only(String in, String notIn) {
+    List<String> others = List.of(notIn.split(" ", -1));
+    return Stream.of(in.split(" ", -1)).filter(word -> !word.isEmpty() && !others.contains(word));
+  }
+}

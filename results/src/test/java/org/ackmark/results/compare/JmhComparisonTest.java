@@ -1,0 +1,133 @@
+package org.ackmark.results.compare;
+
+import static org.ackmark.results.jmh.JmhFile.around;
+import static org.ackmark.results.jmh.JmhFile.result;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Path;
+import java.util.List;
+import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.jmh.JmhFile;
+import org.ackmark.results.text.TableStyle;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class JmhComparisonTest {
+  private static final Margins FIVE = Margins.all(new Margin(5, "test"));
+
+  @TempDir Path folder;
+
+  private StoredRun file(ObjectNode... results) {
+    return StoredRun.inPlace(JmhFile.write(folder.resolve("result.json"), results));
+  }
+
+  private static ObjectNode time(String method, double... forks) {
+    return result(method, "avgt", "ns/op", forks);
+  }
+
+  private static Comparison compare(StoredRun base, StoredRun candidate) {
+    return JmhComparison.of(List.of(base), List.of(candidate), FIVE);
+  }
+
+  private static String text(Comparison comparison) {
+    return ComparisonTable.render(comparison, TableStyle.plain()).replaceAll("\\s+", " ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "thrpt, ops/s, 1000, ops/ms, 0.8, REGRESSED",
+    "thrpt, ops/s, 1000, ops/ms, 1.2, IMPROVED",
+    "thrpt, ops/s, 1000, ops/ms, 1.0, SAME",
+    "avgt, us/op, 1, ns/op, 1200, REGRESSED",
+    "sample, ms/op, 1, us/op, 800, IMPROVED",
+    "ss, s/op, 1, ms/op, 1200, REGRESSED"
+  })
+  void shouldNotMistakeDirectionOrUnit(
+      String mode, String unit, double before, String newUnit, double after, Outcome outcome) {
+    StoredRun base = file(result("get", mode, unit, around(before)));
+    assertEquals(
+        outcome, compare(base, file(result("get", mode, newUnit, around(after)))).outcome());
+  }
+
+  @Test
+  void shouldNotJudgeByTheIterationsOfTooFewForks() {
+    for (double score : new double[] {10.001, 20}) {
+      Comparison few = compare(file(time("get", around(10))), file(time("get", score, score)));
+      assertEquals(Outcome.INCONCLUSIVE, few.outcome());
+      assertTrue(text(few).contains("-f 5"), text(few));
+    }
+    Comparison enough = compare(file(time("get", around(10))), file(time("get", 20, 20.1, 19.9)));
+    assertEquals(Outcome.REGRESSED, enough.outcome());
+    assertFalse(text(enough).contains("-f ") || text(enough).contains("commits"), text(enough));
+  }
+
+  @Test
+  void shouldAskForForksAndNotForRunsIfTheyAreNoisy() {
+    String text = text(compare(file(time("get", 9, 10, 11)), file(time("get", 9.1, 10, 11))));
+    assertTrue(text.contains("run JMH with -f ") && !text.contains("more run"), text);
+  }
+
+  @Test
+  void shouldNotPassIfABenchmarkLacksResults() {
+    StoredRun one = file(time("get", around(10)));
+    StoredRun both = file(time("get", around(10)), time("put", around(10)));
+    StoredRun nan = file(time("get", 10, 10, 10, Double.NaN));
+
+    assertEquals(Outcome.FAILED, compare(both, one).outcome());
+    assertEquals(Outcome.INCONCLUSIVE, compare(one, both).outcome());
+    assertEquals(Outcome.FAILED, compare(one, nan).outcome());
+    assertEquals(Outcome.INCONCLUSIVE, compare(nan, one).outcome());
+    assertEquals(Outcome.INCONCLUSIVE, compare(one, one).outcome());
+  }
+
+  @Test
+  void shouldKeepModesThreadsAndPackagesApart() {
+    ObjectNode[] all = {
+      time("get", around(10)),
+      time("get", around(20)).put("threads", 4),
+      time("get", around(30)).put("benchmark", "org.other.Maps.get"),
+      result("get", "thrpt", "ops/s", around(40))
+    };
+    StoredRun base = file(all);
+    all[1] = time("get", around(30)).put("threads", 4);
+
+    assertEquals(
+        List.of(
+            "com.example.Maps.get avgt SAME",
+            "com.example.Maps.get avgt, 4 threads REGRESSED",
+            "org.other.Maps.get avgt SAME",
+            "Maps.get thrpt SAME"),
+        compare(base, file(all)).effects().stream()
+            .map(effect -> effect.point().title() + " " + effect.verdict())
+            .toList());
+  }
+
+  @Test
+  void shouldNameAnotherJdkAndOtherArguments() {
+    StoredRun base = file(time("get", around(10)));
+    ObjectNode changed = time("get", around(10)).put("jdkVersion", "25");
+    changed.putArray("jvmArgs").add("-Xmx1g");
+
+    String text = text(compare(base, file(changed)));
+
+    assertTrue(text.contains("jdkVersion from 21.0.2 to 25; jvmArgs now with -Xmx1g"), text);
+    assertFalse(text(compare(base, file(time("get", around(11))))).contains("settings"));
+  }
+
+  @Test
+  void shouldNotHideTheNoiseBetweenNightsBehindSteadyForks() {
+    StoredRun first = file(time("get", around(10)), time("deleted", 1));
+    List<StoredRun> noisy =
+        List.of(first, file(time("get", around(12))), file(time("get", around(8))));
+    List<StoredRun> steady = List.of(first, file(time("get", 10.1)), file(time("get", 9.9)));
+    List<StoredRun> slow = List.of(file(time("get", around(13))));
+
+    assertEquals(Outcome.INCONCLUSIVE, JmhComparison.of(noisy, slow, FIVE).outcome());
+    assertEquals(Outcome.REGRESSED, JmhComparison.of(steady, slow, FIVE).outcome());
+  }
+}
