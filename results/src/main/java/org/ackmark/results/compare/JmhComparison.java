@@ -12,7 +12,6 @@ import org.ackmark.results.Metric;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Run;
-import org.ackmark.results.baseline.Baseline;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.jmh.JmhRun;
 import org.ackmark.results.jmh.JmhSettings;
@@ -40,7 +39,7 @@ public final class JmhComparison {
     this.base = new JmhForks("base", base);
     this.candidate = new JmhForks("candidate", candidate);
     this.margins = margins;
-    this.byFile = base.size() >= Baseline.MIN_RUNS;
+    this.byFile = base.size() >= SessionComparison.MIN_RUNS;
   }
 
   /** Compares runs, each side oldest first. Copies of a file count once. */
@@ -105,7 +104,7 @@ public final class JmhComparison {
       return LogEffect.none(distinct(point, all), metric, before, after, margin, null, gaps);
     }
     int samples = Math.min(before.length, after.length);
-    boolean enough = byFile ? before.length >= Baseline.MIN_RUNS : samples >= MIN_FORKS;
+    boolean enough = byFile ? before.length >= SessionComparison.MIN_RUNS : samples >= MIN_FORKS;
     return new LogEffect(
         distinct(point, all),
         metric,
@@ -129,9 +128,9 @@ public final class JmhComparison {
     if (!byFile || values == 0) {
       return base.lacking(point);
     }
-    return values < Baseline.MIN_RUNS
+    return values < SessionComparison.MIN_RUNS
         ? "only %s of the base's runs have this benchmark, and %s are needed"
-            .formatted(values, Baseline.MIN_RUNS)
+            .formatted(values, SessionComparison.MIN_RUNS)
         : null;
   }
 
