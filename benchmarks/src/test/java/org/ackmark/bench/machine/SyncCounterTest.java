@@ -9,21 +9,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SyncCounterTest {
-  /** A disk that has completed 500 writes and 7 flushes. */
-  private static final String MACHINE =
-      """
-      proc/self/mountinfo
-      | 2 1 254:0 / / rw - %s
-      sys/block -> sys/class/block
-      sys/class/block/vda/stat
-      | 0 0 0 0 500 0 4000 0 0 0 0 0 0 0 0 7 0
-      sys/class/block/vda/queue/write_cache
-      | %s
-      sys/class/block/vda/queue/fua
-      | %s
-      sys/class/block/vda/queue/iostats
-      | %s
-      """;
+  /** Returns a disk that has completed 500 writes and 7 flushes. */
+  private static String machine(String mount, String cache, int fua, int iostats) {
+    return """
+    proc/self/mountinfo
+    | 2 1 254:0 / / rw - %s
+    sys/block -> sys/class/block
+    sys/class/block/vda/stat
+    | 0 0 0 0 500 0 4000 0 0 0 0 0 0 0 0 7 0
+    sys/class/block/vda/queue/write_cache
+    | %s
+    sys/class/block/vda/queue/fua
+    | %s
+    sys/class/block/vda/queue/iostats
+    | %s
+    """
+        .formatted(mount, cache, fua, iostats);
+  }
 
   @TempDir private Path root;
 
@@ -39,7 +41,7 @@ class SyncCounterTest {
   })
   void shouldMissNoRequestThatCanMakeDataDurable(
       String mount, String cache, int fua, int iostats, Long expected) throws IOException {
-    KernelFiles files = CannedTree.lay(MACHINE.formatted(mount, cache, fua, iostats), root);
+    KernelFiles files = CannedTree.lay(machine(mount, cache, fua, iostats), root);
     assertEquals(
         expected, SyncCounter.of(Path.of("/data"), files).map(SyncCounter::read).orElse(null));
   }
