@@ -269,6 +269,9 @@ public class RunCommand extends RecordingCommand {
   }
 
   private RunPlan plan(BuildTrees trees, boolean dry) throws IOException, InterruptedException {
+    if (against != null && against.isBlank()) { // such as a variable that a job has not set
+      throw new UsageException("--against is empty; give a jar, a directory or a Git reference");
+    }
     Optional<String> peers = logs.addPeersIfNamed(profile);
     String name = peers.orElseGet(this::profile);
     List<String> variants = tuned.variants(changes.variants, List.of());

@@ -153,6 +153,8 @@ class ForeignLogIT {
     assertRefused("broken.jar is not a jar that Java can read");
     Files.delete(jar);
     Path copy = SOURCE.compile(Files.createDirectory(folder.resolve("copy")));
+    assertRefused("two logs are named 'outside'", "--log-path", copy.toString());
+    Files.delete(copy.resolve(PluginPaths.SERVICE));
     assertRefused(
         "the log Outside is on the class path twice: %s and %s"
             .formatted(folder.toRealPath(), copy),

@@ -1,6 +1,5 @@
 package org.ackmark.bench.run;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.ackmark.bench.cli.Ackmark;
 import org.ackmark.bench.cli.Invocation;
@@ -66,13 +66,19 @@ class TwoBuildsIT {
     List<String> words = new ArrayList<>(List.of(("run smoke --allow-busy " + options).split(" ")));
     words.addAll(List.of(more));
     words.addAll(List.of("--dir", folder.resolve("data").toString()));
+    Path said = folder.resolve("said");
     Process process =
         new ProcessBuilder(JavaCommand.of(JavaCommand.access(), Ackmark.class.getName(), words))
             .directory(team.top().toFile())
             .redirectErrorStream(true)
+            .redirectOutput(said.toFile())
             .start();
-    String said = new String(process.getInputStream().readAllBytes(), UTF_8);
-    return new Invocation(process.waitFor(), said, "");
+    try {
+      assertTrue(process.waitFor(2, TimeUnit.MINUTES), Files.readString(said));
+      return new Invocation(process.exitValue(), Files.readString(said), "");
+    } finally {
+      process.destroy();
+    }
   }
 
   @Test

@@ -120,7 +120,7 @@ class PluginTest {
     Path own = copyOf(Versioned.class);
     Class<?> lacking = loader(own).loadClass(JsonFactory.class.getName());
     assertNotSame(JsonFactory.class, lacking);
-    assertEquals(own, source(lacking.getInterfaces()[0]));
+    assertEquals(own, source(lacking.getClassLoader().loadClass(Versioned.class.getName())));
   }
 
   @Test
