@@ -221,7 +221,7 @@ public final class CrashCommand extends RecordingCommand {
         session(Optional.empty(), program.doctor()),
         driver.isPresent() ? none() : subjects(),
         driver,
-        program.costNs(),
+        driver.flatMap(program::cost),
         Set.copyOf(classes),
         fileSystems,
         Optional.ofNullable(like),

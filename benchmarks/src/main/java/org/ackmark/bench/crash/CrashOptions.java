@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.ackmark.bench.crash.driver.CostBlocks;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
@@ -22,8 +23,7 @@ import org.ackmark.results.crash.CrashResult;
  *     and the file system images
  * @param subjects the write-ahead logs to test; empty if a user's program is tested instead
  * @param driver the user's program to test instead of write-ahead logs
- * @param costNs how long to measure the program's commit performance on the real disk; 0 skips the
- *     measurement
+ * @param cost how to measure the program's commit performance on the real disk; empty to skip that
  * @param classes the kinds of crash to test; empty for all kinds that this machine supports
  * @param fileSystems the file systems on which to test kernel crashes and power loss; empty for all
  *     available file systems
@@ -37,7 +37,7 @@ record CrashOptions(
     SessionOptions session,
     List<TestedLog> subjects,
     Optional<Driver> driver,
-    long costNs,
+    Optional<CostBlocks> cost,
     Set<CrashClass> classes,
     List<String> fileSystems,
     Optional<Path> like,

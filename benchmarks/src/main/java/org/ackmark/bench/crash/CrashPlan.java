@@ -51,9 +51,9 @@ record CrashPlan(List<String> subjects, List<Step> steps, Long timeNs, String le
     Set<CrashClass> tried = Labs.tried(options);
     List<String> subjects = options.anySubjects().stream().map(Lab.Subject::label).toList();
     List<Step> steps = new ArrayList<>();
-    if (options.costNs() > 0) {
-      steps.add(new Step("measuring commit cost", null, options.costNs()));
-    }
+    options
+        .cost()
+        .ifPresent(cost -> steps.add(new Step("measuring commit cost", null, cost.timeNs())));
     if (tried.contains(CrashClass.KILL)) {
       steps.add(Step.of(Labs.KILLED, options.budget(CrashClass.KILL, 0, tried), 1));
     }

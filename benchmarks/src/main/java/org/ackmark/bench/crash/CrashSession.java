@@ -7,6 +7,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import org.ackmark.bench.crash.driver.CostBlocks;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.process.Interruption;
 import org.ackmark.bench.session.Experiment;
@@ -14,12 +16,15 @@ import org.ackmark.bench.session.ExperimentEnd;
 import org.ackmark.bench.session.RecordedSession;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.session.RunConsole;
+import org.ackmark.results.Arm;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.files.ObservationLog;
 import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.files.StoredRun;
 
 /**
  * Runs the selected crash tests in sequence and stores their results. Not thread-safe; single use.
@@ -73,14 +78,17 @@ final class CrashSession implements Experiment {
 
   @Override
   public Identity identity() {
-    return new Identity(
-        CrashOutcome.METHOD_VERSION,
-        "crash",
-        Map.of(
-            "extent", options.extent().label(),
-            "classes", options.classes().stream().sorted().toList(),
-            "fileSystems", options.fileSystems()),
-        options.seed());
+    Map<String, Object> profile = new TreeMap<>();
+    profile.put("extent", options.extent().label());
+    profile.put("classes", options.classes().stream().sorted().toList());
+    profile.put("fileSystems", options.fileSystems());
+    options
+        .cost()
+        .ifPresent(cost -> {
+          profile.put(StoredRun.DRIVER_COST, new TreeMap<>(cost.profile()));
+          profile.put("blocks", cost.blocks());
+        });
+    return new Identity(CrashOutcome.METHOD_VERSION, "crash", profile, options.seed());
   }
 
   @Override
@@ -94,7 +102,12 @@ final class CrashSession implements Experiment {
    */
   @Override
   public boolean isTimed() {
-    return options.costNs() > 0;
+    return options.cost().isPresent();
+  }
+
+  @Override
+  public List<Arm> arms(RunConsole console) {
+    return options.cost().map(CostBlocks::arms).orElse(List.of());
   }
 
   @Override
@@ -106,10 +119,30 @@ final class CrashSession implements Experiment {
     notes.onChange(this::keepSoFar);
     keepSoFar();
     Files.deleteIfExists(recording.results().file(CUT_SHORT));
+    if (options.cost().isPresent()) {
+      measureCost(options.cost().get());
+    }
     for (LabWork<?> work : labs) {
       work.run(earlier, notes);
     }
     return ExperimentEnd.COMPLETE;
+  }
+
+  /**
+   * Stores the blocks as observations, and their sum with the crashes. A resumed run repeats them.
+   */
+  private void measureCost(CostBlocks cost) throws IOException, InterruptedException {
+    notes.begin("measuring commit cost in " + recording.work().path());
+    Files.deleteIfExists(recording.results().file(RunDirectory.OBSERVATIONS));
+    try (ObservationLog log = recording.results().observationLog()) {
+      notes.add(
+          cost.measure(
+              recording.folder("cost").resolve("files"),
+              observation -> {
+                log.append(observation);
+                notes.progress("block %s of %s".formatted(observation.block() + 1, cost.blocks()));
+              }));
+    }
   }
 
   /** Reads the findings of earlier attempts at the run, except those that will be repeated. */

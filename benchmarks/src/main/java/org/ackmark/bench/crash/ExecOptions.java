@@ -1,10 +1,12 @@
 package org.ackmark.bench.crash;
 
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.crash.driver.Commands;
+import org.ackmark.bench.crash.driver.CostBlocks;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.input.UsageException;
@@ -16,7 +18,15 @@ import picocli.CommandLine.Spec;
 
 /** The command-line options for crash-testing a user's program instead of a log. */
 final class ExecOptions {
-  private static final long COST_NS = 10_000_000_000L;
+  private static final long OBSERVATION_NS = 1_500_000_000L;
+  private static final int BLOCKS = 10;
+
+  /**
+   * The builds of a block run one after another, so a pair is noisier than one of run --against.
+   */
+  private static final int PAIRED_BLOCKS = 18;
+
+  private static final int MAX_BLOCKS = 1000;
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -99,20 +109,49 @@ final class ExecOptions {
       names = "--cost",
       description =
           "With --exec, also measure the program's commit throughput and latency. The measurement"
-              + " runs for 10 s in --dir, without a crash.")
+              + " runs in --dir, without a crash, and can be gated like a benchmark run.")
   private boolean cost;
+
+  @Option(
+      names = "--blocks",
+      paramLabel = "N",
+      description =
+          "With --cost, the number of measurement rounds, of 1.5 s for each build (default: 10;"
+              + " with --against, 18).")
+  private Integer blocks;
+
+  @Option(
+      names = "--against",
+      paramLabel = "COMMAND",
+      description =
+          "With --cost, also measure this driver as the base build, so that 'ackmark gate' can"
+              + " compare the two. It is not crashed.")
+  private String against;
 
   @Mixin private DoctorStrictness doctor;
 
-  /** Returns how long to time commits; 0 if they are not timed. */
-  long costNs() {
-    return cost ? COST_NS : 0;
+  /** Returns how to time the commits of the driver; empty if they are not timed. */
+  Optional<CostBlocks> cost(Driver driver) {
+    if (!cost) {
+      return Optional.empty();
+    }
+    if (against != null && against.isBlank()) {
+      throw new UsageException("--against needs the driver command of the base build");
+    }
+    int count = Objects.requireNonNullElse(blocks, against == null ? BLOCKS : PAIRED_BLOCKS);
+    if (count < 1 || count > MAX_BLOCKS) {
+      throw new UsageException(
+          "--blocks must be from 1 to %s, not %s".formatted(MAX_BLOCKS, count));
+    }
+    Optional<Driver> base =
+        Optional.ofNullable(against).map(old -> Driver.of(old, user, promise, recoverWithinNs));
+    return Optional.of(new CostBlocks(driver, base, count, OBSERVATION_NS));
   }
 
   /** Returns the options that decide when the doctor refuses to time commits. */
   DoctorStrictness doctor() {
     if (!cost) {
-      requireWith("--cost", "--strict", "--allow-busy");
+      requireWith("--cost", "--strict", "--allow-busy", "--blocks", "--against");
     }
     return doctor;
   }

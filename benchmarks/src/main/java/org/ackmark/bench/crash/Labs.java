@@ -56,17 +56,6 @@ final class Labs {
       throws IOException {
     Set<CrashClass> tried = tried(options);
     List<LabWork<?>> labs = new ArrayList<>();
-    if (options.costNs() > 0) {
-      Path folder = work.folder("cost").resolve("files");
-      labs.add(
-          new LabWork<>(
-              "measuring commit cost in " + work.path(),
-              (drivers, notes) ->
-                  notes.add(drivers.getFirst().measureCost(folder, options.costNs())),
-              options.driver().stream().toList(),
-              Set.of(), // it adds no row
-              ""));
-    }
     if (wants(options, CrashClass.KILL)) {
       labs.add(killed(options, work, options.budget(CrashClass.KILL, 0, tried), failed));
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.ackmark.bench.crash.driver.CostBlocks;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.crash.lab.CrashNotes;
@@ -22,9 +23,12 @@ import org.ackmark.bench.session.RunConsole;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.baseline.BaselineStore;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.files.Contents;
 import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
@@ -68,7 +72,7 @@ class CrashSessionIT {
                 List.of("crash")),
             logs,
             driver,
-            driver.isEmpty() ? 0 : 1_000_000,
+            driver.map(one -> new CostBlocks(one, Optional.empty(), 2, 10_000_000)),
             Set.of(crashClass),
             List.of(),
             Optional.empty(),
@@ -120,5 +124,15 @@ class CrashSessionIT {
     assertEquals(driver.label(), cost.point().variant());
     assertTrue(cost.cost().commitsPerSecond() > 0, cost.toString());
     assertEquals(List.of(result), CrashResult.read(RunDirectory.open(out)));
+
+    StoredRun stored = StoredRun.read(out);
+    assertEquals(List.of(0, 1), stored.observations().stream().map(Observation::block).toList());
+    assertEquals(
+        cost.cost().commits(),
+        stored.observations().stream().mapToLong(o -> o.cost().commits()).sum());
+    assertEquals("sh driver", stored.observations().getFirst().point().variant());
+    assertTrue(
+        Files.exists(new BaselineStore(folder.resolve("baselines")).promote(stored, "main")));
+    assertEquals(List.of(), Contents.of(out).runs(), "it is no benchmark of the disk");
   }
 }

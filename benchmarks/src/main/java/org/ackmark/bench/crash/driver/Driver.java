@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.Quantity;
@@ -55,6 +56,11 @@ public record Driver(
   public static final int MAX_OPERATIONS = 500_000;
 
   private static final int LABEL_LENGTH = 48; // fits a PostgreSQL setting and its value
+
+  private static final Pattern QUOTED_DIRECTORY =
+      Pattern.compile("(['\"])[/.$][^'\"]*/([^'\"/]+)\\1");
+  private static final Pattern DIRECTORY =
+      Pattern.compile("(?<![^\\s=:])(?=[/.~$])[^\\s=:]*/(?=[^\\s/])");
 
   public Driver {
     operations = operations == null ? OPERATIONS : operations;
@@ -120,11 +126,23 @@ public record Driver(
    */
   @Override
   public String label() {
-    String name = command.strip().replaceFirst("^\\S*/(?=\\S)", "").replaceAll("\\s*\\R\\s*", " ");
+    String name = withoutDirectories();
     int half = (LABEL_LENGTH - "...".length()) / 2;
     return name.length() <= LABEL_LENGTH
         ? name
         : name.substring(0, half) + "..." + name.substring(name.length() - half);
+  }
+
+  /**
+   * Returns the command in one line, without its directory. A driver with keys also loses those of
+   * the paths among its arguments, because a job's checkout may lie elsewhere each time.
+   */
+  String withoutDirectories() {
+    String line = command.strip().replaceAll("\\s*\\R\\s*", " ");
+    if (commands == null) {
+      line = DIRECTORY.matcher(QUOTED_DIRECTORY.matcher(line).replaceAll("$2")).replaceAll("");
+    }
+    return line.replaceFirst("^\\S*/(?=\\S)", "");
   }
 
   @Override
@@ -211,7 +229,8 @@ public record Driver(
    */
   public Observation measureCost(Path folder, long timeNs)
       throws IOException, InterruptedException {
-    return new CostTrial(this, folder, timeNs).run();
+    RunLength length = new RunLength(Integer.MAX_VALUE, timeNs, timeNs);
+    return new CostTrial(this, folder, length, 0).run().observation(this);
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.ackmark.bench.crash.driver;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -7,7 +8,6 @@ import java.util.Map;
 import org.ackmark.bench.crash.lab.Acknowledgement;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.Latency;
 import org.ackmark.results.latency.LatencyHistogram;
 
 /**
@@ -147,21 +147,22 @@ public final class OperationHistory {
     return failed;
   }
 
-  /** Returns the largest number of operations that were in flight at a time. */
-  synchronized int maxInFlight() {
-    return maxInFlight;
-  }
-
   /** Returns the time from the first acknowledgement to the last; 0 if there are fewer than two. */
   synchronized long acknowledgingNs() {
     return acks.isEmpty() ? 0 : acks.getLast().atNs() - acks.getFirst().atNs();
   }
 
-  /** Returns the times from the arrival of each begin to that of its acknowledgement. */
-  synchronized Latency latency() {
+  /**
+   * Returns what was acknowledged after the warm-up, which is a share of the time from the first
+   * acknowledgement to the last. There must be an acknowledgement.
+   */
+  synchronized TimedCommits timed(Instant startedAt, double warmUpShare) {
+    long warmNs = acks.getFirst().atNs() + (long) (warmUpShare * acknowledgingNs());
+    int warming = (int) acknowledged(warmNs);
     LatencyHistogram times = new LatencyHistogram();
-    tookNs.forEach(times::record);
-    return times.latency();
+    tookNs.subList(warming, tookNs.size()).forEach(times::record);
+    return new TimedCommits(
+        startedAt, acks.getLast().atNs() - acks.get(warming - 1).atNs(), times, maxInFlight);
   }
 
   synchronized boolean arrivedAtOnce() {

@@ -14,7 +14,7 @@
  * failure.
  *
  * <p>A driver is crashed in the same ways as a write-ahead log: {@code DriverKills} kills its
- * processes, and the {@code power} package simulates power loss. {@code CostTrial} measures the
+ * processes, and the {@code power} package simulates power loss. {@code CostBlocks} measures the
  * driver's commit throughput and latency without a crash.
  */
 package org.ackmark.bench.crash.driver;

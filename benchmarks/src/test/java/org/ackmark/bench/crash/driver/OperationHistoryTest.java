@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -54,8 +55,9 @@ class OperationHistoryTest {
             "fail 3",
             "ack 2",
             "begin 4 put b v");
-    assertEquals(3, history.latency().maxNs());
-    assertEquals(2, history.maxInFlight());
+    TimedCommits timed = history.timed(Instant.EPOCH, 0);
+    assertEquals(3, timed.latencies().maxNs());
+    assertEquals(2, timed.maxInFlight());
     assertEquals(4, history.acknowledgingNs(), "from the first acknowledgement to the last");
   }
 

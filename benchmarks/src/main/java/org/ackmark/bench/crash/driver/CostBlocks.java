@@ -1,0 +1,119 @@
+package org.ackmark.bench.crash.driver;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.results.Arm;
+import org.ackmark.results.Checks;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
+import org.ackmark.results.environment.Fingerprint;
+import org.ackmark.results.json.Redactor;
+
+/**
+ * Measures the cost of a driver's commits in blocks. Each observation has new files and a new
+ * process, so that blocks are independent samples. Immutable.
+ *
+ * @param against another build of the driver, which is measured twice in each block as the base
+ * @param eachNs the time of one observation from its first acknowledgement, warm-up included
+ */
+public record CostBlocks(Driver driver, Optional<Driver> against, int blocks, long eachNs) {
+  /** Raise it if the meaning of a measured value changes, to start new baselines. */
+  private static final int METHOD_VERSION = 1;
+
+  private static final double WARM_UP_SHARE = 1.0 / 3;
+
+  /** A slow driver gets more time, up to a limit, to acknowledge this many operations. */
+  private static final int MIN_OPERATIONS = 4;
+
+  private static final int MAX_EXTENSION = 10;
+
+  public CostBlocks {
+    Checks.atLeast(1, "blocks", blocks);
+  }
+
+  /** A build and its turn in each block; {@code arm} is null if there is only one build. */
+  private record Turn(Arm arm, Driver driver) {
+    static Turn of(String name, Arm.Role role, Driver driver) {
+      String build = Redactor.standard().redact(driver.command()); // as stored, for --resume
+      return new Turn(new Arm(name, role, build, null), driver);
+    }
+  }
+
+  /** Returns the compared builds; none if there is only one. */
+  public List<Arm> arms() {
+    return against.isEmpty() ? List.of() : turns().stream().map(Turn::arm).toList();
+  }
+
+  /** Returns the planned time, without that for preparing the files. */
+  public long timeNs() {
+    return eachNs * blocks * turns().size();
+  }
+
+  /** Returns what runs must share to be compared. It does not depend on where the driver lies. */
+  public Map<String, Object> profile() {
+    String command = Fingerprint.hash(Redactor.standard().redact(driver.withoutDirectories()));
+    return Map.of("method", METHOD_VERSION, "driver", command, "observationNs", eachNs);
+  }
+
+  /**
+   * Measures all blocks, and blocks meanwhile.
+   *
+   * @param folder new directory for the files, which is deleted
+   * @param measured receives each observation as soon as it has ended
+   * @return all blocks of {@link #driver} as one observation
+   * @throws UsageException if a driver fails
+   */
+  public Observation measure(Path folder, Consumer<Observation> measured)
+      throws IOException, InterruptedException {
+    // The number of operations in flight is a result, so it must not identify the point.
+    Point point = TimedCommits.point(driver, 1);
+    List<Turn> turns = new ArrayList<>(turns());
+    TimedCommits sum = null;
+    for (int block = 0; block < blocks; block++) {
+      for (int position = 0; position < turns.size(); position++) {
+        Arm arm = turns.get(position).arm;
+        TimedCommits commits = timed(turns.get(position), folder);
+        measured.accept(
+            commits.observation(
+                Observation.of(point, block, position)
+                    .arm(arm == null ? null : arm.name())
+                    .metric("maxInFlight", commits.maxInFlight())));
+        if (!isBase(arm)) {
+          sum = sum == null ? commits : sum.plus(commits);
+        }
+      }
+      Collections.rotate(turns, 1); // each build gets each position equally often
+    }
+    return sum.observation(driver);
+  }
+
+  private TimedCommits timed(Turn turn, Path folder) throws IOException, InterruptedException {
+    RunLength length = new RunLength(MIN_OPERATIONS, eachNs, MAX_EXTENSION * eachNs);
+    try {
+      return new CostTrial(turn.driver, folder, length, WARM_UP_SHARE).run();
+    } catch (UsageException e) {
+      throw isBase(turn.arm) ? new UsageException("--against: " + e.getMessage(), e) : e;
+    }
+  }
+
+  private static boolean isBase(Arm arm) {
+    return arm != null && arm.role() != Arm.Role.CANDIDATE;
+  }
+
+  private List<Turn> turns() {
+    return against
+        .map(base ->
+            List.of(
+                Turn.of("base", Arm.Role.BASE, base),
+                Turn.of("candidate", Arm.Role.CANDIDATE, driver),
+                Turn.of("base-again", Arm.Role.CONTROL, base)))
+        .orElse(List.of(new Turn(null, driver)));
+  }
+}

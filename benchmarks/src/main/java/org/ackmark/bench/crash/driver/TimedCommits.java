@@ -1,0 +1,57 @@
+package org.ackmark.bench.crash.driver;
+
+import java.time.Instant;
+import java.util.List;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Observation;
+import org.ackmark.results.ObservationBuilder;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.Point;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.results.latency.LatencyHistogram;
+
+/**
+ * The operations that a driver acknowledged in a measured time, which runs from one acknowledgement
+ * to another.
+ *
+ * @param latencies one value for each operation that was acknowledged after the time began
+ * @param maxInFlight the largest number of operations that were in flight at a time
+ */
+record TimedCommits(Instant startedAt, long tookNs, LatencyHistogram latencies, int maxInFlight) {
+  TimedCommits plus(TimedCommits later) {
+    return new TimedCommits(
+        startedAt,
+        tookNs + later.tookNs,
+        LatencyHistogram.merged(List.of(latencies, later.latencies)),
+        Math.max(maxInFlight, later.maxInFlight));
+  }
+
+  static Point point(Driver driver, int writers) {
+    return new Point(
+        "commit",
+        driver.label(),
+        driver.promise().guarantee(),
+        writers,
+        ThreadKind.PLATFORM,
+        0,
+        Parameters.none());
+  }
+
+  /** Returns the only observation of a driver, with a writer for each operation in flight. */
+  Observation observation(Driver driver) {
+    return observation(Observation.of(point(driver, maxInFlight), 0, 0));
+  }
+
+  Observation observation(ObservationBuilder builder) {
+    builder.time(startedAt, tookNs);
+    if (tookNs == 0) {
+      return builder.failed(
+          "the driver acknowledged only one operation, too few to measure throughput");
+    }
+    long commits = latencies.count();
+    return builder
+        .cost(Cost.counted(commits, commits * 1e9 / tookNs, null))
+        .latency(latencies.latency())
+        .ok();
+  }
+}
