@@ -54,6 +54,12 @@ public record Point(
     return params.value(JMH_MODE).map(Object::toString);
   }
 
+  /** Returns the metric of JMH's score; empty if Ackmark measured the point itself. */
+  public Optional<Metric> jmhMetric() {
+    return jmhMode()
+        .map(mode -> mode.equals("thrpt") ? Metric.OPERATIONS_PER_SECOND : Metric.OPERATION_NS);
+  }
+
   /** Returns a point from {@link #ofJmh} whose variant begins with the package. */
   public Point withJmhPackage() {
     String named = benchmark + variant.substring(variant.indexOf(' '));

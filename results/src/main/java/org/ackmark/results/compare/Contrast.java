@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Point;
 import org.ackmark.results.Run;
+import org.ackmark.results.jmh.JmhRun;
+import org.ackmark.results.jmh.JmhSettings;
 
 /**
  * The benchmark configurations on which a candidate build is compared with a base build. A
@@ -33,17 +35,31 @@ record Contrast(Run run, Coverage one, Coverage other) {
   }
 
   List<String> notes() {
+    if (JmhRun.isProfile(run.profile())) {
+      return jmhNotes();
+    }
     return one.points().stream()
         .filter(this::unsupported)
         .map(point -> point.title() + " can't run on this machine")
         .toList();
   }
 
+  /** Only runs from different times are from JMH, and {@code one} is their candidate. */
+  private List<String> jmhNotes() {
+    List<String> changes =
+        one.points().stream()
+            .filter(other.points()::contains)
+            .flatMap(point -> JmhSettings.changes(other.knobs(point), one.knobs(point)).stream())
+            .distinct()
+            .toList();
+    return Stream.concat(JmhSettings.note(changes).stream(), Stream.of(JmhRun.CAVEAT)).toList();
+  }
+
   /** Estimates the primary metrics, or else the secondary metrics that both sides have. */
   List<LogEffect> effects(boolean primaries, Estimator estimator) {
     List<LogEffect> effects = new ArrayList<>();
     for (Point point : points()) {
-      Metric primary = run.primaryMetric(point.variant());
+      Metric primary = point.jmhMetric().orElse(run.primaryMetric(point.variant()));
       if (primaries) {
         effects.add(estimator.effect(point, primary));
         continue;

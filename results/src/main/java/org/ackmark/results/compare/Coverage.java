@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.Status;
 
@@ -70,7 +71,7 @@ final class Coverage {
       }
     }
     int absent = whole - present.getOrDefault(point, 0);
-    if (absent > 0) {
+    if (absent > 0 && point.jmhMode().isEmpty()) { // each benchmark of JMH has its own fork count
       parts.add("did not run in %s of %s blocks".formatted(absent, whole));
     }
     return parts.isEmpty() ? null : side + " " + String.join(", ", parts);
@@ -92,6 +93,11 @@ final class Coverage {
     return 2 * count(all, Status.DISTURBED) > all.size()
         ? side + " was " + counted(all, Status.DISTURBED)
         : null;
+  }
+
+  /** Returns the settings in the latest observation of one of {@link #points}. */
+  Parameters knobs(Point point) {
+    return of(point).getLast().knobs();
   }
 
   private List<Observation> of(Point point) {

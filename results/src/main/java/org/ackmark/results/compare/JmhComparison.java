@@ -12,13 +12,11 @@ import org.ackmark.results.Metric;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Run;
-import org.ackmark.results.baseline.Baseline;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.jmh.JmhRun;
 import org.ackmark.results.jmh.JmhSettings;
 import org.ackmark.results.stats.Interval;
 import org.ackmark.results.stats.SessionSpread;
-import org.ackmark.results.text.Phrases;
 
 /**
  * Compares result files of JMH by Student's t test on logarithms. Each fork is one sample. If the
@@ -28,8 +26,8 @@ public final class JmhComparison {
   /** With two forks on each side, the interval would rest on two degrees of freedom. */
   private static final int MIN_FORKS = 3;
 
+  private static final int MIN_FILES = 3;
   private static final int JMH_DEFAULT_FORKS = 5;
-  private static final int MAX_NAMED = 5;
 
   private final JmhForks base;
   private final JmhForks candidate;
@@ -40,7 +38,7 @@ public final class JmhComparison {
     this.base = new JmhForks("base", base);
     this.candidate = new JmhForks("candidate", candidate);
     this.margins = margins;
-    this.byFile = base.size() >= Baseline.MIN_RUNS;
+    this.byFile = base.size() >= MIN_FILES;
   }
 
   /** Compares runs, each side oldest first. Copies of a file count once. */
@@ -96,7 +94,7 @@ public final class JmhComparison {
   }
 
   private LogEffect estimate(Point point, Set<Point> all) {
-    Metric metric = JmhForks.metric(point);
+    Metric metric = point.jmhMetric().orElseThrow();
     double[] before = byFile ? base.files(point) : base.forks(point);
     double[] after = byFile ? candidate.files(point) : candidate.forks(point);
     Gaps gaps = new Gaps(candidate.lacking(point), baseLacks(point, before.length));
@@ -105,7 +103,7 @@ public final class JmhComparison {
       return LogEffect.none(distinct(point, all), metric, before, after, margin, null, gaps);
     }
     int samples = Math.min(before.length, after.length);
-    boolean enough = byFile ? before.length >= Baseline.MIN_RUNS : samples >= MIN_FORKS;
+    boolean enough = byFile ? before.length >= MIN_FILES : samples >= MIN_FORKS;
     return new LogEffect(
         distinct(point, all),
         metric,
@@ -129,9 +127,9 @@ public final class JmhComparison {
     if (!byFile || values == 0) {
       return base.lacking(point);
     }
-    return values < Baseline.MIN_RUNS
+    return values < MIN_FILES
         ? "only %s of the base's runs have this benchmark, and %s are needed"
-            .formatted(values, Baseline.MIN_RUNS)
+            .formatted(values, MIN_FILES)
         : null;
   }
 
@@ -160,9 +158,7 @@ public final class JmhComparison {
 
   private List<String> notes(List<Effect> effects, List<String> changes) {
     List<String> notes = new ArrayList<>();
-    if (!changes.isEmpty()) {
-      notes.add("the settings changed: " + Phrases.first(MAX_NAMED, "; ", changes));
-    }
+    JmhSettings.note(changes).ifPresent(notes::add);
     notes.add(
         JmhRun.CAVEAT
             + (byFile

@@ -51,13 +51,7 @@ final class JmhForks {
   }
 
   boolean hasRawData() {
-    return runs.stream().allMatch(run -> run.run().profile().path(JmhRun.RAW_DATA).asBoolean());
-  }
-
-  static Metric metric(Point point) {
-    return point.jmhMode().orElseThrow().equals("thrpt")
-        ? Metric.OPERATIONS_PER_SECOND
-        : Metric.OPERATION_NS;
+    return runs.stream().allMatch(run -> JmhRun.hasRawData(run.run()));
   }
 
   /** Returns the latest settings of one of {@link #points}. */
@@ -97,7 +91,7 @@ final class JmhForks {
   }
 
   private static double[] values(Stream<Observation> forks, Point point) {
-    Metric metric = metric(point);
+    Metric metric = point.jmhMetric().orElseThrow();
     return forks.flatMapToDouble(fork -> metric.of(fork).stream()).map(Math::log).toArray();
   }
 }

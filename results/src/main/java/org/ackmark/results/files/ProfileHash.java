@@ -21,12 +21,12 @@ public final class ProfileHash {
   private ProfileHash() {}
 
   public static String of(JsonNode profile) {
-    if (JmhRun.isProfile(profile)) {
-      return Fingerprint.hash("jmh"); // a new benchmark must not cut the others off their past
-    }
     JsonNode counted = profile.deepCopy();
     if (counted instanceof ObjectNode fields) {
       fields.remove(NOT_COUNTED);
+      if (JmhRun.isProfile(profile)) {
+        fields.removeAll(); // a new benchmark must not cut the others off from their past
+      }
     }
     return Fingerprint.hash(canonical(counted));
   }

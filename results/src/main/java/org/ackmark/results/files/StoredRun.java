@@ -20,9 +20,15 @@ import org.ackmark.results.json.Redactor;
  * @param environment the machine that it ran on
  * @param observations the measurements that were completely written
  * @param torn whether the file of measurements ends in a partial line, left by a crash
+ * @param source the path that the user gave; {@code path} is another one for a converted file
  */
 public record StoredRun(
-    Path path, Run run, Environment environment, List<Observation> observations, boolean torn) {
+    Path path,
+    Run run,
+    Environment environment,
+    List<Observation> observations,
+    boolean torn,
+    Path source) {
   /** The field in the profile of a crash test that has measured the cost of a driver. */
   public static final String DRIVER_COST = "driverCost";
 
@@ -33,6 +39,12 @@ public record StoredRun(
 
   public StoredRun {
     observations = List.copyOf(observations);
+  }
+
+  /** Creates a run that lies where the user said. */
+  public StoredRun(
+      Path path, Run run, Environment environment, List<Observation> observations, boolean torn) {
+    this(path, run, environment, observations, torn, path);
   }
 
   /**
@@ -47,7 +59,10 @@ public record StoredRun(
 
   /** Like {@link #read}, but writes nothing, so that {@link #path} may be a file of JMH. */
   public static StoredRun inPlace(Path path) {
-    if (!Files.isRegularFile(path)) {
+    boolean partOfRun =
+        path.endsWith(RunDirectory.RUN)
+            && Files.exists(path.resolveSibling(RunDirectory.OBSERVATIONS));
+    if (!Files.isRegularFile(path) || partOfRun) {
       return inDirectory(path);
     }
     JmhRun jmh = JmhRun.read(path, Redactor.standard());
@@ -149,7 +164,7 @@ public record StoredRun(
 
   /** Returns a text that is equal only for copies of a run. Different runs may have one id. */
   public String identity() {
-    return run.profile().path(JmhRun.DIGEST).asText(run.startedAt() + " " + run.id());
+    return fromJmh() ? JmhRun.digest(run) : run.startedAt() + " " + run.id();
   }
 
   public String profileHash() {

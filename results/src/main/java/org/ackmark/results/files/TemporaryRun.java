@@ -30,6 +30,7 @@ final class TemporaryRun {
     try (ObservationLog log = directory.observationLog()) {
       log.replace(run.observations());
     }
-    return new StoredRun(folder, run.run(), run.environment(), run.observations(), false);
+    return new StoredRun(
+        folder, run.run(), run.environment(), run.observations(), false, run.path());
   }
 }

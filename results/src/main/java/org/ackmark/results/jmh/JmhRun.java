@@ -44,11 +44,11 @@ public record JmhRun(Run run, List<Observation> observations) {
   public static final String CAVEAT =
       "JMH's JSON records no machine, disk, commit or date, and says nothing about durability";
 
-  /** The profile's field for the hash of the results, which is equal for copies of a file. */
-  public static final String DIGEST = "jmhDigest";
+  /** The profile's field that describes the file. */
+  private static final String FILE = "jmhFile";
 
-  /** The profile's field that is false if a result lacks the values of its forks. */
-  public static final String RAW_DATA = "rawData";
+  private static final String DIGEST = "digest";
+  private static final String RAW_DATA = "rawData";
 
   private static final String UNKNOWN = "unknown";
   private static final int METHOD_VERSION = 1;
@@ -92,7 +92,17 @@ public record JmhRun(Run run, List<Observation> observations) {
 
   /** Returns whether a run with this profile was read from JMH's JSON. */
   public static boolean isProfile(JsonNode profile) {
-    return profile.has(DIGEST);
+    return profile.has(FILE);
+  }
+
+  /** Returns a hash of the results of such a run, which is equal for copies of a file. */
+  public static String digest(Run run) {
+    return run.profile().path(FILE).path(DIGEST).asText();
+  }
+
+  /** Returns whether each result of such a run had the values of its forks. */
+  public static boolean hasRawData(Run run) {
+    return run.profile().path(FILE).path(RAW_DATA).asBoolean();
   }
 
   /**
@@ -100,15 +110,15 @@ public record JmhRun(Run run, List<Observation> observations) {
    * stored.
    */
   public static Environment environment(Run run) {
-    JsonNode profile = run.profile();
-    String version = profile.path("jdkVersion").asText(UNKNOWN);
+    JsonNode file = run.profile().path(FILE);
+    String version = file.path("jdkVersion").asText(UNKNOWN);
     return new Environment(
         UNKNOWN,
         run.startedAt(),
         null,
         new Cpu(UNKNOWN, UNKNOWN, null, null, 1, null, null, null),
         new Kernel(UNKNOWN, UNKNOWN, null, null, null, null),
-        new Jdk(UNKNOWN, version, profile.path("vmName").textValue(), null, null, false),
+        new Jdk(UNKNOWN, version, file.path("vmName").textValue(), null, null, false),
         new Memory(0, null),
         null,
         List.of(),
@@ -160,10 +170,11 @@ public record JmhRun(Run run, List<Observation> observations) {
 
   private static ObjectNode profile(List<ObjectNode> results, Map<String, String> metrics) {
     ObjectNode profile = JsonNodeFactory.instance.objectNode();
-    profile.put(DIGEST, Fingerprint.hash(results.toString()));
-    profile.put(RAW_DATA, results.stream().allMatch(JmhFork::hasRawData));
+    ObjectNode file = profile.putObject(FILE);
+    file.put(DIGEST, Fingerprint.hash(results.toString()));
+    file.put(RAW_DATA, results.stream().allMatch(JmhFork::hasRawData));
     for (String field : List.of("jdkVersion", "vmName")) {
-      profile.put(field, results.getFirst().path(field).asText(UNKNOWN));
+      file.put(field, results.getFirst().path(field).asText(UNKNOWN));
     }
     ArrayNode variants = profile.putArray("variants");
     metrics.forEach(
@@ -178,7 +189,7 @@ public record JmhRun(Run run, List<Observation> observations) {
             .toString()
             .replaceAll("^\\.+|\\.json$", "")
             .replaceAll("[^A-Za-z0-9._-]+", "-");
-    String id = name + "-" + profile.path(DIGEST).asText().substring(0, ID_DIGITS);
+    String id = name + "-" + profile.path(FILE).path(DIGEST).asText().substring(0, ID_DIGITS);
     return Run.started(id, METHOD_VERSION, UNKNOWN, "jmh", profile, 0, List.of(), null, date)
         .ended(RunStatus.COMPLETE, null, date);
   }

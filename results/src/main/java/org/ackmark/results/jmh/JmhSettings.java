@@ -4,14 +4,24 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.Parameters;
+import org.ackmark.results.text.Phrases;
 
 /** Names what differs between the settings of two forks of a {@link JmhRun}. Pure. */
 public final class JmhSettings {
   private static final String ARGUMENTS = "jvmArgs";
+  private static final int MAX_NAMED = 5;
 
   private JmhSettings() {}
+
+  /** Returns a sentence with the first few of the {@link #changes}; empty if there are none. */
+  public static Optional<String> note(List<String> changes) {
+    return changes.isEmpty()
+        ? Optional.empty()
+        : Optional.of("the settings changed: " + Phrases.first(MAX_NAMED, "; ", changes));
+  }
 
   /** Returns phrases such as {@code jdkVersion from 21.0.2 to 25}; none if all is equal. */
   public static List<String> changes(Parameters before, Parameters after) {

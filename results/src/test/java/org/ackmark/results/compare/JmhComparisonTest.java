@@ -120,6 +120,24 @@ class JmhComparisonTest {
   }
 
   @Test
+  void shouldNotTakeFewerForksForMissingBlocks() {
+    StoredRun base = file(time("get", around(10)), time("put", 1), time("old", 1));
+    StoredRun candidate = file(time("get", around(10)).put("jdkVersion", "25"), time("put", 1));
+
+    Comparison asRuns = SessionComparison.of(List.of(base), List.of(candidate), FIVE);
+
+    assertEquals(
+        List.of("Maps.old avgt"),
+        asRuns.judged().stream()
+            .filter(e -> e.failure() != null)
+            .map(e -> e.point().title())
+            .toList());
+    String text = text(asRuns);
+    assertTrue(text.contains("from 21.0.2 to 25") && text.contains("records no machine"), text);
+    assertFalse(text.contains("commits"), text);
+  }
+
+  @Test
   void shouldNotHideTheNoiseBetweenNightsBehindSteadyForks() {
     StoredRun first = file(time("get", around(10)), time("deleted", 1));
     List<StoredRun> noisy =
