@@ -64,7 +64,7 @@ record Contrast(Run run, Coverage one, Coverage other) {
         effects.add(estimator.effect(point, primary));
         continue;
       }
-      Stream.of(Metric.values())
+      Metric.ofLogs().stream()
           .filter(metric -> metric != primary)
           .map(metric -> estimator.effect(point, metric))
           .filter(effect -> effect.samples() > 0)
