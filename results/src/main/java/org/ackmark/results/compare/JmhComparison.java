@@ -17,7 +17,6 @@ import org.ackmark.results.jmh.JmhRun;
 import org.ackmark.results.jmh.JmhSettings;
 import org.ackmark.results.stats.Interval;
 import org.ackmark.results.stats.SessionSpread;
-import org.ackmark.results.text.Phrases;
 
 /**
  * Compares result files of JMH by Student's t test on logarithms. Each fork is one sample. If the
@@ -27,8 +26,8 @@ public final class JmhComparison {
   /** With two forks on each side, the interval would rest on two degrees of freedom. */
   private static final int MIN_FORKS = 3;
 
+  private static final int MIN_FILES = 3;
   private static final int JMH_DEFAULT_FORKS = 5;
-  private static final int MAX_NAMED = 5;
 
   private final JmhForks base;
   private final JmhForks candidate;
@@ -95,7 +94,7 @@ public final class JmhComparison {
   }
 
   private LogEffect estimate(Point point, Set<Point> all) {
-    Metric metric = JmhForks.metric(point);
+    Metric metric = point.jmhMetric().orElseThrow();
     double[] before = byFile ? base.files(point) : base.forks(point);
     double[] after = byFile ? candidate.files(point) : candidate.forks(point);
     Gaps gaps = new Gaps(candidate.lacking(point), baseLacks(point, before.length));
@@ -159,9 +158,7 @@ public final class JmhComparison {
 
   private List<String> notes(List<Effect> effects, List<String> changes) {
     List<String> notes = new ArrayList<>();
-    if (!changes.isEmpty()) {
-      notes.add("the settings changed: " + Phrases.first(MAX_NAMED, "; ", changes));
-    }
+    JmhSettings.note(changes).ifPresent(notes::add);
     notes.add(
         JmhRun.CAVEAT
             + (byFile
