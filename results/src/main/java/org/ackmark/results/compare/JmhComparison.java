@@ -26,7 +26,6 @@ public final class JmhComparison {
   /** With two forks on each side, the interval would rest on two degrees of freedom. */
   private static final int MIN_FORKS = 3;
 
-  private static final int MIN_FILES = 3;
   private static final int JMH_DEFAULT_FORKS = 5;
 
   private final JmhForks base;
