@@ -1,4 +1,4 @@
-# Watches a disk, a setting or a log of your own from night to night, and fails if it has become slower. Needs a
+# Watches a disk, a setting or a built log from night to night, and fails if it has become slower. Needs a
 # self-hosted runner with Linux that runs nothing else meanwhile, and on it the archive that `./ackmark package` writes:
 # neither Java nor Maven. (ackmark-gate.yml compares two commits of Ackmark.)
 name: ackmark watch
@@ -27,10 +27,11 @@ jobs:
           tar -xzf "$ARCHIVE" -C ackmark --strip-components=1
       - name: Measure
         run: ackmark/ackmark $RUN --dir "$TARGET_DIR" --out out
-      # 1 (regressed, also slowly or after an update), 2 (unreadable) and 5 (a benchmark failed, is missing, or was
-      # inconclusive ten times in a row) fail the job. 3 (nothing can be concluded) warns: so it is until there are
-      # three runs of two days to compare with. A run that did not fail joins them, but never lowers their level. To
-      # accept a worse level, run the command that the gate prints. See benchmarks/docs/baselines.md.
+      # 1 (regressed, also slowly or after an update), 2 (unreadable), 5 (a benchmark failed, is missing, or was
+      # inconclusive ten times in a row) and 6 (a broken guarantee) fail the job. 3 (nothing can be concluded) warns: so
+      # it is until there are three runs of two days to compare with. A run that did not fail joins them, but never
+      # lowers their level. To accept a worse level, run the command that the gate prints. See
+      # benchmarks/docs/baselines.md.
       - name: Verdict
         run: |
           code=0

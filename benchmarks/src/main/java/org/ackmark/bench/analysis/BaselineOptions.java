@@ -1,14 +1,12 @@
 package org.ackmark.bench.analysis;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import org.ackmark.bench.process.Checkout;
+import java.util.List;
 import org.ackmark.results.baseline.BaselineGate;
-import org.ackmark.results.calibration.Calibration;
-import org.ackmark.results.calibration.CalibrationFile;
 import org.ackmark.results.ci.GateResult;
-import org.ackmark.results.compare.Margin;
-import org.ackmark.results.compare.Margins;
+import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.files.StoredRun;
 import picocli.CommandLine.Option;
 
@@ -18,8 +16,9 @@ final class BaselineOptions {
       names = "--baseline",
       paramLabel = "DIR",
       description =
-          "Compare the run with the baselines in this directory (see ackmark baseline); without"
-              + " this option, the builds measured within the run are compared.")
+          "Compare the run with the baselines in this directory (see ackmark baseline), or with"
+              + " this JSON file of JMH; without this option, the builds measured within the run"
+              + " are compared.")
   private Path baselines;
 
   @Option(
@@ -34,19 +33,11 @@ final class BaselineOptions {
   }
 
   GateResult judge(StoredRun candidate, Comparisons comparisons) {
-    return new BaselineGate(baselines, name)
-        .judge(candidate, margins(comparisons, candidate), Instant.now());
-  }
-
-  private static Margins margins(Comparisons chosen, StoredRun run) {
-    if (chosen.margin() != null) {
-      return Margins.all(new Margin(Comparisons.percent(chosen.margin()), "--margin"));
+    if (Files.isRegularFile(baselines)) {
+      Comparison files = comparisons.runs(StoredRun.oneOrAllUnder(baselines), List.of(candidate));
+      return GateResult.of(candidate.run().profileName(), candidate.environment(), List.of(files));
     }
-    return chosen.calibration() == null
-        ? new CalibrationFile(Checkout.calibrations())
-            .of(run)
-            .map(Calibration::margins)
-            .orElse(Margins.all(Margin.DEFAULT))
-        : CalibrationFile.read(chosen.calibration(), run).margins();
+    return new BaselineGate(baselines, name)
+        .judge(candidate, comparisons.margins(candidate), Instant.now());
   }
 }

@@ -7,12 +7,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.session.KnownLosses;
+import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ci.GateResult;
 import org.ackmark.results.ci.GuaranteeCheck;
 import org.ackmark.results.compare.Effect;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.LogInRun;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
@@ -25,12 +27,15 @@ final class CandidateBuild {
 
   CandidateBuild(StoredRun run, GateResult speed) {
     Set<String> arms =
-        speed.comparisons().stream().map(it -> it.candidate().name()).collect(Collectors.toSet());
+        (speed.comparisons().isEmpty()
+                ? run.run().arms(Arm.Role.CANDIDATE).stream().map(Arm::name)
+                : speed.comparisons().stream().map(it -> it.candidate().name()))
+            .collect(Collectors.toSet());
     this.run = run;
     this.speed = speed;
     this.observations =
         run.observations().stream()
-            .filter(it -> it.arm() == null || arms.isEmpty() || arms.contains(it.arm()))
+            .filter(it -> it.arm() == null || arms.contains(it.arm()))
             .toList();
   }
 
@@ -74,7 +79,7 @@ final class CandidateBuild {
     return Stream.concat(
         logs.stream().filter(log -> log.log().equals(row.log())).map(LogInRun::label),
         observations.stream()
-            .filter(it -> it.knobs().value("codeVersion").equals(tested))
+            .filter(it -> it.knobs().value(CrashedLog.CODE_VERSION).equals(tested))
             .map(it -> it.point().variant()));
   }
 }

@@ -1,5 +1,6 @@
 package org.ackmark.bench.analysis;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.ackmark.bench.command.AckmarkCommand;
 import org.ackmark.bench.command.CrashesOption;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Example: ackmark run gate --against origin/main --out run && ackmark gate run",
       "         ackmark gate --baseline baselines/ run --junit gate.xml",
+      "         ackmark gate --baseline old-jmh.json new-jmh.json",
       "",
       "Under GitHub Actions the result is also shown as annotations and in the step's summary.",
       "",
@@ -44,7 +46,9 @@ final class GateCommand extends AckmarkCommand {
   @Mixin private CrashesOption crashes;
   @Mixin private CiOptions surfaces;
 
-  @Parameters(paramLabel = "RUN", description = "The directory of the run to check.")
+  @Parameters(
+      paramLabel = "RUN",
+      description = "The directory of the run to check, or a JSON file of JMH.")
   private Path run;
 
   @Option(
@@ -79,6 +83,11 @@ final class GateCommand extends AckmarkCommand {
   }
 
   private static void requireArms(StoredRun candidate) {
+    if (candidate.fromJmh()) {
+      throw new UsageException(
+          "a file of JMH holds only one build; specify the base's file or a directory of baselines"
+              + " with --baseline");
+    }
     if (candidate.run().arms() == null || candidate.run().arms().isEmpty()) {
       throw new UsageException(
           "run %s measured only one build; compare it with stored runs using --baseline DIR, or measure two builds with run --against"
@@ -94,7 +103,7 @@ final class GateCommand extends AckmarkCommand {
     }
     surfaces.show(result, System.getenv(), terminal);
     if (result.problem() == null) {
-      options.write(result.comparisons(), run, terminal);
+      options.write(result.comparisons(), Files.isDirectory(run) ? run : null, terminal);
     }
   }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.analysis.ComparisonOptions;
+import org.ackmark.bench.command.CrashesOption;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.RecordingCommand;
@@ -44,6 +45,7 @@ import org.ackmark.results.systems.SystemsTable;
 import org.ackmark.results.table.OpenLoadTable;
 import org.ackmark.results.table.ResultTable;
 import org.ackmark.results.table.WorkingVariants;
+import org.ackmark.results.verdict.CountedSyncs;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -56,7 +58,7 @@ import picocli.CommandLine.Parameters;
       "0:measured",
       "4:the environment checks failed (see ackmark doctor)",
       "5:a benchmark or the command failed",
-      "6:a log variant lost more data than its guarantee allows",
+      "6:a log variant lost more data than its guarantee allows, or synced too rarely for it",
       "130:interrupted; the results so far are saved"
     },
     footer = {
@@ -79,6 +81,7 @@ public class RunCommand extends RecordingCommand {
   @Mixin private DoctorStrictness doctor;
   @Mixin private ProfileOptions changes;
   @Mixin private TunedOption tuned;
+  @Mixin private CrashesOption crashes;
   @Mixin private ReplicationOptions replication;
 
   @Parameters(
@@ -151,15 +154,27 @@ public class RunCommand extends RecordingCommand {
   @Override
   protected final ExitCode run() throws IOException, InterruptedException {
     try (BuildTrees trees = new BuildTrees(terminal.err())) {
-      RunPlan plan = (resumes() ? resumed() : this).plan(trees, dryRun);
-      if (resumes()) {
+      RunCommand asked = resumes() ? resumed() : this;
+      List<CrashResult> supplied = asked.suppliedCrashes();
+      RunPlan plan = asked.plan(trees, dryRun);
+      if (resumes() && !dryRun) {
         requireSameCode(plan);
       }
-      return run(plan);
+      return run(plan, supplied);
     }
   }
 
-  private ExitCode run(RunPlan plan) throws IOException, InterruptedException {
+  private List<CrashResult> suppliedCrashes() {
+    List<CrashResult> supplied = crashes.results();
+    if (!supplied.isEmpty() && (against != null || !handicaps.isEmpty())) {
+      throw new UsageException(
+          "a run of several builds shows no losses; pass --crashes to ackmark gate instead");
+    }
+    return supplied;
+  }
+
+  private ExitCode run(RunPlan plan, List<CrashResult> supplied)
+      throws IOException, InterruptedException {
     CostAndLoss session = new CostAndLoss(plan, verbose);
     if (dryRun) {
       ArmHosts.requireBuilds(plan.arms());
@@ -169,7 +184,7 @@ public class RunCommand extends RecordingCommand {
     requireOpening(plan.foreign());
     requireWholeBase(plan);
     Ending ending =
-        recordWithResult(plan.session(), session, recorded -> ended(plan, recorded))
+        recordWithResult(plan.session(), session, recorded -> ended(plan, recorded, supplied))
             .orElse(new Ending(ExitCode.REFUSED, Optional.empty()));
     ExitCode ofLoad = ending.openLoad().isPresent() ? load(ending.openLoad().get()) : ExitCode.OK;
     return ending.code() == ExitCode.OK ? ofLoad : ending.code();
@@ -198,11 +213,12 @@ public class RunCommand extends RecordingCommand {
         });
   }
 
-  private Ending ended(RunPlan plan, Recorded recorded) {
+  private Ending ended(RunPlan plan, Recorded recorded, List<CrashResult> supplied) {
     Path results = recorded.results().path();
     List<Observation> observations = recorded.observations();
     RunStatus status = recorded.run().status();
-    Losses losses = KnownLosses.stored().of(plan.profile().logs(), recorded, terminal.err());
+    Losses losses =
+        KnownLosses.stored().with(supplied).of(plan.profile().logs(), recorded, terminal.err());
     ThirdPartyComparison rivals = ThirdPartyComparison.of(recorded.run(), observations, losses);
 
     RunDirectory directory = RunDirectory.open(results);
@@ -247,13 +263,28 @@ public class RunCommand extends RecordingCommand {
     if (!observations.isEmpty()) {
       compare(StoredRun.read(results), results);
     }
-    ExitCode code = ofReplicas.broken().isEmpty() ? code(plan, losses, status) : ExitCode.DATA_LOST;
+    boolean broken =
+        !ofReplicas.broken().isEmpty()
+            || syncedTooRarely(observations)
+            || (!supplied.isEmpty() && anyBroken(observations, losses));
+    ExitCode code = broken ? ExitCode.DATA_LOST : code(plan, losses, status);
     return new Ending(
         report(results, observations, code),
         status == RunStatus.INTERRUPTED ? Optional.empty() : RaceLoad.after(plan, rivals, results));
   }
 
-  /** Only a run that tests guarantees fails for a broken one, and not for a third-party log. */
+  /** The base build does not count, because the candidate may be its repair. */
+  private static boolean syncedTooRarely(List<Observation> observations) {
+    return observations.stream()
+        .filter(it -> it.arm() == null || it.arm().equals(ArmChoice.CANDIDATE))
+        .anyMatch(it -> CountedSyncs.violation(it).isPresent());
+  }
+
+  private static boolean anyBroken(List<Observation> observations, Losses losses) {
+    return observations.stream().anyMatch(it -> losses.broken(it.point().variant()).isPresent());
+  }
+
+  /** A stored loss fails only a run that tests guarantees, and not for a third-party log. */
   static ExitCode code(RunPlan plan, Losses losses, RunStatus status) {
     boolean broken =
         plan.powerCutVariants().stream().anyMatch(it -> losses.broken(it.label()).isPresent());
@@ -334,12 +365,14 @@ public class RunCommand extends RecordingCommand {
           Arrays.asList(each.log().name(), each.arm()),
           _ -> each.log().knobs().value(CrashedLog.CODE_VERSION));
     }
-    Path results = plan.session().resume().orElseThrow();
-    for (Observation each : RunDirectory.open(results).observations().all()) {
+    RunDirectory results = RunDirectory.open(plan.session().resume().orElseThrow());
+    if (!results.exists(RunDirectory.OBSERVATIONS)) {
+      return; // stopped before its first measurement
+    }
+    for (Observation each : results.observations().all()) {
       String log = each.point().variant();
       Optional<Object> was = each.knobs().value(CrashedLog.CODE_VERSION);
-      if (!dryRun
-          && was.isPresent()
+      if (was.isPresent()
           && !was.equals(planned.getOrDefault(Arrays.asList(log, each.arm()), was))) {
         throw new UsageException(
             "the log '%s' has changed since the run was stopped; start a new run".formatted(log));

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +29,28 @@ class WorkflowTest {
     assertEquals("ackmark-gate", concurrency.path("group").asText());
     assertEquals("max", concurrency.path("queue").asText());
     assertFalse(concurrency.has("cancel-in-progress"));
+  }
+
+  /** Tests execute the script, so the jobs must hold nothing else. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        ".github/workflows/ackmark.yml",
+        ".github/workflows/ackmark-nightly.yml",
+        ".gitlab-ci.yml"
+      })
+  void shouldOnlyCallTheScriptInTheExampleProject(String file) throws IOException {
+    JsonNode jobs = new YAMLMapper().readTree(Path.of("src/main/my-log", file).toFile());
+    List<JsonNode> commands = new ArrayList<>(jobs.findValues("run"));
+    jobs.findValues("script").forEach(script -> script.forEach(commands::add));
+    assertFalse(commands.isEmpty());
+    for (JsonNode command : commands) {
+      assertTrue(
+          command
+              .asText()
+              .matches("\\./ackmark-ci (pull-request \\S+|nightly( \\|\\| .*)?|accept)"),
+          command::asText);
+    }
   }
 
   @Test

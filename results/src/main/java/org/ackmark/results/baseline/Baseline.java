@@ -80,6 +80,9 @@ public record Baseline(
 
   /** Returns whether both are copies of one run. An id is only the name of the run's folder. */
   static boolean same(StoredRun one, StoredRun other) {
+    if (one.fromJmh() && other.fromJmh()) { // a copy of such a file may have another date
+      return one.identity().equals(other.identity());
+    }
     return one.run().startedAt().equals(other.run().startedAt())
         && one.observations().equals(other.observations());
   }

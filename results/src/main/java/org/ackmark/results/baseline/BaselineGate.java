@@ -8,6 +8,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.ci.GateResult;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Effect;
+import org.ackmark.results.compare.JmhComparison;
 import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Margins;
 import org.ackmark.results.compare.Outcome;
@@ -43,6 +44,12 @@ public final class BaselineGate {
     if (baseline == null) {
       return unable(run, store.whyNewSeries(run, name).orElse(null), missing(run));
     }
+    List<StoredRun> level = baseline.runs().subList(baseline.first(), baseline.runs().size());
+    if (baseline.state(now) == Baseline.State.FORMING && run.fromJmh() && !level.isEmpty()) {
+      // Only the first file, so that no later one lowers the level. Its forks are the samples.
+      Comparison forks = JmhComparison.of(level.subList(0, 1), List.of(run), margins);
+      return GateResult.of(run.run().profileName(), run.environment(), List.of(forks));
+    }
     if (baseline.state(now) == Baseline.State.FORMING) {
       return unable(
           run,
@@ -51,7 +58,7 @@ public final class BaselineGate {
           change(baseline, run),
           earlyLoss(baseline, run, margins).orElse(null));
     }
-    if (baseline.first() == baseline.runs().size()) {
+    if (level.isEmpty()) {
       return unable(run, "this run is the accepted level, so there is nothing to compare it with");
     }
     Comparison comparison = compared(baseline, run, margins);
@@ -132,7 +139,7 @@ public final class BaselineGate {
 
   private String acceptance(StoredRun run) {
     return "ackmark baseline promote %s --to %s%s --accept"
-        .formatted(word(run.path()), word(root), name.equals(MAIN) ? "" : " --name " + name);
+        .formatted(word(run.source()), word(root), name.equals(MAIN) ? "" : " --name " + name);
   }
 
   /** Returns a path for a shell, without the home directory: the command is stored with the run. */

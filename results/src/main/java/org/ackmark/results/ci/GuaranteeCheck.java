@@ -109,11 +109,16 @@ public record GuaranteeCheck(
       // Ackmark's own logs have their crash tests in its build.
       case SYNCS_OR_POWER_LOSS ->
           counted()
-              .filter(it -> it.knobs().value(ThirdPartyComparison.RIVAL).isPresent())
+              .filter(GuaranteeCheck::ofThirdParty)
               .filter(it -> !survivedPowerLoss(it.point().variant()))
               .flatMap(it -> missing(it.point().variant(), CountedSyncs.of(it)))
               .findFirst();
     };
+  }
+
+  private static boolean ofThirdParty(Observation observation) {
+    return observation.knobs().value(ThirdPartyComparison.RIVAL).isPresent()
+        || observation.metrics().containsKey(CountedSyncs.MAX_IN_FLIGHT);
   }
 
   private static Stream<Gap> missing(String log, Verdict verdict) {

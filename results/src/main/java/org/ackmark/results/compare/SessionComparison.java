@@ -201,7 +201,7 @@ public final class SessionComparison {
         name,
         runs.stream().map(r -> r.run().id()).toList(),
         runs.stream()
-            .map(r -> r.run().git())
+            .map(r -> r.run().measuredGit())
             .filter(git -> git != null)
             .map(Run.Git::commit)
             .distinct()

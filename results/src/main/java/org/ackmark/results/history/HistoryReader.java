@@ -179,7 +179,7 @@ final class HistoryReader {
   }
 
   private static Session session(Run run, String name, Summary summary, double value, String note) {
-    Run.Git git = run.git();
+    Run.Git git = run.measuredGit();
     return new Session(
         name,
         run.startedAt(),

@@ -77,6 +77,9 @@ final class Differences {
     if (run.git() != null) {
       facts.put("commit", run.git().commit() + (run.git().dirty() ? ", changed" : ""));
     }
+    if (run.logGit() != null) {
+      facts.put("logCommit", run.logGit().commit() + (run.logGit().dirty() ? ", changed" : ""));
+    }
     add("profile", run.profile(), facts);
     facts.remove("profile.description"); // prose, which does not affect a measurement
     return facts;

@@ -21,6 +21,9 @@ public final class CountedSyncs {
   /** The metric with the share of single commits during which the disk completed a sync. */
   public static final String LONE_SHARE = "loneCommitsSyncedShare";
 
+  /** The metric with a driver's concurrency, which its point does not state. */
+  public static final String MAX_IN_FLIGHT = "maxInFlight";
+
   /** The kernel may count a request just after it has woken the writer. */
   private static final double MIN_SHARE = 0.9;
 
@@ -60,7 +63,11 @@ public final class CountedSyncs {
     }
     Double perCommit = observation.metrics().get(PER_COMMIT);
     Double loneShare = observation.metrics().get(LONE_SHARE);
-    int inFlight = observation.point().writers();
+    int inFlight =
+        observation
+            .metrics()
+            .getOrDefault(MAX_IN_FLIGHT, (double) observation.point().writers())
+            .intValue();
     String start = "it guarantees to survive a power loss, but ";
     if (perCommit != null && perCommit * inFlight < MIN_SHARE) {
       return Optional.of(start + tooFew(perCommit, inFlight));

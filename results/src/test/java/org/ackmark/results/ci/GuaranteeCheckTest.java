@@ -105,6 +105,18 @@ class GuaranteeCheckTest {
     assertEquals(Outcome.INCONCLUSIVE, gate(SYNCED, oneRun).outcome());
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, false", "8, true"})
+  void shouldJudgeADriverByTheOperationsThatItHadInFlight(int inFlight, boolean passed) {
+    Observation driver =
+        Samples.observation(Samples.point("driver", Guarantee.POWER_LOSS, 1), 0)
+            .cost(Samples.cost(40_000, 1))
+            .metric(CountedSyncs.MAX_IN_FLIGHT, inFlight)
+            .metric(CountedSyncs.PER_COMMIT, 0.125)
+            .ok();
+    assertEquals(passed, check(driver).orElseThrow().passed());
+  }
+
   @Test
   void shouldSayWhatWasNotTested() {
     assertEquals(

@@ -12,9 +12,11 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Checks;
 import org.ackmark.results.Observation;
+import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Point;
 import org.ackmark.results.environment.Fingerprint;
 import org.ackmark.results.json.Redactor;
+import org.ackmark.results.verdict.CountedSyncs;
 
 /**
  * Measures the cost of a driver's commits in blocks. Each observation has new files and a new
@@ -79,12 +81,14 @@ public record CostBlocks(Driver driver, Optional<Driver> against, int blocks, lo
     for (int block = 0; block < blocks; block++) {
       for (int position = 0; position < turns.size(); position++) {
         Arm arm = turns.get(position).arm;
-        TimedCommits commits = timed(turns.get(position), folder);
-        measured.accept(
-            commits.observation(
-                Observation.of(point, block, position)
-                    .arm(arm == null ? null : arm.name())
-                    .metric("maxInFlight", commits.maxInFlight())));
+        CostTrial.Result trial = timed(turns.get(position), folder);
+        TimedCommits commits = trial.commits();
+        ObservationBuilder observation =
+            Observation.of(point, block, position)
+                .arm(arm == null ? null : arm.name())
+                .metric(CountedSyncs.MAX_IN_FLIGHT, commits.maxInFlight());
+        trial.syncsPerCommit().ifPresent(it -> observation.metric(CountedSyncs.PER_COMMIT, it));
+        measured.accept(commits.observation(observation));
         if (!isBase(arm)) {
           sum = sum == null ? commits : sum.plus(commits);
         }
@@ -94,7 +98,7 @@ public record CostBlocks(Driver driver, Optional<Driver> against, int blocks, lo
     return sum.observation(driver);
   }
 
-  private TimedCommits timed(Turn turn, Path folder) throws IOException, InterruptedException {
+  private CostTrial.Result timed(Turn turn, Path folder) throws IOException, InterruptedException {
     RunLength length = new RunLength(MIN_OPERATIONS, eachNs, MAX_EXTENSION * eachNs);
     try {
       return new CostTrial(turn.driver, folder, length, WARM_UP_SHARE).run();

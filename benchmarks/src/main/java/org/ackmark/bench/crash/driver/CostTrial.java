@@ -5,7 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.SyncCounter;
 import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.DirectoryTrees;
 
@@ -19,7 +22,15 @@ import org.ackmark.bench.process.DirectoryTrees;
  * @param warmUpShare the first part of the run, from 0 to below 1, that is not measured
  */
 record CostTrial(Driver driver, Path folder, RunLength length, double warmUpShare) {
-  TimedCommits run() throws IOException, InterruptedException {
+  /**
+   * What one trial has measured.
+   *
+   * @param syncsPerCommit the disk's syncs in the whole run for each acknowledgement, as an upper
+   *     bound; empty if the disk does not count them
+   */
+  record Result(TimedCommits commits, Optional<Double> syncsPerCommit) {}
+
+  Result run() throws IOException, InterruptedException {
     try {
       return measure();
     } finally {
@@ -27,12 +38,16 @@ record CostTrial(Driver driver, Path folder, RunLength length, double warmUpShar
     }
   }
 
-  private TimedCommits measure() throws IOException, InterruptedException {
+  private Result measure() throws IOException, InterruptedException {
     OperationHistory history =
         new OperationHistory(driver.prepare(Files.createDirectories(folder)).held());
     MeasuredDirectory.of(folder).settle(List.of(folder));
+    Optional<SyncCounter> syncs = SyncCounter.of(folder, KernelFiles.live());
+    long before = syncs.map(SyncCounter::read).orElse(0L);
     Instant startedAt = Instant.now();
     driver.run(folder, history, length, CallGate.OPEN, () -> {});
-    return history.timed(startedAt, warmUpShare);
+    return new Result(
+        history.timed(startedAt, warmUpShare),
+        syncs.map(counter -> (double) (counter.read() - before) / history.acknowledged()));
   }
 }

@@ -230,7 +230,7 @@ public record Driver(
   public Observation measureCost(Path folder, long timeNs)
       throws IOException, InterruptedException {
     RunLength length = new RunLength(Integer.MAX_VALUE, timeNs, timeNs);
-    return new CostTrial(this, folder, length, 0).run().observation(this);
+    return new CostTrial(this, folder, length, 0).run().commits().observation(this);
   }
 
   /**

@@ -1,0 +1,74 @@
+package org.ackmark.bench.analysis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.ackmark.bench.cli.Invocation;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GateCommandTest {
+  @TempDir private Path folder;
+
+  @Test
+  void shouldJudgeOneFileOfJmhByAnother() throws IOException {
+    Path old = jmh("old", 100);
+    assertSays(0, "SAME", "gate", "--baseline", old, jmh("same", 101));
+    assertSays(1, "REGRESSED", "gate", "--baseline", old, jmh("slow", 80));
+    assertSays(3, "the same results", "gate", "--baseline", old, old);
+    assertSays(2, "with --baseline", "gate", old);
+  }
+
+  @Test
+  void shouldGuardFilesOfJmhFromTheSecondNightOn() throws IOException {
+    Path store = folder.resolve("baselines");
+    assertSays(3, "no baseline", "gate", "--baseline", store, jmh("first", 100));
+    for (int night = 1; night <= 4; night++) {
+      Path steady = jmh("2026-01-0" + night, 100 + night / 10.0);
+      assertSays(0, "Saved", "baseline", "promote", steady, "--to", store);
+      String said = assertSays(1, "REGRESSED", "gate", "--baseline", store, jmh("slow", 70));
+      assertTrue(said.contains("nothing about durability"), said);
+      assertFalse(said.contains("ackmark-jmh-") || said.contains("not saved"), said);
+    }
+  }
+
+  @Test
+  void shouldNotCountACopyOfAFileAsAnotherRun() throws IOException {
+    Path store = folder.resolve("baselines");
+    assertSays(0, "Saved", "baseline", "promote", jmh("2026-01-01", 100), "--to", store);
+    assertSays(2, "already", "baseline", "promote", jmh("2026-01-02", 100), "--to", store);
+  }
+
+  @Test
+  void shouldRefuseADirectoryWithoutACrashTest() throws IOException {
+    Path old = jmh("old", 100);
+    assertSays(2, "no crash.json", "gate", "--baseline", old, jmh("new", 99), "--crashes", folder);
+    assertSays(2, "no crash.json", "run", "smoke", "--dry-run", "--crashes", folder);
+  }
+
+  private static String assertSays(int code, String text, Object... words) {
+    Invocation call =
+        Invocation.of(Arrays.stream(words).map(Object::toString).toArray(String[]::new));
+    String said = (call.out() + call.err()).replaceAll("\\s+", " ");
+    assertEquals(code, call.code(), said);
+    assertTrue(said.contains(text), said);
+    return said;
+  }
+
+  private Path jmh(String name, double rate) throws IOException {
+    List<List<Double>> forks = List.of(List.of(rate), List.of(rate + 0.5), List.of(rate - 0.5));
+    return Files.writeString(
+        folder.resolve(name + ".json"),
+        """
+        [{"benchmark": "example.Maps.get", "mode": "thrpt", "threads": 1,
+          "primaryMetric": {"score": %s, "scoreUnit": "ops/s", "rawData": %s}}]
+        """
+            .formatted(rate, forks));
+  }
+}
