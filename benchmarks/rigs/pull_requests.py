@@ -77,11 +77,12 @@ def pull_request(repository: pathlib.Path, name: str) -> bool:
 
 
 def nights(repository: pathlib.Path) -> bool:
-    """Two runs are too few for a verdict, but both must join the baseline."""
+    """Two runs are too few for a verdict, but both must join the baseline unless they were disturbed."""
     git(repository, "switch", "-q", "main")
     right = [job(repository, f"night {night}", 3, "nightly") for night in (1, 2)]
     kept = list(pathlib.Path(os.environ["BASELINES"]).rglob("run.json"))
-    return all(right) and len(kept) == 2 and job(repository, "nothing to accept", 2, "accept")
+    disturbed = pathlib.Path(os.environ["BASELINES"] + "-lost-nights").exists()
+    return all(right) and (len(kept) == 2 or disturbed) and job(repository, "nothing to accept", 2, "accept")
 
 
 def main() -> int:
@@ -91,6 +92,8 @@ def main() -> int:
     parser.add_argument("--short", action="store_true", help="measure too briefly for a verdict on speed")
     parser.add_argument("--in", dest="parent", default="/var/tmp", help="a directory on the disk to measure")
     options = parser.parse_args()
+    for name in set(options.jobs) - {"nights", *CHANGES}:
+        parser.error(f"there is no job {name}")
     with tempfile.TemporaryDirectory(dir=options.parent) as scratch:
         home, repository = pathlib.Path(scratch, "ackmark"), pathlib.Path(scratch, "team")
         home.mkdir()

@@ -67,7 +67,7 @@ final class BaselineCommand extends CommandGroup {
         names = "--accept",
         description =
             "Make this run the level that later runs are compared with, even if it is worse."
-                + " Without this option, a run never lowers the level.")
+                + " Without this option, a run never lowers an established level.")
     private boolean accept;
 
     @Override

@@ -4,7 +4,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import org.ackmark.results.Point;
 import org.ackmark.results.baseline.BaselineGate;
+import org.ackmark.results.baseline.BaselineStore;
 import org.ackmark.results.ci.GateResult;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.files.StoredRun;
@@ -30,6 +32,12 @@ final class BaselineOptions {
 
   boolean given() {
     return baselines != null;
+  }
+
+  List<Point> earlierPoints(StoredRun candidate) {
+    return given() && Files.isDirectory(baselines)
+        ? new BaselineStore(baselines).latestPoints(candidate, name)
+        : List.of();
   }
 
   GateResult judge(StoredRun candidate, Comparisons comparisons) {

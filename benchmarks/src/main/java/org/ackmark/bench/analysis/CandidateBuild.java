@@ -9,6 +9,7 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
 import org.ackmark.results.ci.GateResult;
 import org.ackmark.results.ci.GuaranteeCheck;
 import org.ackmark.results.compare.Effect;
@@ -42,17 +43,18 @@ final class CandidateBuild {
   /**
    * Returns the gate's result with the verdict on the guarantees.
    *
+   * @param stored the points that earlier runs had; empty if the run holds its own base
    * @param supplied the results of {@code --crashes}
    * @throws UsageException if one of them tested other code
    */
-  GateResult judge(List<CrashResult> supplied) {
+  GateResult judge(List<Point> stored, List<CrashResult> supplied) {
     RunDirectory files = RunDirectory.open(run.path());
     List<LogInRun> logs = KnownLosses.logs(files);
-    List<Effect> effects =
-        speed.comparisons().stream().flatMap(it -> it.judged().stream()).toList();
+    Stream<Point> compared =
+        speed.comparisons().stream().flatMap(it -> it.judged().stream()).map(Effect::point);
     return new GuaranteeCheck(
             observations,
-            effects,
+            Stream.concat(stored.stream(), compared).toList(),
             supplied.stream().flatMap(result -> ownRows(result, logs).stream()).toList(),
             CrashResult.read(files).stream().flatMap(result -> result.rows().stream()).toList())
         .verdict()

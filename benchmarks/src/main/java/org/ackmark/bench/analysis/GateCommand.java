@@ -61,7 +61,9 @@ final class GateCommand extends AckmarkCommand {
     GateResult result;
     try {
       StoredRun candidate = StoredRun.read(run);
-      result = new CandidateBuild(candidate, speed(candidate)).judge(crashes.results());
+      result =
+          new CandidateBuild(candidate, speed(candidate))
+              .judge(stored.earlierPoints(candidate), crashes.results());
     } catch (ResultsException | UsageException e) {
       // otherwise CI would report the previous build's result for this build
       surfaces.show(GateResult.failed("gate", null, e.getMessage()), System.getenv(), terminal);

@@ -35,8 +35,12 @@ final class PluginPaths {
   static List<Plugin> of(List<Path> given, List<Path> homes) {
     List<List<Path>> parts = given.stream().map(place -> real(given(place))).toList();
     List<Plugin> all = new ArrayList<>(givenPlugins(parts));
-    List<Path> forAll = all.isEmpty() ? parts.stream().flatMap(List::stream).toList() : List.of();
+    int givenCount = all.size();
+    List<Path> forAll =
+        parts.stream().filter(each -> !anyOffersLog(each)).flatMap(List::stream).toList();
     for (Path home : homes) {
+      List<Path> shared = shared(home.resolve("plugins"));
+      all.subList(0, givenCount).replaceAll(plugin -> borrowing(plugin, shared));
       for (Plugin found : plugins(home.resolve("plugins"), forAll)) {
         // A given jar may also be in a directory of plugins, whose other jars it may need.
         int same = indexOfSharing(all, found);
@@ -44,15 +48,18 @@ final class PluginPaths {
           all.add(found);
         } else {
           Plugin first = all.get(same);
-          all.set(
-              same,
-              new Plugin(
-                  joined(first.own(), found.own()), joined(first.borrowed(), found.borrowed())));
+          Plugin both = new Plugin(joined(first.own(), found.own()), List.of());
+          all.set(same, borrowing(both, joined(first.borrowed(), found.borrowed())));
         }
       }
     }
     all.forEach(plugin -> plugin.places().forEach(PluginPaths::requireNoSeparator));
     return all;
+  }
+
+  private static Plugin borrowing(Plugin plugin, List<Path> places) {
+    List<Path> others = places.stream().filter(place -> !plugin.own().contains(place)).toList();
+    return new Plugin(plugin.own(), joined(plugin.borrowed(), others));
   }
 
   private static int indexOfSharing(List<Plugin> all, Plugin found) {
@@ -123,15 +130,20 @@ final class PluginPaths {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }
-    List<Path> top = real(parts(folder).stream());
-    List<Path> above = anyOffersLog(top) ? top : List.of();
+    List<Path> top = shared(folder);
     Stream<Plugin> below =
         entries(folder).stream()
             .filter(Files::isDirectory)
-            .map(each -> new Plugin(joined(libraries, real(parts(each).stream())), above));
+            .map(each -> new Plugin(joined(libraries, real(parts(each).stream())), top));
     return Stream.concat(Stream.of(new Plugin(joined(libraries, top), List.of())), below)
         .filter(plugin -> anyOffersLog(plugin.own()))
         .toList();
+  }
+
+  /** Returns the files directly in a directory {@code plugins}, if they hold a log. */
+  private static List<Path> shared(Path folder) {
+    List<Path> top = Files.isDirectory(folder) ? real(parts(folder).stream()) : List.of();
+    return anyOffersLog(top) ? top : List.of();
   }
 
   private static boolean anyOffersLog(List<Path> parts) {

@@ -58,7 +58,7 @@ import picocli.CommandLine.Parameters;
       "0:measured",
       "4:the environment checks failed (see ackmark doctor)",
       "5:a benchmark or the command failed",
-      "6:a log variant lost more data than its guarantee allows, or synced too rarely for it",
+      "6:a log lost more data, or synced less, than its guarantee allows",
       "130:interrupted; the results so far are saved"
     },
     footer = {

@@ -172,6 +172,19 @@ class ForeignLogIT {
         PluginPaths.of(List.of(own), List.of(home, home, own)));
   }
 
+  /** Released versions had one class path for all logs. */
+  @Test
+  void shouldLendLibrariesBetweenTheGivenPathsAndAFolderOfPlugins() throws IOException {
+    Path home = Files.createDirectory(folder.toRealPath().resolve("home"));
+    Path found = SOURCE.compile(Files.createDirectory(home.resolve("plugins")));
+    Path library = Files.createDirectory(home.resolve("library"));
+    assertEquals(
+        List.of(
+            new Plugin(List.of(folder.toRealPath(), library), List.of(found)),
+            new Plugin(List.of(library, found), List.of())),
+        PluginPaths.of(List.of(folder, library), List.of(home)));
+  }
+
   @Test
   void shouldNotLetTwoPluginsSeeEachOthersFiles() throws IOException {
     List<Plugin> apart = new ArrayList<>();

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.ackmark.results.Point;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
@@ -51,7 +53,7 @@ public final class BaselineStore {
   }
 
   /**
-   * Copies a run into a baseline, which never lowers its level. Rejects a run that is incomplete,
+   * Copies a run into a baseline, without accepting its level. Rejects a run that is incomplete,
    * failed or already there.
    */
   public Path promote(StoredRun run, String name) {
@@ -90,6 +92,29 @@ public final class BaselineStore {
     requireName(name);
     return read(setup(run), name, run.run().methodVersion(), Instant.MAX)
         .or(() -> Succession.nearest(run, named(name)).flatMap(Succession::continued));
+  }
+
+  /**
+   * Returns each benchmark of a run as it was stored last, with the guarantee that it had then. All
+   * series of that name count, because another guarantee starts a new series.
+   */
+  public List<Point> latestPoints(StoredRun run, String name) {
+    requireName(name);
+    Map<List<Object>, Point> latest = new HashMap<>();
+    setups().stream()
+        .flatMap(setup -> stored(setup, name).stream())
+        .filter(other -> !other.run().startedAt().isAfter(run.run().startedAt()))
+        .sorted(Comparator.comparing(other -> other.run().startedAt()))
+        .flatMap(other -> other.observations().stream())
+        .forEach(each -> latest.put(benchmark(each.point()), each.point()));
+    return run.observations().stream()
+        .flatMap(each -> Stream.ofNullable(latest.get(benchmark(each.point()))))
+        .distinct()
+        .toList();
+  }
+
+  private static List<Object> benchmark(Point point) {
+    return List.of(point.benchmark(), point.variant(), point.params());
   }
 
   /** Returns why a run does not continue the nearest other baseline; empty if it does, or none. */

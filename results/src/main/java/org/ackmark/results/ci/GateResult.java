@@ -11,6 +11,7 @@ import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.environment.Environment;
+import org.ackmark.results.verdict.StoredVerdict;
 import org.ackmark.results.verdict.Verdict;
 
 /**
@@ -57,9 +58,14 @@ public record GateResult(
   /** Returns a copy with the verdict on the candidate's guarantee. */
   public GateResult with(Verdict kept) {
     List<Comparison> judged = comparisons.stream().map(each -> each.with(kept)).toList();
-    boolean instead = problem != null && kept instanceof Verdict.Failed;
+    String why =
+        switch (kept) {
+          case Verdict.Passed _ -> problem;
+          case Verdict.Failed _ -> kept.sentence();
+          case Verdict.NotJudged _ -> problem + "; " + StoredVerdict.of(kept).about("guarantee");
+        };
     return new GateResult(
-        profileName, environment, judged, instead ? kept.sentence() : problem, failed, kept);
+        profileName, environment, judged, problem == null ? null : why, failed, kept);
   }
 
   public Outcome outcome() {
@@ -91,7 +97,9 @@ public record GateResult(
             : Quantities.count(judged.size(), "point") + ": " + text;
     Stream<String> reasons = comparisons.stream().flatMap(GateResult::whyNotJudged).distinct();
     Stream<String> untested =
-        Stream.ofNullable(guarantee).filter(it -> !it.passed()).map(Verdict::sentence);
+        Stream.ofNullable(guarantee)
+            .filter(it -> !it.passed())
+            .map(it -> StoredVerdict.of(it).about("guarantee"));
     return Stream.of(Stream.of(sentence), reasons, untested)
         .flatMap(part -> part)
         .collect(Collectors.joining("; "));

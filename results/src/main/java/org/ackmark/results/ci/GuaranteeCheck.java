@@ -11,7 +11,6 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.ThirdPartyComparison;
-import org.ackmark.results.compare.Effect;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.summary.Groups;
@@ -26,13 +25,13 @@ import org.ackmark.results.verdict.Verdict;
  * Immutable.
  *
  * @param observations the candidate's measurements
- * @param effects its comparison with the base, which names the base's points too
+ * @param before the points of the base
  * @param requested the crash tests of the candidate's code that the user has supplied
  * @param known further crash tests of that code; they can fail a log, but need not be conclusive
  */
 public record GuaranteeCheck(
     List<Observation> observations,
-    List<Effect> effects,
+    List<Point> before,
     List<CrashRow> requested,
     List<CrashRow> known) {
 
@@ -43,7 +42,7 @@ public record GuaranteeCheck(
 
   public GuaranteeCheck {
     observations = List.copyOf(observations);
-    effects = List.copyOf(effects);
+    before = List.copyOf(before);
     requested = List.copyOf(requested);
     known = List.copyOf(known);
   }
@@ -87,10 +86,10 @@ public record GuaranteeCheck(
 
   private Optional<String> weakened(String log, List<Observation> own) {
     Guarantee now = strongest(own.stream().map(Observation::point)).orElseThrow();
-    return strongest(effects.stream().map(Effect::point).filter(it -> it.variant().equals(log)))
-        .filter(before -> before.compareTo(now) > 0)
-        .map(before ->
-            "its guarantee was lowered from '%s' to '%s'".formatted(before.label(), now.label()));
+    return strongest(before.stream().filter(it -> it.variant().equals(log)))
+        .filter(was -> was.compareTo(now) > 0)
+        .map(was ->
+            "its guarantee was lowered from '%s' to '%s'".formatted(was.label(), now.label()));
   }
 
   private static Optional<Guarantee> strongest(Stream<Point> points) {
@@ -99,9 +98,9 @@ public record GuaranteeCheck(
 
   private Optional<Gap> gap(Needed needed) {
     return switch (needed) {
-      // A test of power loss also shows kernel crashes, often in too few states.
       case CONCLUSIVE_CRASH_TESTS ->
           Groups.by(requested, row -> row.log().variant()).values().stream()
+              .map(GuaranteeCheck::decisive)
               .filter(rows -> rows.stream().noneMatch(row -> row.judged().passed()))
               .flatMap(List::stream)
               .flatMap(row -> missing(row.log().variant(), row.judged()))
@@ -114,6 +113,12 @@ public record GuaranteeCheck(
               .flatMap(it -> missing(it.point().variant(), CountedSyncs.of(it)))
               .findFirst();
     };
+  }
+
+  /** A test of power loss also shows kernel crashes, which neither replace nor spoil it. */
+  private static List<CrashRow> decisive(List<CrashRow> rows) {
+    List<CrashRow> power = rows.stream().filter(GuaranteeCheck::cutsPower).toList();
+    return power.isEmpty() ? rows : power;
   }
 
   private static boolean ofThirdParty(Observation observation) {

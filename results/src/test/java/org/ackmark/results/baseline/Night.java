@@ -35,6 +35,7 @@ final class Night {
   int seconds = 2;
   int writers = 64;
   int method = 1;
+  Guarantee guarantee = Guarantee.POWER_LOSS;
   int day;
 
   Instant now() {
@@ -45,10 +46,14 @@ final class Night {
   StoredRun next(double... speeds) {
     day++;
     ObjectNode profile = JsonNodeFactory.instance.objectNode();
-    profile.put("seed", day).put("seconds", seconds).put("writers", writers);
+    profile
+        .put("seed", day)
+        .put("seconds", seconds)
+        .put("writers", writers)
+        .put("guarantee", guarantee.label());
     List<Observation> observations = new ArrayList<>();
     for (int i = 0; i < speeds.length; i++) {
-      Point point = Samples.point("log" + i, Guarantee.POWER_LOSS, writers);
+      Point point = Samples.point("log" + i, guarantee, writers);
       profile
           .withArray("variants")
           .addObject()

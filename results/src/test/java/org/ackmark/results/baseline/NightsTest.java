@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.IntToDoubleFunction;
+import org.ackmark.results.Guarantee;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.ci.GateResult;
 import org.ackmark.results.compare.Comparison;
@@ -89,6 +90,17 @@ class NightsTest {
     night.metric = "p50Ns";
     steady();
     assertTrue(firstFailure(18, n -> noisy(Math.pow(0.99, n))) > 3, said);
+  }
+
+  @Test
+  void shouldRememberAStrongerGuaranteeUntilTheWeakerIsAccepted() {
+    job(1);
+    night.guarantee = Guarantee.PROCESS_CRASH;
+    StoredRun weaker = Night.written(night.next(50), folder.resolve("weaker"));
+    assertEquals(Guarantee.POWER_LOSS, store.latestPoints(weaker, "main").getFirst().guarantee());
+    store.accept(weaker, "main");
+    assertEquals(
+        Guarantee.PROCESS_CRASH, store.latestPoints(night.next(50), "main").getFirst().guarantee());
   }
 
   @Test

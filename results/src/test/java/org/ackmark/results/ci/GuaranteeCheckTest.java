@@ -82,6 +82,16 @@ class GuaranteeCheckTest {
     assertEquals(Outcome.BROKEN, ComparisonSamples.unable("no baseline").with(lost).outcome());
   }
 
+  /** The example's CI script looks for these words. */
+  @Test
+  void shouldNameAnUnjudgedGuaranteeWithAndWithoutABaseline() {
+    GateResult first = ComparisonSamples.unable("no baseline").with(check(UNCOUNTED).orElseThrow());
+    for (GateResult result : List.of(first, gate(UNCOUNTED))) {
+      String summary = StepSummary.render(result, StepSummary.MAX_BYTES);
+      assertTrue(summary.contains("guarantee not judged"), summary);
+    }
+  }
+
   @Test
   void shouldFailACandidateThatGuaranteesLessThanItsBase() {
     GateResult result = gate(journal(Guarantee.PROCESS_CRASH, 64).ok());
@@ -102,7 +112,9 @@ class GuaranteeCheckTest {
   @Test
   void shouldNotPassIfTheSuppliedCrashTestHasNoVerdict() {
     CrashRow oneRun = row(CrashClass.POWER, CrashSamples.nothingLost(1));
+    CrashRow kernel = row(CrashClass.KERNEL, CrashSamples.nothingLost(5));
     assertEquals(Outcome.INCONCLUSIVE, gate(SYNCED, oneRun).outcome());
+    assertEquals(Outcome.INCONCLUSIVE, gate(SYNCED, oneRun, kernel).outcome());
   }
 
   @ParameterizedTest
@@ -140,7 +152,8 @@ class GuaranteeCheckTest {
   }
 
   private static Optional<Verdict> check(Observation observation, CrashRow... supplied) {
-    return new GuaranteeCheck(List.of(observation), List.of(FASTER), List.of(supplied), List.of())
+    return new GuaranteeCheck(
+            List.of(observation), List.of(FASTER.point()), List.of(supplied), List.of())
         .verdict();
   }
 
