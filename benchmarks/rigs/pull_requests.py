@@ -16,6 +16,7 @@ from typing import NamedTuple
 
 SYNC = "attempt(() -> file.getFD().sync());"
 AWAIT = "      synchronized (syncing) {"
+LOCK = "java.util.concurrent.locks.ReentrantLock"
 FIELDS = "private volatile long syncs;"
 
 
@@ -42,8 +43,12 @@ CHANGES = {
     ]),
     # Followers see their records as synced while the leader's sync still runs.
     "early": Change(6, [(AWAIT, "if (synced >= token) return;" + AWAIT), (SYNC, "synced = written;" + SYNC)]),
-    # A writer lets the others append before it syncs.
-    "batching": Change(0, [(AWAIT, "Thread.yield(); if (synced >= token) return;" + AWAIT)]),
+    # With a fair lock, the writers that one sync has served append again before the next.
+    "batching": Change(0, [
+        ("Object syncing = new Object()", f"{LOCK} syncing = new {LOCK}(true)"),
+        (AWAIT, "syncing.lock(); try {"),
+        ("syncs++;\n        }\n      }", "syncs++; } } finally { syncing.unlock(); }"),
+    ]),
 }
 
 SHORT = "--allow-busy -p blocks=1 -p observation.warmUp=200ms -p observation.time=400ms"

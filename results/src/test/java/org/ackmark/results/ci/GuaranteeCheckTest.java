@@ -54,7 +54,7 @@ class GuaranteeCheckTest {
   void shouldFailIfOnlyOneBlockLacksSyncs() {
     GuaranteeCheck check =
         new GuaranteeCheck(
-            List.of(SYNCED, counted(64, 0, 0), SYNCED), List.of(FASTER), List.of(), List.of());
+            List.of(SYNCED, counted(64, 0, 0), SYNCED), List.of(), List.of(), List.of());
     assertInstanceOf(Verdict.Failed.class, check.verdict().orElseThrow());
   }
 
