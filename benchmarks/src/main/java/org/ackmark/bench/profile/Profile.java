@@ -88,7 +88,8 @@ public record Profile(
   }
 
   public List<Point> points() {
-    return workloads.stream().flatMap(w -> w.points(variants).stream()).toList();
+    // An override can make workloads equal, and a block must hold each point only once.
+    return workloads.stream().flatMap(w -> w.points(variants).stream()).distinct().toList();
   }
 
   /** Returns a copy with a seed, which makes its {@code Schedule} repeatable. */

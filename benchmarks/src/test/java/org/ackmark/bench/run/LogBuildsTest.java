@@ -29,6 +29,10 @@ class LogBuildsTest {
   }
 
   private static RunPlan against(LogProvider... base) {
+    return plan("gate", List.of(), base);
+  }
+
+  private static RunPlan plan(String profile, List<String> overrides, LogProvider... base) {
     LogBuilds builds =
         new LogBuilds(
             new LogBuild("old", null, List.of(), List.of(base)),
@@ -36,9 +40,9 @@ class LogBuildsTest {
             List.of("journal"));
     return RunPlan.of(
         SessionOptions.in(Path.of("data")),
-        "gate",
+        profile,
         List.of(),
-        List.of(),
+        overrides,
         List.of(),
         new ArmChoice(Optional.empty(), List.of(), false, Optional.of(builds)),
         OptionalLong.empty());
@@ -53,6 +57,14 @@ class LogBuildsTest {
       String version = each.arm().equals(ArmChoice.CANDIDATE) ? "2" : "1";
       assertEquals(Optional.of(version), each.log().knobs().value("version"));
     }
+  }
+
+  /** Arms take turns, so a second copy of a point would wait for a JVM that is taken. */
+  @Test
+  void shouldPlanAPointOnceIfAnOverrideMakesWorkloadsEqual() {
+    RunPlan plan =
+        plan("smoke", List.of("workloads.writers=1", "workloads.threadKind=platform"), CANDIDATE);
+    assertEquals(plan.arms().size(), plan.schedule().observations().size());
   }
 
   @Test
