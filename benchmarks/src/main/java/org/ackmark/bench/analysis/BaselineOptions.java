@@ -41,7 +41,9 @@ final class BaselineOptions {
   }
 
   GateResult judge(StoredRun candidate, Comparisons comparisons) {
-    if (Files.isRegularFile(baselines)) {
+    // A missing directory is normal in the first night, but a missing file is a mistake.
+    if (!Files.isDirectory(baselines)
+        && (Files.exists(baselines) || baselines.toString().endsWith(".json"))) {
       Comparison files = comparisons.runs(StoredRun.oneOrAllUnder(baselines), List.of(candidate));
       return GateResult.of(candidate.run().profileName(), candidate.environment(), List.of(files));
     }

@@ -67,6 +67,10 @@ final class CandidateBuild {
         result.rows().stream()
             .flatMap(row -> labels(row, logs).distinct().map(row::named))
             .toList();
+    if (run.fromJmh()) {
+      throw new UsageException(
+          "a file of JMH does not name the code that it measured; omit --crashes");
+    }
     if (own.isEmpty()) {
       throw new UsageException(
           "the crash test %s did not test the candidate's code and settings; repeat ackmark crash with the candidate's --log-path"

@@ -22,6 +22,7 @@ class GateCommandTest {
     assertSays(0, "SAME", "gate", "--baseline", old, jmh("same", 101));
     assertSays(1, "REGRESSED", "gate", "--baseline", old, jmh("slow", 80));
     assertSays(3, "the same results", "gate", "--baseline", old, old);
+    assertSays(2, "olld.json", "gate", "--baseline", folder.resolve("olld.json"), old);
     assertSays(2, "with --baseline", "gate", old);
   }
 

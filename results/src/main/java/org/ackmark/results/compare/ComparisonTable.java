@@ -166,7 +166,10 @@ public final class ComparisonTable {
     if (failed.isEmpty()) {
       return List.of(conclusion());
     }
-    boolean more = comparison.verdict() == null || !named(comparison.verdict()).isEmpty();
+    if (comparison.verdict() == null) { // the last line must match the exit code
+      return List.of(conclusion(), "FAILED: " + failed);
+    }
+    boolean more = !named(comparison.verdict()).isEmpty();
     return more ? List.of("FAILED: " + failed, conclusion()) : List.of("FAILED: " + failed);
   }
 

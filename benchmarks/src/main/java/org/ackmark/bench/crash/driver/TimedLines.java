@@ -46,6 +46,9 @@ final class TimedLines {
     byte[] bytes = new byte[MAX_BYTES];
     for (int count = output.read(bytes); count >= 0; count = output.read(bytes)) {
       add(new String(bytes, 0, count, StandardCharsets.ISO_8859_1), System.nanoTime());
+      if (count == bytes.length) {
+        partFillsBuffer = false; // our own buffer has split the line
+      }
     }
   }
 

@@ -24,6 +24,7 @@ import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashRow;
 
 /**
@@ -50,6 +51,7 @@ public record KillLab(
    */
   private static final int COPIES = 2;
 
+  private static final int MAX_KILLS_FOR_A_VERDICT = 8 * CrashOutcome.MIN_STATES;
   private static final long SEGMENT_BYTES = 16 << 10;
   private static final int BUFFER_BYTES = 1 << 16;
   private static final int GROUP_BYTES = 1 << 14;
@@ -88,7 +90,7 @@ public record KillLab(
           failures,
           killed -> {
             notes.progress("killed processes: " + killed);
-            return killed >= budget.states()
+            return (killed >= budget.states() && !lackStates(kills, killed))
                 || kills.stream().allMatch(each -> budget.spent(each.tally(), startNs));
           });
     } finally { // an interrupted run keeps its findings
@@ -97,6 +99,13 @@ public record KillLab(
       }
       failures.kept().forEach(notes::add);
     }
+  }
+
+  /** Two kills may leave the same state, so a verdict can need more kills than states. */
+  private boolean lackStates(List<KillResults> kills, long killed) {
+    return budget.states() >= CrashOutcome.MIN_STATES
+        && killed < MAX_KILLS_FOR_A_VERDICT
+        && kills.stream().anyMatch(each -> each.tally().tried() > 0 && !each.tally().isTelling());
   }
 
   private CrashRow row(TestedLog subject, KillResults kills) {

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.input.UsageException;
@@ -12,6 +15,14 @@ import org.junit.jupiter.api.Test;
 class TimedLinesTest {
   private final List<String> lines = new ArrayList<>();
   private final TimedLines reader = new TimedLines((text, ns) -> lines.add(text + "@" + ns));
+
+  @Test
+  void shouldNotBlameADriverThatIsFasterThanItsReader() throws IOException {
+    List<String> read = new ArrayList<>();
+    byte[] output = "ack 1\n".repeat(200_000).getBytes(StandardCharsets.UTF_8);
+    new TimedLines((line, _) -> read.add(line)).read(new ByteArrayInputStream(output));
+    assertEquals(200_000, read.size());
+  }
 
   @Test
   void shouldGiveALineTheTimeAtWhichItsEndWasRead() {
