@@ -25,6 +25,7 @@ import org.ackmark.results.compare.SeriesComparison;
 import org.ackmark.results.files.StoredRun;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -255,6 +256,7 @@ class NightsTest {
 
   /** Prints the error rates of {@code -Dresults.nights=N} series, which are kept in memory. */
   @Test
+  @Timeout(3600)
   @EnabledIfSystemProperty(named = "results.nights", matches = "\\d+")
   void shouldRarelyFailASteadySeriesAndRarelyMissADrift() {
     for (int benchmarks : new int[] {1, 4}) {
