@@ -77,6 +77,18 @@ public interface Wal extends AutoCloseable {
   long append(ByteBuffer record) throws IOException;
 
   /**
+   * Like {@link #append}, but neither waits for the disk nor calls it. Succeeds whenever all earlier
+   * records are at {@link Level#WRITTEN} and no other thread appends.
+   *
+   * <p>This default calls {@link #append}, and may block; Ackmark's logs on a disk do not.
+   *
+   * @return the record's LSN; 0 if the log has no room now, and nothing was appended
+   */
+  default long tryAppend(ByteBuffer record) throws IOException {
+    return append(record);
+  }
+
+  /**
    * Blocks until the record is at {@code level}. If that level is above the log's own, the log acts
    * at once (an asynchronous log syncs now). If it is below, the call returns as soon as the record
    * reaches it.
