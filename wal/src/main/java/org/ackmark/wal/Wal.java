@@ -77,8 +77,8 @@ public interface Wal extends AutoCloseable {
   long append(ByteBuffer record) throws IOException;
 
   /**
-   * Like {@link #append}, but neither waits for the disk nor calls it. Succeeds whenever all earlier
-   * records are at {@link Level#WRITTEN} and no other thread appends.
+   * Like {@link #append}, but neither waits for the disk nor calls it. Succeeds whenever all
+   * earlier records are at {@link Level#WRITTEN} and no other thread appends.
    *
    * <p>This default calls {@link #append}, and may block; Ackmark's logs on a disk do not.
    *

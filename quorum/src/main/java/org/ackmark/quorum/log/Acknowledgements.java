@@ -153,8 +153,8 @@ final class Acknowledgements {
     ListenerQueue.tell(late, lsn, ended != null ? ended : source.tooLate(lsn, level));
   }
 
-  /** Returns false after the timeout, when the log has ended, and when the record was truncated. */
-  boolean await(long lsn, Epoch since, Level level) throws InterruptedException {
+  /** Returns false at the deadline, when the log has ended, and when the record was truncated. */
+  boolean await(long lsn, Epoch since, Level level, long deadlineNs) throws InterruptedException {
     if (!workers.mayBlock()) {
       throw new IllegalStateException(
           "lsn="
@@ -162,7 +162,7 @@ final class Acknowledgements {
               + ": a blocking wait is not allowed in an acknowledgement listener or in a"
               + " simulation");
     }
-    waiters.get(level).await(lsn, since, settled.get(level), System.nanoTime() + timeoutNs);
+    waiters.get(level).await(lsn, since, settled.get(level), deadlineNs);
     return lsn <= source.lsnAt(level) && !since.hasLost(lsn); // in this order: LSNs are reused
   }
 

@@ -29,7 +29,9 @@ final class BurstReplica implements Service {
 
   @Override
   public void handle(NodeId from, Message request, Replier replier) {
-    if (!(request instanceof LogRequest.Append)) {
+    Message inner =
+        request instanceof LogRequest.Addressed addressed ? addressed.request() : request;
+    if (!(inner instanceof LogRequest.Append)) {
       caughtUp(); // the request may truncate records that others still wait for
     }
     replica.handle(

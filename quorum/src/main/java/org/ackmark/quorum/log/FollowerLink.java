@@ -1,287 +1,288 @@
 package org.ackmark.quorum.log;
 
-import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
-import org.ackmark.quorum.log.InFlightRequests.Flight;
+import java.util.function.Consumer;
+import org.ackmark.quorum.log.LogReply.Description;
 import org.ackmark.quorum.log.LogReply.Failed;
 import org.ackmark.quorum.log.LogReply.Refused;
 import org.ackmark.quorum.log.LogReply.Stands;
-import org.ackmark.quorum.log.LogReply.Wants;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.MessageTooLargeException;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.Level;
 
 /**
- * Replicates the leader's log to one follower. Once the follower has joined the leader's term, the
- * leader sends records without waiting for each reply, up to a limit on the bytes in flight.
- * Records for an up-to-date follower come from an in-memory cache, and records for a lagging
- * follower are read from the leader's log. If that log no longer has the required records, a
- * snapshot is sent. An unresponsive follower is polled periodically, and replication resumes from
- * the position that it reports.
+ * The leader's connection to one follower. It asks the follower to describe itself, and checks that
+ * against the log. Each later request names that opening of the replica, so after a restart the
+ * directory is checked again before anything changes. A follower that matches gets the roster from
+ * a {@link FollowerSession} and the records from a {@link FollowerFeed}.
  *
  * <p>Thread-safe; never blocks on disk I/O.
  */
 final class FollowerLink {
-  /** Under load callers and replies come sooner, so the timer's thread should wake seldom. */
-  private static final long MIN_WAKE_NS = 1_000_000;
-
   private final LogCluster cluster;
   private final Leadership lead;
   private final NodeId node;
-  private final SnapshotSender shipping;
 
-  private final InFlightRequests flights; // guarded by this, as is all below
-  private ReplicaStatus standing; // null before the first reply
-  private boolean greeted; // has reported its state in this term
-  private boolean adopted;
-  private boolean reading; // from the leader's log
-  private boolean waking; // a call of wake is scheduled
-  private boolean silent; // gets only requests for its state
+  // guarded by this, as is all below
+  private FollowerSession session; // null until a description is accepted, like the feed
+  private FollowerFeed feed;
+  private long meetings; // replies to requests from before the latest change of session are ignored
+  private ReplicaStatus standing = ReplicaStatus.UNKNOWN;
+  private boolean answered;
   private long heardNs;
-  private String trouble = "no answer yet";
-  private long sentLsn;
-  private AwaitedLsns asked = new AwaitedLsns(); // levels requested for records that were sent
+  private String trouble = "";
+  private int outrankedTicks = -1; // since it was found to have promised a higher term
+  private Exception fatal; // ends the term, outside this monitor
+  private long furthestLsn = -1;
+  private long furthestSnapshotBytes;
 
   FollowerLink(Leadership lead, NodeId node) {
     this.cluster = lead.cluster;
     this.lead = lead;
     this.node = node;
-    this.shipping = new SnapshotSender(lead, this);
-    this.flights = new InFlightRequests(cluster.options().windowBytes());
     this.heardNs = cluster.timer().nowNs();
   }
 
-  synchronized void pump() {
-    if (lead.isStopped() || silent || reading) {
-      return;
-    }
-    if (!greeted) {
-      greet();
-    } else if (sentLsn + 1 < lead.firstLsn()) {
-      shipping.ship();
-    } else if (adopted) {
-      stream();
+  /** Begins with the description in the follower's promise, if there is one. */
+  synchronized void begin(Optional<Description> promised) {
+    if (promised.isPresent()) {
+      answered = true;
+      meet(promised.get());
     } else {
-      fill();
+      describe();
     }
   }
 
-  private void greet() {
-    if (flights.isEmpty()) {
-      send(new LogRequest.Adopt(lead.term, lead.history), 0, 0);
+  synchronized void pump() {
+    if (session != null && !lead.isStopped()) {
+      tell(session.urgentNotice(feed.adopted()));
+    }
+    if (session != null && session.isEnrolled() && !lead.isStopped()) {
+      feed.pump();
     }
   }
 
-  /** Sends what is missing of the term's first history, then the request to adopt it. */
-  private void fill() {
-    long lastLsn = lead.history.lastLsn();
-    if (sentLsn >= lastLsn) {
-      greet();
-    } else if (hasRoom()) {
-      read(lastLsn, Level.RECEIVED);
+  private void tell(RosterKeeper.Notice notice) {
+    if (notice != null) {
+      ask(
+          notice.request(),
+          reply -> {
+            var _ = Stands.in(reply);
+            session.answered(notice);
+          });
     }
   }
 
-  private void stream() {
-    boolean sent = true;
-    while (sent && hasRoom()) {
-      Level level = lead.wanted.levelAbove(sentLsn);
-      sent = level == null ? askAgain() : sendRecords(level);
+  private void describe() {
+    send(
+        new LogRequest.Describe(),
+        reply -> {
+          String unusable = Description.troubleIn(reply);
+          if (unusable.isEmpty()) {
+            meet((Description) reply);
+          } else {
+            trouble = unusable;
+          }
+        });
+  }
+
+  /** Sends a request in this session. {@code answered} gets only replies that do not end it. */
+  void ask(LogRequest request, Consumer<LogReply> served) {
+    if (session == null) {
+      return; // the request before this one was too large
     }
-    if (sent && !waking && !flights.isFull() && lead.wanted.levelAbove(sentLsn) != null) {
-      long leftNs = flights.gapLeftNs(cluster.timer().nowNs());
-      cluster.timer().schedule(Math.max(leftNs, MIN_WAKE_NS), () -> guarded(this::wake));
-      waking = true;
-    }
-    if (lead.own.owesSnapshot(standing)) {
-      shipping.ship();
-    }
+    send(
+        new LogRequest.Addressed(session.id(), lead.lsnAt(Level.SYNCED), request),
+        reply -> {
+          switch (reply) {
+            case Failed failed -> fail(failed.reason());
+            case Refused _, Description _ -> { // it has promised a higher term, or restarted
+              fail("");
+              describe();
+            }
+            default -> served.accept(reply);
+          }
+        });
   }
 
-  /** Sends the last records of a burst, for which neither a caller nor a reply comes soon. */
-  private synchronized void wake() {
-    waking = false;
-    pump();
-  }
-
-  private boolean hasRoom() {
-    return flights.hasRoom(cluster.timer().nowNs());
-  }
-
-  private boolean sendRecords(Level level) {
-    Optional<Records> records = lead.tail.after(sentLsn, cluster.batchBytes());
-    if (records.isEmpty()) {
-      read(Long.MAX_VALUE, level);
-      return false;
-    }
-    return !records.get().payloads().isEmpty() && send(records.get(), level);
-  }
-
-  /** Requests a higher level for records that were sent before a caller wanted that level. */
-  private boolean askAgain() {
-    for (Level level : new Level[] {Level.SYNCED, Level.WRITTEN}) {
-      long lsn = Math.min(lead.wanted.lsnAt(level), sentLsn);
-      if (lsn > asked.lsnFrom(level) && lsn > standing.lsnAt(level)) {
-        return send(Records.noneAfter(lsn), level);
-      }
-    }
-    return false;
-  }
-
-  private boolean send(Records records, Level level) {
-    if (lead.isStopped()) {
-      return false;
-    }
-    sentLsn = Math.max(sentLsn, records.lastLsn());
-    asked.raise(level, records.lastLsn());
-    send(append(records, level), records.lastLsn(), records.bytes());
-    return true;
-  }
-
-  private LogRequest append(Records records, Level level) {
-    return new LogRequest.Append(lead.term, records, level, lead.firstLsn());
-  }
-
-  void send(LogRequest request, long lastLsn, long bytes) {
-    Flight flight = flights.add(request, lastLsn, bytes, cluster.timer().nowNs());
+  private void send(LogRequest request, Consumer<LogReply> handler) {
+    long meeting = meetings;
     try {
-      cluster.send(node, request, (_, reply) -> guarded(() -> replied(flight, reply)));
+      cluster.send(
+          node, request, (_, reply) -> lead.guarded(() -> replied(meeting, reply, handler)));
     } catch (MessageTooLargeException e) {
       fail(e.getMessage()); // reported to callers that wait for the record
     }
   }
 
-  private void read(long toLsn, Level level) {
-    long afterLsn = sentLsn;
-    reading = true;
-    lead.background(() -> guarded(() -> readAndSend(afterLsn, toLsn, level)));
-  }
-
-  /**
-   * Runs a step for another thread's executor, which would drop an error and leave it half done.
-   */
-  private void guarded(Runnable step) {
-    try {
-      step.run();
-    } catch (Error e) {
-      lead.over(e);
-    }
-  }
-
-  private void readAndSend(long afterLsn, long toLsn, Level level) {
-    Records records = Records.noneAfter(afterLsn);
-    String problem = "the leader can't read lsn=" + (afterLsn + 1) + " from its log";
-    try {
-      records = lead.read(afterLsn, toLsn);
-    } catch (IOException | IllegalArgumentException e) { // the latter below the low-water mark
-      problem += ": " + e.getMessage();
-    }
-    synchronized (this) {
-      reading = false;
-      if (records.payloads().isEmpty()) {
-        silent = true; // until the next request for its state
-        trouble = problem;
-      } else if (sentLsn == afterLsn) {
-        send(records, level);
-      }
-    }
-    pump();
-  }
-
-  private void replied(Flight flight, Message message) {
+  private void replied(long meeting, Message message, Consumer<LogReply> handler) {
     LogReply reply = LogReply.of(message);
+    Exception ending;
     synchronized (this) {
-      if (lead.isStopped()) {
+      if (lead.isStopped() || meeting != meetings) {
         return;
       }
+      answered = true;
       heardNs = cluster.timer().nowNs();
-      boolean awaited = flights.remove(flight);
-      switch (reply) {
-        case Stands stands -> heard(stands.standing(), flight, awaited);
-        case Wants wants -> shipping.wanted(wants);
-        case Failed failed -> fail(failed.reason());
-        case Refused refused ->
-            fail("the replica follows a newer leader with term=" + refused.promised());
-        default -> throw new IllegalArgumentException("reply=" + reply + " to " + flight.request);
-      }
+      handler.accept(reply);
+      count();
+      ending = fatal;
     }
-    lead.heard(node, standing(), reply);
+    if (ending != null) {
+      lead.over(ending);
+    }
+    lead.update();
     pump();
   }
 
-  private void fail(String reason) {
-    silent = true;
+  /** Under the monitor, so that no report of an earlier opening counts after this one has begun. */
+  private void count() {
+    ReplicaStatus adopted = session == null ? null : feed.adopted();
+    if (adopted != null) {
+      standing = adopted;
+      trouble = "";
+      if (session.counts() && lead.marks.heard(node, adopted)) {
+        session.reached(0);
+      }
+    }
+  }
+
+  /** Ends the session; the next one begins with a description, after one retry interval. */
+  void fail(String reason) {
     trouble = reason;
-    shipping.again();
-  }
-
-  private void heard(ReplicaStatus reported, Flight flight, boolean awaited) {
-    boolean hasAdopted = lead.counts(reported);
-    boolean first = hasAdopted && !adopted;
-    silent = false;
-    trouble = "";
-    standing = standing == null ? reported : reported.laterOf(standing);
-    shipping.heard(flight.request);
-    adopted |= hasAdopted;
-    if (first || awaited && flight.request instanceof LogRequest.Adopt) {
-      greeted = true;
-      resumeAfter(reported.receivedLsn());
-    } else if (awaited && reported.receivedLsn() < flight.lastLsn) { // a message was lost
-      greeted = hasAdopted;
-      resumeAfter(reported.receivedLsn());
-    } else if (hasAdopted) {
-      flights.settle(reported);
+    meetings++;
+    if (session != null) {
+      feed.end();
+      session = null;
     }
-    // A snapshot may have brought more than was sent.
-    sentLsn = greeted ? Math.max(sentLsn, reported.receivedLsn()) : sentLsn;
   }
 
-  /** Sends everything after {@code lsn} again; earlier replies are no longer awaited. */
-  private void resumeAfter(long lsn) {
-    forgetFlights();
-    sentLsn = lsn;
-  }
-
-  private void forgetFlights() {
-    flights.clear();
-    asked = new AwaitedLsns();
-  }
-
-  /** The follower's latest known state; null before the first reply. */
-  synchronized ReplicaStatus standing() {
-    return standing;
-  }
-
-  /** Called at intervals: asks a follower that is silent or has nothing to do for its state. */
-  void tick() {
-    synchronized (this) {
-      if (lead.isStopped()) {
-        return;
-      }
-      long sinceNs = flights.isEmpty() ? heardNs : flights.oldestSentNs();
-      if (silent || cluster.timer().nowNs() - sinceNs >= cluster.options().retry().toNanos()) {
-        ask();
-      }
+  private void meet(Description found) {
+    standing = found.standing();
+    IdentityCheck.Finding finding = lead.keeper.check(node, found);
+    Term promised = standing.promised();
+    boolean mismatch = finding.role() == IdentityCheck.Role.MISMATCH;
+    outrankedTicks = !mismatch && promised.isAbove(lead.term) ? Math.max(outrankedTicks, 0) : -1;
+    lead.marks.forget(node);
+    if (mismatch) {
+      trouble = finding.reason();
+    } else if (standing.adopted().isAbove(lead.term)) {
+      fatal = new DeposedException(lead.term, standing.adopted());
+    } else if (outrankedTicks >= 0) {
+      trouble = "the replica has promised term=" + promised + " to a start that has not succeeded";
+    } else {
+      meetings++;
+      session = lead.admit(node, found, finding);
+      feed = new FollowerFeed(lead, this);
     }
+  }
+
+  /** Only what no earlier session has achieved is progress, so that a start comes to an end. */
+  void advanced(long lsn, long snapshotBytes) {
+    if (lsn > furthestLsn || snapshotBytes > furthestSnapshotBytes) {
+      furthestLsn = Math.max(furthestLsn, lsn);
+      furthestSnapshotBytes = Math.max(furthestSnapshotBytes, snapshotBytes);
+      trouble = "";
+      lead.progressed();
+    }
+  }
+
+  /** Enters the follower's progress in the roster. */
+  synchronized void report(long committedLsn) {
+    if (session != null && session.counts() && feed.adopted() != null) {
+      session.reached(Math.min(committedLsn, feed.adopted().durableLsn()));
+    }
+  }
+
+  /** Called once in each retry interval. */
+  synchronized void tick() {
+    if (session != null && !session.isCurrent()) {
+      fail("");
+    }
+    if (lead.isStopped()) {
+      return;
+    }
+    if (session == null) {
+      outrankedTicks += outrankedTicks >= 0 ? 1 : 0;
+      describe();
+      return;
+    }
+    if (silenceNs() >= cluster.options().timeout().toNanos()) {
+      feed.release();
+    }
+    if (session.isEnrolled()) {
+      feed.tick(heardNs);
+    }
+    share();
     pump();
   }
 
-  private void ask() {
-    if (!flights.isEmpty()) {
-      silent = true;
-      trouble = "no answer for " + (cluster.timer().nowNs() - heardNs) / 1_000_000 + " ms";
-      forgetFlights();
-      shipping.again();
-    }
-    if (greeted) {
-      send(append(Records.noneAfter(0), Level.RECEIVED), sentLsn, 0);
-    } else {
-      send(new LogRequest.Adopt(lead.term, lead.history), 0, 0);
+  /** Tells the follower of the members' progress. */
+  synchronized void share() {
+    if (session != null) {
+      tell(session.tick());
     }
   }
 
+  synchronized void stop() {
+    if (session != null) {
+      feed.end();
+    }
+  }
+
+  private long silenceNs() {
+    return cluster.timer().nowNs() - heardNs;
+  }
+
+  /** An idle follower is probed at every second tick at the latest. */
+  private boolean isSilent() {
+    return silenceNs() > 3 * cluster.options().retry().toNanos();
+  }
+
+  /** Whether the follower would promise a higher term. */
+  synchronized boolean isAvailable() {
+    return !isSilent() && (session != null ? session.counts() : outrankedTicks >= 0);
+  }
+
+  /** For how many retry intervals the follower has been bound by the promise of a higher term. */
+  synchronized int outrankedTicks() {
+    return isSilent() ? 0 : outrankedTicks;
+  }
+
+  /** The first record that the leader should keep for the follower. */
+  synchronized long retainedLsn() {
+    return session == null ? Long.MAX_VALUE : feed.retainedLsn();
+  }
+
+  /** Why the follower does not acknowledge records; empty when it does. */
   synchronized String trouble() {
-    return trouble.isEmpty() ? "" : node + ": " + trouble;
+    if (!answered) {
+      return trouble.isEmpty() ? "no answer yet" : trouble;
+    }
+    if (isSilent()) {
+      return "no answer for "
+          + silenceNs() / 1_000_000
+          + " ms"
+          + (trouble.isEmpty() ? "" : ", after: " + trouble);
+    }
+    if (!trouble.isEmpty()) {
+      return trouble;
+    }
+    if (session != null && !session.counts()) {
+      return session.trouble();
+    }
+    return session == null || feed.adopted() == null ? "the replica is catching up" : "";
+  }
+
+  synchronized ReplicaState state() {
+    Optional<Duration> sinceAnswer =
+        Optional.of(Duration.ofNanos(silenceNs())).filter(_ -> answered);
+    return ReplicaState.of(standing, sinceAnswer, trouble());
+  }
+
+  NodeId node() {
+    return node;
   }
 }

@@ -1,8 +1,10 @@
 package org.ackmark.quorum.log;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
 
 /**
  * Flow control for replication to one follower. Tracks the requests in flight, oldest first, and
@@ -31,7 +33,7 @@ final class InFlightRequests {
     final LogRequest request;
     final long lastLsn; // if the replying follower lacks this record, a message was lost
     private final long bytes;
-    private final long sentNs;
+    final long sentNs;
 
     private Flight(LogRequest request, long lastLsn, long bytes, long sentNs) {
       this.request = request;
@@ -104,6 +106,16 @@ final class InFlightRequests {
         bytes -= flight.bytes;
       }
     }
+  }
+
+  /** Removes and returns the requests that a later one has overtaken. */
+  List<Flight> removeSentBefore(long nowNs) {
+    List<Flight> overtaken = new ArrayList<>();
+    while (!flights.isEmpty() && flights.getFirst().sentNs - nowNs < 0) {
+      overtaken.add(flights.removeFirst());
+      bytes -= overtaken.getLast().bytes;
+    }
+    return overtaken;
   }
 
   void clear() {

@@ -28,15 +28,20 @@ final class Leader implements Acknowledgements.Source {
   private final Replica own;
   private final Rules rules;
   private final Acknowledgements acknowledgements;
+  private final AppendGate gate;
+  final OwnDisk ownDisk;
+  private final Object restarting = new Object(); // a term is stopped under this
   private volatile LeaderStart starting; // the latest; null before the first one
   private volatile Leadership leadership; // null before the first one serves
-  private volatile boolean othersMayFill; // a thread that can wait for room has used much of it
+  private volatile CompletableFuture<?> renewal = CompletableFuture.completedFuture(null);
   private volatile IOException ended; // set once, guarded by this
 
   Leader(LogCluster cluster, Replica own, Rules rules) {
     this.cluster = cluster;
     this.own = own;
     this.rules = rules;
+    this.ownDisk = new OwnDisk(cluster, own.log());
+    this.gate = new AppendGate(this, cluster, ownDisk, own.log());
     this.acknowledgements =
         new Acknowledgements(
             this, cluster.workers(), cluster.timer(), cluster.options().timeout().toNanos());
@@ -82,12 +87,22 @@ final class Leader implements Acknowledgements.Source {
     var _ = fail(cause);
   }
 
+  TooFewReplicasException notAppended() {
+    return tooFew("the record was not appended");
+  }
+
+  /** The {@link System#nanoTime} at which a call that begins now times out. */
+  long deadlineNs() {
+    return System.nanoTime() + cluster.options().timeout().toNanos();
+  }
+
   private TooFewReplicasException tooFew(String what) {
     return new TooFewReplicasException(cluster, what, leadership.troubles());
   }
 
   CompletableFuture<Leadership> start(Optional<Cut> cut) {
-    Leadership.Events events = new Leadership.Events(() -> {}, acknowledgements::moved, this::fail);
+    Leadership.Events events =
+        new Leadership.Events(() -> {}, acknowledgements::moved, () -> {}, this::renew, this::fail);
     LeaderStart start = new LeaderStart(cluster, own, rules, cut, events);
     starting = start;
     IOException how = ended;
@@ -106,16 +121,67 @@ final class Leader implements Acknowledgements.Source {
   }
 
   /**
+   * Continues in a higher term with every record, so that a follower counts again. Waiting callers
+   * go on waiting, and the new term acknowledges their records.
+   */
+  private void renew(Leadership outranked) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    synchronized (restarting) {
+      if (outranked != leadership || outranked.isStopped()) {
+        return;
+      }
+      renewal = done;
+      outranked.stop();
+    }
+    var _ =
+        start(Optional.of(Cut.ofNothing(outranked.term)))
+            .whenComplete((_, failure) -> {
+              if (failure != null) {
+                failed(cause(failure));
+              }
+              done.complete(null);
+              acknowledgements.moved();
+            });
+  }
+
+  /** Waits, if this thread may, for a renewal in progress; returns false if it has not ended. */
+  boolean awaitTerm(long deadlineNs) {
+    CompletableFuture<?> present = renewal;
+    return present.isDone()
+        || (cluster.workers().mayBlock() && Futures.awaitUntil(present, deadlineNs));
+  }
+
+  /** Returns the current term, after a renewal in progress. */
+  Leadership requireServing() throws IOException {
+    if (!awaitTerm(deadlineNs())) {
+      throw tooFew("the leader's next term did not begin");
+    }
+    return requireWorking();
+  }
+
+  /**
    * Truncates the log and continues in a new term; if that is not possible, the log fails
    * permanently.
    */
   CompletableFuture<Long> cutAfter(long lsn) throws IOException {
-    Leadership present = requireWorking();
+    Leadership present = requireServing();
     try {
-      present.stop();
-      return restart(new Cut(present.term, lsn), lsn);
+      if (!stopUnlessRenewed(present)) {
+        return cutAfter(lsn);
+      }
+      return restart(new Cut(present.term, lsn, lsn < present.lsnAt(Level.SYNCED)), lsn);
     } catch (RuntimeException | Error e) { // no term serves now
       throw fail(e);
+    }
+  }
+
+  private boolean stopUnlessRenewed(Leadership present) {
+    synchronized (restarting) {
+      if (present != leadership || !renewal.isDone()) {
+        return false;
+      }
+      present.stop();
+      return true;
     }
   }
 
@@ -188,49 +254,31 @@ final class Leader implements Acknowledgements.Source {
 
   /** Appends a record that no thread changes any more; blocks while there is no space. */
   long append(ByteBuffer record) throws IOException {
+    return gate.append(record);
+  }
+
+  /**
+   * Returns the LSN, or 0 if the own log has no room or the term is being renewed. Never blocks.
+   */
+  long tryAppend(ByteBuffer record) throws IOException {
     Leadership present = requireWorking();
-    makeRoom(present, record.remaining());
     try {
-      return present.append(record);
-    } catch (DeposedException | WalFailedException | Error e) {
+      return renewal.isDone() ? present.append(record) : 0;
+    } catch (DeposedException e) {
+      if (isRenewed(present)) {
+        return 0;
+      }
+      throw fail(e);
+    } catch (WalFailedException | Error e) {
       throw fail(e);
     }
   }
 
-  /**
-   * Blocks while too many bytes are not written by W replicas. Also requests the sending of records
-   * that no caller waits for, when they fill a quarter of the buffer.
-   */
-  private void makeRoom(Leadership present, int bytes) throws IOException {
-    Level level = own.log().level() == Level.RECEIVED ? Level.RECEIVED : Level.WRITTEN;
-    long maxBytes = cluster.options().bufferBytes();
-    long waiting = present.bytesBeyond(level);
-    while (waiting > 0 && waiting + bytes > maxBytes / 4) {
-      boolean mayBlock = cluster.workers().mayBlock();
-      if (mayBlock && !othersMayFill) {
-        othersMayFill = true;
-      }
-      boolean full = waiting + bytes > maxBytes;
-      long reachedLsn = present.lsnAt(level);
-      long lastLsn = appendedLsn();
-      if (full || present.unwantedBytes() > maxBytes / 4) {
-        want(level, lastLsn);
-      }
-      if (!full) {
-        return;
-      }
-      if (!mayBlock) {
-        if (othersMayFill && waiting + bytes - maxBytes <= maxBytes) {
-          return; // threads that may block keep the buffer full, though the replicas answer
-        }
-        throw tooFew("the record was not appended");
-      }
-      awaitUninterrupted(reachedLsn + (lastLsn - reachedLsn + 1) / 2, level);
-      waiting = present.bytesBeyond(level);
-    }
+  private boolean isRenewed(Leadership earlier) {
+    return !renewal.isDone() || earlier != leadership;
   }
 
-  private void want(Level level, long lsn) throws IOException {
+  void want(Level level, long lsn) throws IOException {
     Leadership present = requireWorking();
     try {
       present.want(level, lsn);
@@ -252,10 +300,11 @@ final class Leader implements Acknowledgements.Source {
   }
 
   /** Makes the record that had this LSN in {@code epoch} reach the level; blocks until then. */
-  void await(long lsn, Epoch epoch, Level level) throws IOException, InterruptedException {
+  void await(long lsn, Epoch epoch, Level level, long deadlineNs)
+      throws IOException, InterruptedException {
     if (lsn > lsnAt(level)) {
       want(level, lsn);
-      awaitReached(lsn, epoch, level);
+      awaitReached(lsn, epoch, level, deadlineNs);
     }
     epoch.requireKept(lsn);
   }
@@ -270,9 +319,9 @@ final class Leader implements Acknowledgements.Source {
     acknowledgements.add(lsn, epoch, level, listener);
   }
 
-  private void awaitReached(long lsn, Epoch epoch, Level level)
+  private void awaitReached(long lsn, Epoch epoch, Level level, long deadlineNs)
       throws IOException, InterruptedException {
-    if (!acknowledgements.await(lsn, epoch, level)) {
+    if (!acknowledgements.await(lsn, epoch, level, deadlineNs)) {
       requireWorking();
       epoch.requireKept(lsn);
       if (lsn > appendedLsn()) {
@@ -295,13 +344,32 @@ final class Leader implements Acknowledgements.Source {
 
   /** An interrupt does not end the wait; the thread stays interrupted. */
   void awaitUninterrupted(long lsn, Level level) throws IOException {
-    Uninterrupted.run(() -> await(lsn, epoch(), level));
+    long deadlineNs = deadlineNs();
+    Uninterrupted.run(() -> await(lsn, epoch(), level, deadlineNs));
+  }
+
+  /**
+   * Waits for a record that is wanted at the level; returns also at the deadline or the log's end.
+   */
+  void awaitQuietly(long lsn, Level level, long deadlineNs) {
+    Uninterrupted.run(() -> acknowledgements.await(lsn, epoch(), level, deadlineNs));
+  }
+
+  /** Runs a wait for a record in the own log, whose failure is that of the replicated log. */
+  void awaitOwn(OwnDisk.Work wait, long lsn) throws IOException {
+    try {
+      wait.run();
+    } catch (WalFailedException e) {
+      throw fail(e);
+    } catch (IllegalArgumentException e) {
+      throw leadership.cutOff(lsn);
+    }
   }
 
   /** Blocks until the local log can be read up to {@code lsn}, or the log has ended. */
   void awaitOwnWritten(long lsn) throws IOException {
     if (lsn > own.log().writtenLsn() && isWorking()) {
-      leadership.awaitOwn(lsn, Level.WRITTEN);
+      awaitOwn(() -> ownDisk.awaitWritten(lsn), lsn);
     }
   }
 }

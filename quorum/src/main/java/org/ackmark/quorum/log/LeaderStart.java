@@ -1,49 +1,58 @@
 package org.ackmark.quorum.log;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.ackmark.quorum.log.LogReply.Description;
+import org.ackmark.quorum.log.LogReply.Failed;
 import org.ackmark.quorum.log.LogReply.Promise;
-import org.ackmark.quorum.net.Message;
-import org.ackmark.quorum.net.Network;
+import org.ackmark.quorum.log.LogReply.Stands;
 import org.ackmark.quorum.net.NodeId;
+import org.ackmark.quorum.net.Service.Replier;
 import org.ackmark.quorum.net.Timer.Pending;
-import org.ackmark.wal.Level;
 
 /**
- * Runs the start-up protocol of a new leader. As in Paxos, the leader chooses a new term and asks
- * the replicas to promise to reject lower terms. It selects the most up-to-date log among the
- * replies, and updates its own log to match. It then waits until the logs of a write quorum of
- * replicas match its own log. If a replica already has a higher term, the leader retries with a
- * still higher term. Single use. Thread-safe; runs on the threads that deliver the replies.
+ * Runs the start-up protocol of a new leader. As in Paxos, the leader collects {@link Promises} for
+ * a new term and selects the most up-to-date log among them. It updates its own log to match
+ * ({@link HistoryFetch}), and then waits until the logs of a write quorum match its own ({@link
+ * Leadership}). If a replica already has a higher term, the leader makes another attempt with a
+ * still higher term. The start fails when it has made no progress for the timeout. Single use.
+ * Thread-safe; runs on the threads that deliver the replies.
  */
-final class LeaderStart {
-  /** The number of requests without a reply after which another replica's history is chosen. */
-  private static final int MAX_UNANSWERED_REQUESTS = 5;
+final class LeaderStart implements Promises.Start, HistoryFetch.Start {
+  /** The retry intervals without a reply after which another replica's history is first chosen. */
+  private static final int FIRST_PATIENCE = 5;
 
   private final LogCluster cluster;
   private final Replica own;
   private final Rules rules;
-  private final Optional<Cut> cut;
   private final Leadership.Events events;
+  private final long retryNs;
   private final Steps<Leadership> steps = new Steps<>();
+
   private volatile Leadership leadership; // null until the local copy has adopted the term
+  private volatile long progressNs;
 
   // used within steps, like all fields below
-  private final Map<NodeId, Promise> promises = new TreeMap<>();
+  private Optional<Cut> cut;
   private int attempt;
-  private Term term;
-  private NodeId best; // has the best history; null until enough have promised
+  private boolean pausing; // before the next attempt
+  private Term term; // the own replica's latest promise to this start, or to the cutting leader
+  private Promises promises;
+  private HistoryFetch fetch; // null until a history is chosen
+  private LogRequest.Enrol enrolment;
   private History history;
-  private LogRequest question; // sent to the holder of the best history; null when none is open
-  private int questions; // how often it was sent
+  private long patienceNs;
+  private long furthestLsn = -1;
+  private long furthestSnapshotBytes;
   private Pending nextTick = () -> {};
   private Pending deadline = () -> {};
 
-  /** {@code cut}, if present, gives the LSN after which the log is truncated. */
+  /** {@code cut}, if present, makes this the next term of a leader that has been serving. */
   LeaderStart(
       LogCluster cluster, Replica own, Rules rules, Optional<Cut> cut, Leadership.Events events) {
     this.cluster = cluster;
@@ -51,6 +60,9 @@ final class LeaderStart {
     this.rules = rules;
     this.cut = cut;
     this.events = events;
+    this.term = cut.map(Cut::term).orElse(Term.NONE);
+    this.retryNs = cluster.options().retry().toNanos();
+    this.patienceNs = FIRST_PATIENCE * retryNs;
   }
 
   /** The result is a leader that W replicas follow, or the reason why there is none. */
@@ -58,8 +70,11 @@ final class LeaderStart {
     CompletionStage<Leadership> outcome = steps.outcome();
     outcome.whenComplete((_, failure) -> ended(failure));
     steps.take(() -> {
-      deadline = cluster.timer().schedule(cluster.options().timeout().toNanos(), this::giveUp);
-      attempt(own.promised());
+      progressed();
+      if (cut.isEmpty() || !cut.get().keepsAll()) { // the callers of a serving log have deadlines
+        giveUpIfStalled();
+      }
+      attempt();
       tickLater();
     });
     return steps.outcome();
@@ -83,21 +98,33 @@ final class LeaderStart {
     });
   }
 
-  private void giveUp() {
-    steps.take(() ->
-        abandon(new TooFewReplicasException(cluster, "the leader did not start", troubles())));
+  private void later(long delayNs, Runnable step) {
+    int present = attempt;
+    cluster.timer().schedule(delayNs, () -> take(present, step));
   }
 
-  private String troubles() {
-    if (leadership != null) {
-      return leadership.troubles();
+  private void progressed() {
+    progressNs = cluster.timer().nowNs();
+  }
+
+  private void giveUpIfStalled() {
+    long leftNs = progressNs + cluster.options().timeout().toNanos() - cluster.timer().nowNs();
+    if (leftNs > 0) {
+      deadline = cluster.timer().schedule(leftNs, () -> steps.take(this::giveUpIfStalled));
+    } else if (leadership != null) {
+      abandon(
+          TooFewReplicasException.atStart(cluster, cluster.quorum().w(), leadership.troubles()));
+    } else {
+      String troubles =
+          fetch == null ? promises.troubles() : "the leader's own log has stopped catching up";
+      abandon(
+          TooFewReplicasException.atStart(
+              cluster, rules.promisesNeeded(cluster.quorum()), troubles));
     }
-    return best == null
-        ? "only " + promises.keySet() + " accepted the new term"
-        : "the leader's log has not caught up with " + best + " yet";
   }
 
-  boolean abandon(IOException how) {
+  @Override
+  public boolean abandon(IOException how) {
     return steps.fail(how);
   }
 
@@ -108,174 +135,191 @@ final class LeaderStart {
   }
 
   private void tick() {
-    askAgain();
+    if (fetch == null) {
+      if (!pausing) {
+        promises.ask();
+      }
+    } else {
+      fetch.tick();
+      if (fetch.waitedNs() > patienceNs) {
+        attemptWithout(fetch.holder);
+      }
+    }
     tickLater();
   }
 
-  private void askAgain() {
-    if (leadership == null && best == null && promises.containsKey(cluster.self())) {
-      askForPromises();
-    } else if (question != null && ++questions <= MAX_UNANSWERED_REQUESTS) {
-      ask(question);
-    } else if (question != null) {
-      attempt(term);
+  /** The silent replica may be sending a large record, so it is left only if the others suffice. */
+  private void attemptWithout(NodeId silent) {
+    Set<NodeId> answering = new HashSet<>(Set.of(cluster.self()));
+    for (NodeId node : cluster.others()) {
+      Consumer<LogReply> answered =
+          _ -> {
+            answering.add(node);
+            if (answering.size() >= rules.promisesNeeded(cluster.quorum())
+                && fetch.waitedNs() > patienceNs) {
+              patienceNs *= 2;
+              attempt();
+            }
+          };
+      if (!node.equals(silent) && promises.survey.matching().contains(node)) {
+        ask(node, new LogRequest.Describe(), answered);
+      }
     }
   }
 
   /** The pause depends on the node, so that two starting leaders don't keep deposing each other. */
-  private void attemptLater(Term highest) {
+  private void attemptLater() {
     forget();
-    int present = attempt;
-    long pauseNs = cluster.options().retry().toNanos() / 4 * (1 + cluster.self().number());
-    cluster.timer().schedule(pauseNs, () -> take(present, () -> attempt(highest)));
+    pausing = true;
+    int rank = cluster.members().stream().sorted().toList().indexOf(cluster.self());
+    later(retryNs / 4 * (1 + rank), this::attempt);
   }
 
   private void forget() {
     attempt++;
-    promises.clear();
-    best = null;
-    question = null;
-  }
-
-  /** Starts again with a term above {@code highest}. The leader's own promise is the first one. */
-  private void attempt(Term highest) {
-    forget();
-    switch (own.promiseAbove(highest, cluster.self())) {
-      case Promise promise -> {
-        term = promise.term();
-        promises.put(cluster.self(), promise);
-        askForPromises();
-        chooseIfEnough();
-      }
-      case LogReply.Refused refused -> attemptLater(refused.promised());
-      case LogReply.Failed failed -> abandon(new IOException(failed.reason()));
-      case LogReply reply -> throw new IllegalStateException("reply=" + reply);
-    }
-  }
-
-  private void askForPromises() {
-    LogRequest prepare = new LogRequest.Prepare(term);
-    for (NodeId node : cluster.others()) {
-      if (!promises.containsKey(node)) {
-        send(node, prepare, this::promised);
-      }
-    }
-  }
-
-  /** Sends a request; its reply is ignored if another attempt has begun. */
-  private void send(NodeId to, LogRequest request, Network.ReplyListener answered) {
-    int present = attempt;
-    cluster.send(to, request, (from, reply) -> take(present, () -> answered.replied(from, reply)));
-  }
-
-  private void promised(NodeId from, Message reply) {
-    if (best != null) {
-      return;
-    }
-    switch (LogReply.of(reply)) {
-      case Promise promise -> {
-        promises.put(from, promise);
-        chooseIfEnough();
-      }
-      case LogReply.Refused refused -> attemptLater(refused.promised());
-      default -> {} // a follower that has failed does not promise
-    }
-  }
-
-  private void chooseIfEnough() {
-    if (promises.size() < rules.promisesNeeded(cluster.quorum())) {
-      return;
-    }
-    best = cluster.self(); // has promised, and is preferred to others that are equally good
-    promises.forEach(
-        (node, promise) -> best = rules.better(promise, promises.get(best)) ? node : best);
-    history = promises.get(best).history();
-    if (cut.isEmpty() || mayCut(cut.get())) {
-      history = cut.isEmpty() ? history : history.upTo(cut.get().lsn());
-      adopt();
-    } else {
-      abandon(new DeposedException(cut.get().term(), promises.get(best).standing().adopted()));
-    }
-  }
-
-  private boolean mayCut(Cut wanted) {
-    return best.equals(cluster.self())
-        && promises.get(best).standing().adopted().equals(wanted.term());
-  }
-
-  private void adopt() {
-    askOwn(new LogRequest.Adopt(term, history));
-  }
-
-  private void askOwn(LogRequest request) {
-    int present = attempt;
-    own.handle(
-        cluster.self(),
-        request,
-        reply -> take(present, () -> ownReplied(request, (LogReply) reply)));
-  }
-
-  private void ownReplied(LogRequest request, LogReply reply) {
+    fetch = null;
     if (leadership != null) {
-      return;
-    }
-    switch (reply) {
-      case LogReply.Stands stands -> continueFrom(request, stands.standing());
-      case LogReply.Wants wants -> ask(fetchSnapshot(wants.lsn(), wants.offset()));
-      case LogReply.Refused refused -> attemptLater(refused.promised());
-      case LogReply.Failed failed -> abandon(new IOException(failed.reason()));
-      default -> throw new IllegalStateException("reply=" + reply);
+      leadership.stop();
+      leadership = null;
     }
   }
 
-  private void continueFrom(LogRequest done, ReplicaStatus standing) {
-    long haveLsn = standing.receivedLsn();
-    if (standing.adopted().equals(term)) {
-      lead();
-    } else if (haveLsn >= history.lastLsn() && !(done instanceof LogRequest.Adopt)) {
-      adopt();
-    } else if (haveLsn + 1 < promises.get(best).standing().firstLsn()) {
-      ask(fetchSnapshot(0, 0));
+  private void attempt() {
+    forget();
+    pausing = false;
+    Description self = own.describe();
+    if (!self.failure().isEmpty()) {
+      abandon(new IOException(self.failure()));
+      return;
+    }
+    promises = new Promises(cluster, own, rules, this);
+    if (cut.isPresent()) {
+      promises.stopWaitingForAll(); // this leader knows the members already
+    } else { // a log is not created while a replica that holds it may only have missed one request
+      long graceNs = retryNs / 4 + (self.membership().log().established() ? 0 : retryNs);
+      later(
+          Math.min(graceNs, cluster.options().timeout().toNanos() / 4),
+          promises::stopWaitingForAll);
+    }
+    promises.ask();
+  }
+
+  @Override
+  public void ask(NodeId node, LogRequest request, Consumer<LogReply> answered) {
+    int present = attempt;
+    Replier replier = reply -> take(present, () -> answered.accept(LogReply.of(reply)));
+    if (node.equals(cluster.self())) {
+      own.handle(node, request, replier);
+    } else if (request instanceof LogRequest.Describe) {
+      cluster.send(node, request, (_, reply) -> replier.reply(reply));
     } else {
-      ask(new LogRequest.Fetch(term, haveLsn, cluster.batchBytes()));
+      long session = promises.survey.description(node).session();
+      cluster.send(
+          node, new LogRequest.Addressed(session, 0, request), (_, reply) -> replier.reply(reply));
     }
   }
 
-  private LogRequest fetchSnapshot(long lsn, long offset) {
-    return new LogRequest.FetchSnapshot(term, lsn, offset, cluster.batchBytes());
+  @Override
+  public Optional<Promise> promiseOwn(Term highest) {
+    if (cut.isPresent()) { // it must not depose a leader that has started since
+      Term adopted = promises.survey.highest(ReplicaStatus::adopted);
+      if (adopted.isAbove(cut.get().term()) || !own.promised().equals(term)) {
+        abandon(new DeposedException(cut.get().term(), highest));
+        return Optional.empty();
+      }
+    }
+    LogReply reply = own.promiseAbove(highest, cluster.self());
+    if (reply instanceof Promise promise) {
+      term = promise.term();
+      return Optional.of(promise);
+    }
+    stoppedBy(cluster.self(), reply);
+    return Optional.empty();
   }
 
-  private void ask(LogRequest next) {
-    questions = next.equals(question) ? questions : 0;
-    question = next;
-    send(best, next, (_, reply) -> answered(next, LogReply.of(reply)));
+  @Override
+  public void stoppedBy(NodeId node, LogReply reply) {
+    if (node.equals(cluster.self()) && reply instanceof Failed failed) {
+      abandon(new IOException(node + ": " + failed.reason()));
+    } else {
+      attemptLater();
+    }
   }
 
-  private void answered(LogRequest to, LogReply reply) {
-    if (!to.equals(question)) {
+  @Override
+  public void chosen(NodeId best) {
+    Promise promise = promises.of(best);
+    Term adopted = promise.standing().adopted();
+    if (cut.isPresent() && !(best.equals(cluster.self()) && adopted.equals(cut.get().term()))) {
+      abandon(new DeposedException(cut.get().term(), adopted));
       return;
     }
-    question = null;
-    switch (reply) {
-      case LogReply.Fetched fetched when !fetched.records().payloads().isEmpty() ->
-          askOwn(new LogRequest.Append(term, fetched.records(), Level.RECEIVED, 0));
-      case LogReply.FetchedSnapshot fetched ->
-          askOwn(new LogRequest.Install(term, history, fetched.part()));
-      case LogReply.Refused refused -> attemptLater(refused.promised());
-      default -> question = to; // it lacks the records: asks again, later starts a new attempt
+    history = promise.history().upTo(cut.map(Cut::lsn).orElse(Long.MAX_VALUE));
+    enrolment = enrolment(promise.description().membership().log());
+    fetch = new HistoryFetch(cluster, this, history, best, promise);
+    ask(
+        cluster.self(),
+        enrolment,
+        reply -> {
+          if (reply instanceof Stands) {
+            fetch.begin();
+          } else {
+            stoppedBy(cluster.self(), reply);
+          }
+        });
+  }
+
+  /**
+   * An ID that is not known to be established goes with the chosen history, as a value in Paxos.
+   */
+  private LogRequest.Enrol enrolment(LogIdentity ofBest) {
+    LogIdentity log = promises.survey.check().log();
+    if (!log.established()) {
+      log = log.withId(ofBest.id() != 0 ? ofBest.id() : rules.randomId());
+    }
+    Roster roster = promises.survey.roster();
+    if (cut.isPresent() && cut.get().removesCommitted()) {
+      roster = roster.truncatedIn(cut.get().term());
+    }
+    return new LogRequest.Enrol(term, log, cluster.self().number(), 0, roster, true);
+  }
+
+  /** Only what no earlier attempt has achieved is progress, so that the start comes to an end. */
+  @Override
+  public void received(long lsn, long snapshotBytes) {
+    if (lsn > furthestLsn || snapshotBytes > furthestSnapshotBytes) {
+      furthestLsn = Math.max(furthestLsn, lsn);
+      furthestSnapshotBytes = Math.max(furthestSnapshotBytes, snapshotBytes);
+      progressed();
     }
   }
 
   /** The local copy may know terms that the holder of the best history no longer has. */
-  private void lead() {
+  @Override
+  public void adopted() {
     History known = own.copy().history().upTo(history.lastLsn());
-    if (own.promised().equals(term)) { // otherwise it may be another leader's history
-      Leadership.Events during =
-          new Leadership.Events(() -> steps.succeed(leadership), events.moved(), this::over);
-      leadership = new Leadership(cluster, own, term, known, rules, during);
-      leadership.begin();
+    if (!own.promised().equals(term)) { // it may be another leader's history
+      attemptLater();
+      return;
+    }
+    cut = cut.map(made -> made.continuedIn(term));
+    int present = attempt;
+    Leadership.Events during =
+        new Leadership.Events(
+            () -> take(present, () -> steps.succeed(leadership)),
+            events.moved(),
+            this::progressed,
+            outranked -> outranked(present, outranked),
+            this::over);
+    leadership = new Leadership(cluster, own, enrolment, known, rules, during);
+    leadership.begin(promises.followers());
+  }
+
+  private void outranked(int present, Leadership outranked) {
+    if (steps.isOver()) {
+      events.outranked().accept(outranked);
     } else {
-      attemptLater(own.promised());
+      take(present, this::attempt);
     }
   }
 

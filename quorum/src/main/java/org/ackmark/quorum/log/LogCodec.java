@@ -26,13 +26,22 @@ public final class LogCodec implements Codec {
   private static final int ADOPT = 4;
   private static final int APPEND = 5;
   private static final int INSTALL = 6;
+  private static final int ADDRESSED = 7;
+  private static final int ENROL = 8;
   private static final int REFUSED = 17;
   private static final int FAILED = 18;
-  private static final int PROMISE = 19;
   private static final int FETCHED = 20;
   private static final int FETCHED_SNAPSHOT = 21;
   private static final int STANDS = 22;
   private static final int WANTS = 23;
+  private static final int DESCRIPTION = 24;
+  private static final int PROMISE = 25; // 19 is the promise of versions without identities
+
+  /**
+   * Stands for {@link LogRequest.Describe}. A version without identities refuses this request
+   * without any effect, and so shows what it is; an unknown type would only end the connection.
+   */
+  private static final LogRequest DESCRIBE = new LogRequest.Fetch(Term.NONE, 0, 0);
 
   /** Creates the codec; it has no settings. */
   public LogCodec() {}
@@ -50,6 +59,26 @@ public final class LogCodec implements Codec {
   @Override
   public void write(Message message, WireOut out) {
     switch (message) {
+      case LogRequest.Addressed addressed -> {
+        out.u8(ADDRESSED);
+        out.i64(addressed.session());
+        out.i64(addressed.committedLsn());
+        write(addressed.request(), out);
+      }
+      case LogRequest.Unaddressed unaddressed -> write(unaddressed.request(), out);
+      case LogRequest.Describe _ -> write(DESCRIBE, out);
+      case LogRequest.Enrol enrol -> {
+        begin(ENROL, enrol.term(), out);
+        MembershipCodec.write(enrol.log(), out);
+        out.i32(enrol.node());
+        out.i64(enrol.generation());
+        MembershipCodec.write(enrol.roster(), out);
+        MembershipCodec.write(enrol.durably(), out);
+      }
+      case LogReply.Description description -> {
+        out.u8(DESCRIPTION);
+        writeFields(description, out);
+      }
       case LogRequest.Append append -> {
         begin(APPEND, append.term(), out);
         out.u8(number(append.level()));
@@ -88,7 +117,7 @@ public final class LogCodec implements Codec {
       }
       case LogReply.Promise promise -> {
         begin(PROMISE, promise.term(), out);
-        write(promise.standing(), out);
+        writeFields(promise.description(), out);
         write(promise.history(), out);
       }
       case LogReply.Fetched fetched -> {
@@ -114,8 +143,15 @@ public final class LogCodec implements Codec {
   }
 
   private static void write(Term term, WireOut out) {
-    out.i64(term.count());
-    out.i32(term.leader());
+    MembershipCodec.write(term, out);
+  }
+
+  private static void writeFields(LogReply.Description description, WireOut out) {
+    out.i64(description.session());
+    MembershipCodec.write(description.snapshots(), out);
+    MembershipCodec.write(description.membership(), out);
+    write(description.standing(), out);
+    out.text(description.failure());
   }
 
   private static void write(History history, WireOut out) {
@@ -147,7 +183,7 @@ public final class LogCodec implements Codec {
   private static void write(LogRequest.Part part, WireOut out) {
     out.i64(part.lsn());
     out.i64(part.offset());
-    out.u8(part.last() ? 1 : 0);
+    MembershipCodec.write(part.last(), out);
     out.sized(part.bytes());
   }
 
@@ -162,6 +198,44 @@ public final class LogCodec implements Codec {
 
   private static Message message(int type, WireIn in) throws BadMessageException {
     return switch (type) {
+      case ADDRESSED -> new LogRequest.Addressed(in.i64(), ordinal(in), request(in.u8(), in));
+      case REFUSED -> new LogReply.Refused(term(in));
+      case FAILED -> new LogReply.Failed(in.text());
+      case PROMISE -> new LogReply.Promise(term(in), description(in), history(in));
+      case FETCHED -> new LogReply.Fetched(records(in));
+      case FETCHED_SNAPSHOT -> new LogReply.FetchedSnapshot(part(in));
+      case STANDS -> new LogReply.Stands(standing(in));
+      case WANTS -> new LogReply.Wants(ordinal(in), ordinal(in));
+      case DESCRIPTION -> description(in);
+      default -> unaddressed(request(type, in));
+    };
+  }
+
+  private static LogRequest unaddressed(LogRequest request) {
+    return request.equals(DESCRIBE)
+        ? new LogRequest.Describe()
+        : new LogRequest.Unaddressed(request);
+  }
+
+  private static LogReply.Description description(WireIn in) throws BadMessageException {
+    return new LogReply.Description(
+        in.i64(),
+        MembershipCodec.flag(in),
+        MembershipCodec.membership(in),
+        standing(in),
+        in.text());
+  }
+
+  private static LogRequest request(int type, WireIn in) throws BadMessageException {
+    return switch (type) {
+      case ENROL ->
+          new LogRequest.Enrol(
+              term(in),
+              MembershipCodec.log(in),
+              in.i32(),
+              ordinal(in),
+              MembershipCodec.roster(in),
+              MembershipCodec.flag(in));
       case PREPARE -> new LogRequest.Prepare(term(in));
       case FETCH -> new LogRequest.Fetch(term(in), ordinal(in), in.i32());
       case FETCH_SNAPSHOT ->
@@ -169,13 +243,6 @@ public final class LogCodec implements Codec {
       case ADOPT -> new LogRequest.Adopt(term(in), history(in));
       case APPEND -> append(in);
       case INSTALL -> new LogRequest.Install(term(in), history(in), part(in));
-      case REFUSED -> new LogReply.Refused(term(in));
-      case FAILED -> new LogReply.Failed(in.text());
-      case PROMISE -> new LogReply.Promise(term(in), standing(in), history(in));
-      case FETCHED -> new LogReply.Fetched(records(in));
-      case FETCHED_SNAPSHOT -> new LogReply.FetchedSnapshot(part(in));
-      case STANDS -> new LogReply.Stands(standing(in));
-      case WANTS -> new LogReply.Wants(ordinal(in), ordinal(in));
       default -> throw new BadMessageException("type=" + type);
     };
   }
@@ -205,7 +272,7 @@ public final class LogCodec implements Codec {
   }
 
   /** Reads an LSN, an offset or a count. Values are limited so that adding to them is safe. */
-  private static long ordinal(WireIn in) throws BadMessageException {
+  static long ordinal(WireIn in) throws BadMessageException {
     long ordinal = in.i64();
     if (ordinal < 0 || ordinal > MAX_ORDINAL) {
       throw new BadMessageException("ordinal=" + ordinal);
@@ -214,7 +281,7 @@ public final class LogCodec implements Codec {
   }
 
   private static Term term(WireIn in) throws BadMessageException {
-    return new Term(in.i64(), in.i32());
+    return MembershipCodec.term(in);
   }
 
   private static History history(WireIn in) throws BadMessageException {
@@ -270,10 +337,7 @@ public final class LogCodec implements Codec {
       throw new BadMessageException("lsn=" + lsn);
     }
     long offset = ordinal(in);
-    int last = in.u8();
-    if (last > 1) {
-      throw new BadMessageException("last=" + last);
-    }
-    return new LogRequest.Part(lsn, offset, in.slice(), last == 1);
+    boolean last = MembershipCodec.flag(in);
+    return new LogRequest.Part(lsn, offset, in.slice(), last);
   }
 }

@@ -3,9 +3,12 @@ package org.ackmark.quorum.log;
 import java.time.Duration;
 
 /**
- * The settings of a replicated log; immutable.
+ * The settings of a replicated log; immutable. The buffer and the tail count 100 bytes for each
+ * record beside its length, which is what it takes on the heap. The window and the batch count each
+ * record as at least 100 bytes.
  *
- * @param timeout how long a caller waits for a write quorum (W replicas) before it gets an error
+ * @param timeout how long a caller waits for a write quorum (W replicas) before it gets an error,
+ *     and how long a starting leader may go without progress
  * @param retry the time without a reply after which a request to a replica is retried; should be
  *     longer than a sync takes
  * @param bufferBytes the maximum total size of the records that a write quorum has not yet written;

@@ -11,6 +11,45 @@ import org.ackmark.wal.Level;
 sealed interface LogRequest extends Message {
   Term term();
 
+  /** Requests the replica's {@link LogReply.Description}. Changes nothing, and is never refused. */
+  record Describe() implements LogRequest {
+    @Override
+    public Term term() {
+      return Term.NONE;
+    }
+  }
+
+  /**
+   * Carries a request to the one opening of a replica whose description the leader has checked. Any
+   * other answers with its own description.
+   *
+   * @param committedLsn W replicas have synced the leader's log up to here
+   */
+  record Addressed(long session, long committedLsn, LogRequest request) implements LogRequest {
+    @Override
+    public Term term() {
+      return request.term();
+    }
+  }
+
+  /** A request that came over the wire from a version that checks no identities; never served. */
+  record Unaddressed(LogRequest request) implements LogRequest {
+    @Override
+    public Term term() {
+      return request.term();
+    }
+  }
+
+  /**
+   * Tells the replica whose it is, and what is known of the other members. Precedes {@link Adopt}.
+   *
+   * @param generation the replica has caught up in this generation; 0 says nothing
+   * @param durably whether it must store all this before the reply
+   */
+  record Enrol(
+      Term term, LogIdentity log, int node, long generation, Roster roster, boolean durably)
+      implements LogRequest {}
+
   /** Requests the promise to refuse lower terms, and the replica's state. */
   record Prepare(Term term) implements LogRequest {}
 

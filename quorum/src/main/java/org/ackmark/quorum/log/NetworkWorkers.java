@@ -26,13 +26,16 @@ final class NetworkWorkers implements Workers {
   }
 
   private void complete(Runnable task) {
-    if (closed) {
-      return; // no caller waits for it any more
+    try {
+      network.execute(() -> {
+        completionThread = Thread.currentThread();
+        task.run();
+      });
+    } catch (RejectedExecutionException e) {
+      if (!closed) { // otherwise the network has ended after the log, and no caller waits
+        throw e;
+      }
     }
-    network.execute(() -> {
-      completionThread = Thread.currentThread();
-      task.run();
-    });
   }
 
   /** Runs the task on the network thread, or drops it like a message if the network is closed. */

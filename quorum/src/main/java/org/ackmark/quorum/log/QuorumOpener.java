@@ -14,7 +14,11 @@ import org.ackmark.wal.store.LogOpener;
  * QuorumWal#opener}.
  */
 record QuorumOpener(
-    LogCluster cluster, LogOpener copies, boolean snapshots, Consumer<Service> attach)
+    LogCluster cluster,
+    LogOpener copies,
+    boolean snapshots,
+    Consumer<Service> attach,
+    Consumer<QuorumWal> started)
     implements LogOpener {
 
   @Override
@@ -24,6 +28,7 @@ record QuorumOpener(
       attach.accept(own);
       QuorumWal log = QuorumWal.open(cluster, own);
       requireReaching(knownDurableLsn, log, disk);
+      started.accept(log);
       return log;
     } catch (IOException | RuntimeException | Error e) {
       try (own) {

@@ -3,12 +3,13 @@ package org.ackmark.quorum.log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Guarantee;
@@ -44,7 +45,8 @@ import org.ackmark.wal.store.LogOpener;
  *
  * <p>When fewer than W replicas answer, waiting callers get a {@link TooFewReplicasException} after
  * the timeout, and the log stays usable. An append also blocks, up to the timeout, while the buffer
- * of unacknowledged records is full.
+ * of unacknowledged records is full. If the leader's own disk stops answering, calls that need it
+ * fail in the same way.
  *
  * <p>With {@link Workers#onNetwork}, listeners run on the network thread, which must never wait for
  * replicas. On that thread, {@code append} fails immediately if the buffer is full, {@code close}
@@ -69,6 +71,7 @@ public final class QuorumWal implements Wal {
     this.gate = new TruncationLock(cluster.workers());
     this.reads = new Reads(leader, own.log(), gate, closed::get);
     requireReachable(cluster.quorum().level());
+    cluster.workers().completions().execute(() -> {}); // fails now if they have ended for good
   }
 
   /**
@@ -78,7 +81,8 @@ public final class QuorumWal implements Wal {
    * @param own this node's replica, connected to the network. The log closes it, except when the
    *     start fails
    * @return completes with the log once W replicas hold every acknowledged record, synced. Fails
-   *     with a {@link TooFewReplicasException} after the timeout, or with another IOException
+   *     with a {@link TooFewReplicasException} when the start has made no progress for the timeout,
+   *     with a {@link ReplicaMismatchException}, or with another IOException
    */
   public static CompletionStage<QuorumWal> start(LogCluster cluster, Replica own) {
     return start(cluster, own, Rules.CORRECT);
@@ -90,23 +94,11 @@ public final class QuorumWal implements Wal {
   }
 
   /**
-   * Like {@link #start}, but blocks until the log has started or the timeout has passed. An
-   * interrupt does not end the wait.
+   * Like {@link #start}, but blocks until the log has started or that has failed. An interrupt does
+   * not end the wait.
    */
   public static QuorumWal open(LogCluster cluster, Replica own) throws IOException {
-    return outcome(start(cluster, own).toCompletableFuture());
-  }
-
-  /** Waits for a result that always arrives. An interrupt does not end the wait. */
-  private static <T> T outcome(CompletableFuture<T> future) throws IOException {
-    try {
-      return Futures.join(future);
-    } catch (CompletionException e) {
-      if (e.getCause() instanceof IOException cause) {
-        throw cause;
-      }
-      throw new IllegalStateException(e.getCause());
-    }
+    return Futures.outcome(start(cluster, own).toCompletableFuture());
   }
 
   /**
@@ -120,7 +112,31 @@ public final class QuorumWal implements Wal {
    */
   public static LogOpener opener(
       LogCluster cluster, LogOpener copies, boolean snapshots, Consumer<Service> attach) {
-    return new QuorumOpener(cluster, copies, snapshots, attach);
+    return new QuorumOpener(cluster, copies, snapshots, attach, _ -> {});
+  }
+
+  /**
+   * Like {@link #opener(LogCluster, LogOpener, boolean, Consumer)}, for a program that monitors the
+   * {@link #replicas} of its store.
+   *
+   * @param started called with the log once it has started. Only the store may change or close it
+   */
+  public static LogOpener opener(
+      LogCluster cluster,
+      LogOpener copies,
+      boolean snapshots,
+      Consumer<Service> attach,
+      Consumer<QuorumWal> started) {
+    return new QuorumOpener(cluster, copies, snapshots, attach, started);
+  }
+
+  /**
+   * Returns the state of each member as the leader knows it, its own included. Does not block. A
+   * replica with a {@linkplain ReplicaState#problem problem} needs attention even while the log
+   * works, because the log then survives one failure less.
+   */
+  public Map<NodeId, ReplicaState> replicas() {
+    return leader.leadership().states();
   }
 
   private void requireOpen() throws WalClosedException {
@@ -184,7 +200,7 @@ public final class QuorumWal implements Wal {
     requireReachable(level);
     requireAppended(lsn);
     requireOpen();
-    leader.await(lsn, epoch, level);
+    leader.await(lsn, epoch, level, leader.deadlineNs());
   }
 
   /** {@inheritDoc} The listener gets a {@link TooFewReplicasException} after the timeout. */
@@ -268,7 +284,8 @@ public final class QuorumWal implements Wal {
 
   /**
    * {@inheritDoc} A follower deletes the records once it has synced them itself and, if a store
-   * keeps snapshots, once it holds a snapshot in their place.
+   * keeps snapshots, once it holds a snapshot in their place. While a follower is catching up from
+   * a snapshot, the mark rises only as far as that follower allows, and the rest of the way later.
    */
   @Override
   public void truncateBefore(long lsn) throws IOException {
@@ -281,7 +298,8 @@ public final class QuorumWal implements Wal {
       throw new IllegalArgumentException("lsn=" + lsn + " durableLsn=" + durableLsn());
     }
     if (lsn > firstLsn()) {
-      leader.requireWorking().truncateBefore(lsn);
+      Leadership present = leader.requireServing();
+      leader.ownDisk.run(() -> present.truncateBefore(lsn));
     }
     return firstLsn();
   }
@@ -299,8 +317,10 @@ public final class QuorumWal implements Wal {
 
   private long cutAndWait(long lsn) throws IOException {
     requireOpen();
+    leader.requireWorking();
+    leader.ownDisk.run(own::sync); // the new term would wait for a frozen disk without a limit
     try {
-      return outcome(cutAfter(lsn));
+      return Futures.outcome(cutAfter(lsn));
     } catch (Error e) { // the truncation may go on, and callers would append meanwhile
       leader.failed(e);
       throw e;
@@ -332,7 +352,8 @@ public final class QuorumWal implements Wal {
    * {@inheritDoc} Waits until W replicas have synced every appended record, and closes this node's
    * replica.
    *
-   * @throws TooFewReplicasException when the sync times out; all resources are still closed
+   * @throws TooFewReplicasException when the sync times out; all resources are still closed. If it
+   *     is the leader's own disk that does not answer, they are closed once it does
    */
   @Override
   public void close() throws IOException {
@@ -342,8 +363,8 @@ public final class QuorumWal implements Wal {
     if (!closed.compareAndSet(false, true)) {
       return;
     }
-    try (own;
-        Workers _ = cluster.workers();
+    boolean working = leader.isWorking();
+    try (Closeable _ = () -> release(working);
         Closeable _ = this::end) {
       settle();
     } catch (Error e) {
@@ -360,7 +381,41 @@ public final class QuorumWal implements Wal {
     }
   }
 
+  private void release(boolean working) throws IOException {
+    try {
+      if (cluster.workers().mayBlock()) { // closing would wait for a frozen disk without a limit
+        leader.ownDisk.run(own::sync);
+      }
+    } catch (TooFewReplicasException e) {
+      leader.ownDisk.eventually(this::releaseQuietly);
+      throw e;
+    } catch (IOException | IllegalArgumentException e) { // the latter if a later leader has cut it
+      releaseNow();
+      if (working && e instanceof IOException failure && !(e instanceof WalClosedException)) {
+        throw failure;
+      }
+      return;
+    }
+    releaseNow();
+  }
+
+  private void releaseNow() throws IOException {
+    try (own;
+        OwnDisk _ = leader.ownDisk) {
+      cluster.workers().close();
+    }
+  }
+
+  private void releaseQuietly() {
+    try {
+      releaseNow();
+    } catch (IOException | IllegalStateException e) {
+      // the caller of close has had an error already
+    }
+  }
+
   private void end() {
+    leader.leadership().shareProgress();
     leader.close(
         new WalClosedException("the replicated log of node=" + cluster.self() + " is closed"));
   }

@@ -11,6 +11,14 @@ import java.util.List;
  *     log
  */
 record Records(long firstLsn, List<ByteBuffer> payloads) {
+  /** What a record takes on the heap beside its bytes: a buffer, an array's header and a slot. */
+  static final int OVERHEAD_BYTES = 100;
+
+  /** A record's share of a message or a window, which tiny records must not fill without bound. */
+  static int weightOf(ByteBuffer record) {
+    return Math.max(record.remaining(), OVERHEAD_BYTES);
+  }
+
   static Records noneAfter(long lastLsn) {
     return new Records(lastLsn + 1, List.of());
   }
@@ -20,11 +28,15 @@ record Records(long firstLsn, List<ByteBuffer> payloads) {
     return firstLsn + payloads.size() - 1;
   }
 
-  long bytes() {
+  long weight() {
     long bytes = 0;
     for (ByteBuffer payload : payloads) {
-      bytes += payload.remaining();
+      bytes += weightOf(payload);
     }
     return bytes;
+  }
+
+  long heapBytes() {
+    return payloads.stream().mapToLong(payload -> payload.remaining() + OVERHEAD_BYTES).sum();
   }
 }

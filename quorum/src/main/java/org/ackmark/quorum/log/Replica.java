@@ -3,23 +3,23 @@ package org.ackmark.quorum.log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.OptionalLong;
+import java.time.Duration;
+import java.util.Optional;
+import org.ackmark.quorum.log.LogReply.Description;
 import org.ackmark.quorum.log.LogReply.Failed;
-import org.ackmark.quorum.log.LogReply.Fetched;
-import org.ackmark.quorum.log.LogReply.Promise;
-import org.ackmark.quorum.log.LogReply.Refused;
-import org.ackmark.quorum.log.LogReply.Stands;
+import org.ackmark.quorum.log.Rules.Guard;
 import org.ackmark.quorum.net.Codec;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service;
+import org.ackmark.quorum.net.Service.Replier;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.CorruptLogException;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
-import org.ackmark.wal.WalFailedException;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FailStopDisk;
+import org.ackmark.wal.io.ReplicaDirectory;
 import org.ackmark.wal.store.LogOpener;
 
 /**
@@ -27,53 +27,45 @@ import org.ackmark.wal.store.LogOpener;
  * leader terms. The local log can be of any variant. The replica accepts requests only from the
  * leader with the highest known term. The leader's local copy is also a replica.
  *
+ * <p>The first leader that reaches a replica gives it its identity: its log, its node, the members,
+ * W and the snapshot setting. From then on it serves only leaders that agree on all of these.
+ *
  * <p>Thread-safe; requests are handled one after another. Term changes and truncations block on
  * disk I/O. Appends do not block; the replica replies when the records reach the requested
- * durability level. After an I/O error, the replica and its log stay in a failed state. An invalid
- * request gets an error reply and has no other effect.
+ * durability level. Snapshots are written on the workers' background thread. After an I/O error,
+ * the replica and its log stay in a failed state. An invalid request gets an error reply and has no
+ * other effect.
  */
 public final class Replica implements Service, Closeable {
-  /**
-   * The maximum number of bytes in one reply, whatever was requested; a single larger record is
-   * sent whole.
-   */
-  private static final int MAX_FETCHED_BYTES = 8 << 20;
-
-  /** No valid term is this far above the promised one; accepting it could use up the terms. */
-  private static final long MAX_STARTS_MISSED = 1L << 32;
-
   private final TermedLog copy;
   private final Installer installer;
-  private final Cleaner cleaner;
+  private final Acceptor acceptor;
+  private final Disk disk;
   private final Rules rules;
+  private final long session;
+  private volatile boolean leaderIsOutdated;
 
-  private Term agreed = Term.NONE; // the log is a prefix of its leader's; guarded by this
-  private volatile String failure = ""; // written under this
-
-  /**
-   * Serialises the leader's appends with promises, and thus with all changes by a later leader. It
-   * is separate from this object's monitor, which a truncation holds while waiting for a visitor
-   * that may append.
-   */
-  private final Object appending = new Object();
-
-  private Replica(TermedLog copy, Installer installer, Workers workers, Rules rules) {
+  private Replica(Disk disk, TermedLog copy, Installer installer, Workers workers, Rules rules) {
+    this.disk = disk;
     this.copy = copy;
     this.installer = installer;
-    this.cleaner = new Cleaner(copy.log(), workers.background(), this::fail);
+    this.acceptor = new Acceptor(copy, installer, workers.background(), this::describe, rules);
     this.rules = rules;
+    this.session = rules.randomId();
   }
 
   /**
    * Opens the replica in {@code disk}, or creates a new one. Completes the installation of a
    * snapshot if a crash interrupted it. Blocks on disk I/O. A directory without a log gives a new,
-   * empty replica. <b>A replica that has lost its disk must not rejoin under its old identity</b>:
-   * it would report to leaders that it holds nothing, although it has acknowledged records.
+   * empty replica, which a log accepts only for a member that has never joined; see {@link
+   * #prepareReplacement}.
    *
    * @param opener opens the log in the same directory
    * @param snapshots whether the directory holds a store's snapshots, which replace the records
    *     below the low-water mark. Otherwise these records are deleted when the leader no longer
-   *     needs them
+   *     needs them. Must be the same on all replicas, and at every opening
+   * @throws IllegalArgumentException when the directory was written with the other {@code
+   *     snapshots}
    * @throws CorruptLogException when files in the directory are damaged or missing
    * @throws org.ackmark.wal.io.LogLockedException when the directory is in use by another log
    */
@@ -85,15 +77,45 @@ public final class Replica implements Service, Closeable {
   static Replica open(Disk disk, LogOpener opener, boolean snapshots, Workers workers, Rules rules)
       throws IOException {
     Disk shared = new FailStopDisk(disk);
-    Wal log = opener.open(shared, 0); // from here on this replica holds the directory's lock
+    Wal log = ReplicaDirectory.asReplica(() -> opener.open(shared, 0)); // takes the lock
     try {
+      TermFile.Content stored = ReplicaFiles.load(shared, log, snapshots, rules);
       Installer installer = new Installer(shared, log, snapshots);
-      return new Replica(TermedLog.open(shared, log, installer), installer, workers, rules);
+      TermedLog copy = TermedLog.open(shared, log, stored, installer);
+      return new Replica(shared, copy, installer, workers, rules);
     } catch (IOException | RuntimeException | Error e) {
       try (log) {
         throw e;
       }
     }
+  }
+
+  /**
+   * Prepares an empty directory to take the place of one that is lost. Call this once, and then
+   * open the directory as a follower. The leader fills it, and it counts when it has caught up and
+   * enough other replicas know of it. Durable on return; blocks on disk I/O.
+   *
+   * @param lost the member whose directory is lost
+   * @throws IllegalArgumentException when the directory holds data
+   * @throws org.ackmark.wal.io.LogLockedException when the directory is in use
+   */
+  public static void prepareReplacement(Disk disk, NodeId lost) throws IOException {
+    ReplicaFiles.prepareReplacement(disk, lost, Rules.CORRECT);
+  }
+
+  /** This replica's LSNs, and why it serves no requests, if so. Does not block. */
+  public ReplicaState state() {
+    String problem = acceptor.failure();
+    if (problem.isEmpty() && leaderIsOutdated) {
+      problem = "the leader " + Description.UPGRADE;
+    }
+    return ReplicaState.of(acceptor.standing(), Optional.of(Duration.ZERO), problem);
+  }
+
+  /** Does not block. */
+  Description describe() {
+    return new Description(
+        session, keepsSnapshots(), copy.membership(), acceptor.standing(), acceptor.failure());
   }
 
   /** For the leader on this node only, to read records and to wait for them. */
@@ -110,9 +132,26 @@ public final class Replica implements Service, Closeable {
     return copy;
   }
 
-  /** Returns a part of a snapshot; with {@code offset} 0, the beginning of the newest one. */
-  LogRequest.Part snapshotPart(long lsn, long offset, int maxBytes) throws IOException {
-    return installer.part(offset == 0 ? installer.newestLsn() : lsn, offset, maxBytes);
+  boolean keepsSnapshots() {
+    return installer.keepsSnapshots();
+  }
+
+  /** Whether a store relies on snapshots that this log does not copy. Blocks on disk I/O. */
+  boolean hasUncopiedSnapshot() throws IOException {
+    return !keepsSnapshots() && ReplicaFiles.holdsSnapshot(disk);
+  }
+
+  /** Syncs the log and the term file, unless this replica has failed. Shows that the disk works. */
+  void sync() throws IOException {
+    if (acceptor.failure().isEmpty()) {
+      copy.sync();
+      copy.storeMembership();
+    }
+  }
+
+  /** Opens the newest snapshot. Blocks on disk I/O. */
+  Installer.Source openSnapshot() throws IOException {
+    return installer.open(installer.newestLsn());
   }
 
   /** Whether that replica still needs a snapshot in place of records that this one has deleted. */
@@ -121,35 +160,23 @@ public final class Replica implements Service, Closeable {
         && other.snapshotLsn() < log().firstLsn() - 1;
   }
 
-  /** Throws {@link DeposedException} when this replica has promised a higher term. */
+  /**
+   * Appends a record of the leader on this node; returns 0 if the log has no room now.
+   *
+   * @throws DeposedException when this replica has promised a higher term
+   */
   long append(Term term, ByteBuffer record) throws IOException {
-    synchronized (appending) {
-      if (!promised().equals(term)) {
-        throw new DeposedException(term, promised());
-      }
-      if (!failure.isEmpty()) {
-        throw new WalFailedException("the leader's own replica has failed: " + failure, null);
-      }
-      return log().append(record);
-    }
-  }
-
-  private void promise(Term term) throws IOException {
-    synchronized (appending) {
-      copy.promise(term);
-    }
+    return acceptor.appendOwn(term, record);
   }
 
   /**
    * Promises a new term to a leader on this node. The term is above all that the leader and this
    * replica know of. Each caller gets a different term, even if several start at once.
    *
-   * @return a {@link Promise} of that term, or the reason why there is none
+   * @return a promise of that term, or the reason why there is none
    */
-  synchronized LogReply promiseAbove(Term highest, NodeId leader) {
-    Term promised = promised();
-    Term term = rules.next(highest.isAbove(promised) ? highest : promised, leader);
-    return answer(new LogRequest.Prepare(term), reply -> {}, log()::await);
+  LogReply promiseAbove(Term highest, NodeId leader) {
+    return acceptor.promiseAbove(highest, leader);
   }
 
   /** How a reply about records waits until the log has them at a level. */
@@ -183,184 +210,36 @@ public final class Replica implements Service, Closeable {
     if (!(request instanceof LogRequest asked)) {
       throw new IllegalArgumentException("request=" + request.getClass().getSimpleName());
     }
-    LogReply reply = answer(asked, replier, waiting);
+    LogReply reply =
+        switch (asked) {
+          case LogRequest.Addressed addressed -> {
+            if (addressed.session() != session && rules.guards(Guard.OTHER_SESSION)) {
+              yield describe();
+            }
+            yield acceptor.answer(addressed.request(), addressed.committedLsn(), replier, waiting);
+          }
+          case LogRequest.Describe _ -> {
+            leaderIsOutdated = false;
+            yield describe();
+          }
+          case LogRequest.Unaddressed _ -> {
+            leaderIsOutdated = true;
+            yield new Failed("the leader " + Description.UPGRADE);
+          }
+          default -> acceptor.answer(asked, 0, replier, waiting); // from the leader on this node
+        };
     if (reply != null) {
       replier.reply(reply);
     }
   }
 
-  /** Returns the reply; null when it is sent later. */
-  private synchronized LogReply answer(LogRequest request, Replier replier, Waiting waiting) {
-    if (!failure.isEmpty()) {
-      return new Failed(failure);
-    }
-    if (rules.refuses(request.term(), promised())) {
-      return new Refused(promised());
-    }
-    if (request.term().count() - promised().count() > MAX_STARTS_MISSED) {
-      return new Failed(
-          "term=%s is impossibly high: the highest term that this replica has accepted is %s"
-              .formatted(request.term(), promised()));
-    }
-    try {
-      return switch (request) {
-        case LogRequest.Prepare prepare -> prepare(prepare);
-        case LogRequest.Fetch fetch -> fetch(fetch);
-        case LogRequest.FetchSnapshot fetch -> installer.read(fetch, bounded(fetch.maxBytes()));
-        case LogRequest.Adopt adopt -> adopt(adopt, replier);
-        case LogRequest.Append append -> append(append, replier, waiting);
-        case LogRequest.Install install -> install(install);
-      };
-    } catch (IllegalArgumentException e) { // for example a level that this log can't reach
-      return new Failed("the request is not valid for this replica: " + e.getMessage());
-    } catch (IOException | RuntimeException | Error e) {
-      return fail(e);
-    }
-  }
-
-  private synchronized LogReply fail(Throwable e) {
-    failure = e instanceof WalFailedException ? e.getMessage() : e.toString();
-    return new Failed(failure);
-  }
-
-  private Stands stands() {
-    return new Stands(copy.standing(installer.snapshotLsn()));
-  }
-
-  private LogReply prepare(LogRequest.Prepare request) throws IOException {
-    promise(request.term());
-    copy.write(); // the leader may fetch the records that the promise reports
-    return new Promise(request.term(), stands().standing(), copy.history());
-  }
-
-  private static int bounded(int askedBytes) {
-    return Math.clamp(askedBytes, 1, MAX_FETCHED_BYTES);
-  }
-
-  private LogReply fetch(LogRequest.Fetch request) throws IOException {
-    boolean holds =
-        request.afterLsn() >= log().firstLsn() - 1 && request.afterLsn() <= copy.lastLsn();
-    if (!promised().equals(request.term()) || !holds) {
-      return new Failed("the replica has no records after lsn=" + request.afterLsn());
-    }
-    return new Fetched(copy.read(request.afterLsn(), copy.lastLsn(), bounded(request.maxBytes())));
-  }
-
-  private LogReply adopt(LogRequest.Adopt request, Replier replier) throws IOException {
-    promise(request.term());
-    if (copy.adopted().equals(request.term())) {
-      return stands();
-    }
-    History leaders = request.history();
-    OptionalLong kept = rules.keeps(copy.history(), leaders);
-    if (kept.isEmpty()) { // the logs agree only below the known terms
-      ReplicaStatus standing = stands().standing();
-      return new Stands(standing.sharingUpTo(leaders.knownFromLsn() - 1));
-    }
-    if (kept.getAsLong() < log().firstLsn() - 1) {
-      return new Failed(
-          "the replica's log diverges from the leader's after lsn=%s, below its low-water mark=%s"
-              .formatted(kept.getAsLong(), log().firstLsn()));
-    }
-    copy.takeOver(kept.getAsLong(), leaders);
-    agreed = request.term();
-    return copy.lastLsn() < leaders.lastLsn() ? stands() : adoptWhenSafe(request, replier);
-  }
-
-  private LogReply adoptWhenSafe(LogRequest.Adopt request, Replier replier) throws IOException {
-    long lsn = request.history().lastLsn();
-    if (lsn < 1 || lsn <= log().durableLsn()) {
-      copy.adopt(request.term(), request.history());
-      return stands();
-    }
-    log().await(lsn, copy.safest(), (_, e) -> replier.reply(adoptNow(request, e)));
-    return null;
-  }
-
-  private synchronized LogReply adoptNow(LogRequest.Adopt request, IOException notSafe) {
-    if (rules.refuses(request.term(), promised())) {
-      return new Refused(promised());
-    }
-    if (!failure.isEmpty() || notSafe != null) {
-      return new Failed(failure.isEmpty() ? notSafe.toString() : failure);
-    }
-    try {
-      copy.adopt(request.term(), request.history());
-      return stands();
-    } catch (IOException | RuntimeException | Error e) {
-      return fail(e);
-    }
-  }
-
-  private LogReply append(LogRequest.Append request, Replier replier, Waiting waiting)
-      throws IOException {
-    Records records = request.records();
-    if (!follows(request.term()) || records.firstLsn() > copy.lastLsn() + 1) {
-      return stands();
-    }
-    copy.append(records);
-    forgetBelow(request.lowWaterLsn());
-    Stands now = stands();
-    if (records.lastLsn() < 1 || records.lastLsn() <= now.standing().lsnAt(request.level())) {
-      return now;
-    }
-    waiting.until(
-        records.lastLsn(),
-        request.level(),
-        (_, e) -> replier.reply(acknowledgement(request.term(), e)));
-    return null;
-  }
-
-  /** Whether the log is a prefix of that leader's log. */
-  private boolean follows(Term term) {
-    return copy.adopted().equals(term) || agreed.equals(term);
-  }
-
-  /** Checks the term again: after another promise, other records may have these LSNs. */
-  private LogReply acknowledgement(Term term, IOException notReached) {
-    if (notReached instanceof WalFailedException) {
-      return fail(notReached); // permanently: otherwise the next reply would report no failure
-    }
-    if (notReached != null) {
-      return new Failed(notReached.toString());
-    }
-    Stands reached = stands();
-    return rules.refuses(term, promised()) ? new Refused(promised()) : reached;
-  }
-
-  /** Deletes records that neither the leader nor this replica needs any more. */
-  private void forgetBelow(long leadersLsn) {
-    long replacedLsn = Math.min(leadersLsn, installer.replacedLsn() + 1);
-    cleaner.forgetBelow(rules.lowWaterLsn(replacedLsn, log().durableLsn()));
-  }
-
-  private LogReply install(LogRequest.Install request) throws IOException {
-    LogRequest.Part part = request.part();
-    if (!promised().equals(request.term()) || part.lsn() < log().firstLsn() - 1) {
-      return stands(); // the part came too early or too late
-    }
-    if (!installer.take(part) || !part.last()) {
-      return installer.wants(part.lsn());
-    }
-    String trouble = installer.seal(part.lsn());
-    if (!trouble.isEmpty()) {
-      return new Failed(trouble); // not a failure of this replica: the next copy may be complete
-    }
-    if (follows(request.term()) && copy.lastLsn() >= part.lsn()) {
-      installer.publish(part.lsn());
-    } else {
-      copy.skipTo(part.lsn(), request.term(), request.history(), installer);
-      agreed = request.term();
-    }
-    return stands();
-  }
-
   /** Closes the log, which syncs it. Later requests get a failure as their reply. */
   @Override
   public void close() throws IOException {
-    synchronized (this) {
-      failure = failure.isEmpty() ? "the replica is closed" : failure;
+    boolean working = acceptor.close();
+    try (Wal _ = log()) {
+      installer.close();
+      copy.close(working);
     }
-    log().close();
   }
 }

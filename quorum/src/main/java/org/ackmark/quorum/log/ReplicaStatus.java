@@ -26,6 +26,7 @@ record ReplicaStatus(
     long writtenLsn,
     long durableLsn,
     long snapshotLsn) {
+  static final ReplicaStatus UNKNOWN = new ReplicaStatus(Term.NONE, Term.NONE, 0, 1, 0, 0, 0, 0);
 
   long lsnAt(Level level) {
     return switch (level) {

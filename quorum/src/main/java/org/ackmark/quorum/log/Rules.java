@@ -1,5 +1,6 @@
 package org.ackmark.quorum.log;
 
+import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.OptionalLong;
 import org.ackmark.quorum.Quorum;
@@ -14,9 +15,32 @@ import org.ackmark.wal.Wal;
 class Rules {
   static final Rules CORRECT = new Rules();
 
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  /** The checks that protect a log from its operator. */
+  enum Guard {
+    OTHER_LOG,
+    OTHER_NODE,
+    OTHER_QUORUM,
+    OTHER_SNAPSHOT_SETTING,
+    EMPTY_DIRECTORY,
+    OLDER_COPY,
+    OTHER_SESSION,
+    COMMITTED_RECORDS
+  }
+
+  boolean guards(Guard guard) {
+    return true;
+  }
+
+  /** Returns a number that no other log, directory or opening has; never 0. */
+  long randomId() {
+    return RANDOM.nextLong() | Long.MIN_VALUE;
+  }
+
   /** Returns the next term of a leader that knows of no higher one than {@code highest}. */
   Term next(Term highest, NodeId self) {
-    return highest.next(self);
+    return highest.next(self, randomId());
   }
 
   boolean refuses(Term leader, Term promised) {
@@ -30,6 +54,19 @@ class Rules {
    */
   int promisesNeeded(Quorum quorum) {
     return Math.max(quorum.n() - quorum.w() + 1, quorum.w());
+  }
+
+  /** How many of these promises must come from replicas that have lost nothing. */
+  int witnessesNeeded(Quorum quorum) {
+    return Math.min(quorum.n() - quorum.w() + 1, promisesNeeded(quorum));
+  }
+
+  /**
+   * How many other replicas must have stored a member's new generation before it counts again. The
+   * member may have forgotten a promise, and every set of promises includes one of these replicas.
+   */
+  int confirmationsNeeded(Quorum quorum) {
+    return Math.min(quorum.n() - quorum.w() + 1, quorum.w());
   }
 
   boolean better(LogReply.Promise one, LogReply.Promise other) {

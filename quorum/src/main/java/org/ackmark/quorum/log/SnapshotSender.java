@@ -1,57 +1,97 @@
 package org.ackmark.quorum.log;
 
 import java.io.IOException;
+import java.util.Optional;
 import org.ackmark.quorum.log.LogReply.Wants;
 
 /**
- * Sends the newest snapshot to a follower in chunks. All state is guarded by the {@link
- * FollowerLink}'s monitor; the snapshot file is read without that lock.
+ * Sends the newest snapshot to a follower, one part at a time. The file stays open meanwhile, so a
+ * newer snapshot that replaces it does not end the transfer. All state is guarded by the {@link
+ * FollowerLink}'s monitor; the file is read and closed on the background thread, without that lock.
  */
 final class SnapshotSender {
   private final Leadership lead;
   private final FollowerLink link;
-  private boolean inFlight; // a part is being read, or has no reply yet
-  private long lsn;
-  private long offset;
+  private final FollowerFeed feed;
+  private final Portion portion;
 
-  SnapshotSender(Leadership lead, FollowerLink link) {
+  private Installer.Source source; // null when no transfer is in progress, or it is being opened
+  private long transfer; // counts the transfers that have ended
+  private long offset;
+  private boolean reading;
+  private boolean inFlight;
+
+  SnapshotSender(Leadership lead, FollowerLink link, FollowerFeed feed) {
     this.lead = lead;
     this.link = link;
+    this.feed = feed;
+    this.portion = new Portion(lead.cluster);
+  }
+
+  /** The snapshot that is being sent; empty for none. */
+  Optional<Installer.Source> source() {
+    return Optional.ofNullable(source);
   }
 
   void ship() {
-    if (!inFlight) {
-      inFlight = true;
-      long partLsn = lsn;
+    if (!reading && !inFlight) {
+      reading = true;
+      Installer.Source open = source;
+      long present = transfer;
       long partOffset = offset;
-      lead.background(() -> readAndSend(partLsn, partOffset));
+      int maxBytes = portion.bytes();
+      lead.background(() -> readAndSend(open, present, partOffset, maxBytes));
     }
   }
 
-  private void readAndSend(long partLsn, long partOffset) {
+  private void readAndSend(Installer.Source open, long present, long partOffset, int maxBytes) {
     try {
-      LogRequest.Part part = lead.snapshotPart(partLsn, partOffset);
+      Installer.Source from = open != null ? open : opened(present);
+      LogRequest.Part part = from == null ? null : lead.snapshotPart(from, partOffset, maxBytes);
       synchronized (link) {
-        link.send(
-            new LogRequest.Install(lead.term, lead.history, part), 0, part.bytes().remaining());
+        reading = false;
+        if (present == transfer && partOffset == offset) {
+          inFlight = true;
+          feed.send(
+              new LogRequest.Install(lead.term, lead.history, part), 0, part.bytes().remaining());
+        }
       }
     } catch (IOException e) {
       synchronized (link) {
-        startOver(); // the snapshot was replaced or is missing; the link calls ship again
+        reading = false;
+        feed.fail("the leader can't read its snapshot: " + e);
       }
     }
   }
 
-  void wanted(Wants wants) {
-    inFlight = false;
-    lsn = wants.lsn();
-    offset = wants.offset();
+  /** Returns null if the transfer has ended meanwhile. */
+  private Installer.Source opened(long present) throws IOException {
+    Installer.Source opened = lead.own.openSnapshot();
+    synchronized (link) {
+      if (present == transfer) {
+        source = opened;
+        return opened;
+      }
+    }
+    opened.close();
+    return null;
   }
 
-  /** After an installation, the follower has the whole snapshot. */
-  void heard(LogRequest request) {
-    if (request instanceof LogRequest.Install) {
-      startOver();
+  /**
+   * Ignores the reply to a part that was sent twice, which would otherwise double all later ones.
+   */
+  void wanted(LogRequest.Part after, Wants wants, long elapsedNs) {
+    if (source != null && after.lsn() == source.lsn() && after.offset() == offset) {
+      portion.answeredAfter(elapsedNs);
+      inFlight = false;
+      offset = Math.min(wants.offset(), source.sizeBytes());
+    }
+  }
+
+  /** The follower needs no more of the snapshot to which this part belongs. */
+  void installed(LogRequest.Part part) {
+    if (source != null && part.lsn() == source.lsn()) {
+      end();
     }
   }
 
@@ -60,10 +100,15 @@ final class SnapshotSender {
     inFlight = false;
   }
 
-  /** Begins with the newest snapshot the next time. */
-  void startOver() {
-    inFlight = false;
-    lsn = 0;
+  /** Releases the file; the next transfer begins with the newest snapshot. */
+  void end() {
+    Installer.Source open = source;
+    source = null;
+    transfer++;
     offset = 0;
+    inFlight = false;
+    if (open != null) {
+      lead.background(open::close);
+    }
   }
 }

@@ -19,7 +19,7 @@ final class Tail {
 
   private final long maxBytes;
   private ByteBuffer[] slots = new ByteBuffer[INITIAL_SLOTS]; // by LSN
-  private long[] endBytes = new long[INITIAL_SLOTS]; // total bytes of all records up to this one
+  private long[] endBytes = new long[INITIAL_SLOTS]; // heap bytes of all records up to this one
   private long firstLsn; // of the oldest record kept
   private volatile long nextLsn; // written under this
   private long droppedBytes; // of the records below firstLsn
@@ -41,7 +41,7 @@ final class Tail {
       grow();
     }
     slots[slot(nextLsn)] = record;
-    endBytes[slot(nextLsn)] = totalBytes() + record.remaining();
+    endBytes[slot(nextLsn)] = totalBytes() + record.remaining() + Records.OVERHEAD_BYTES;
     nextLsn++;
     while (firstLsn <= copiedLsn
         || totalBytes() - droppedBytes > maxBytes && firstLsn <= writtenLsn) {
@@ -66,12 +66,18 @@ final class Tail {
     return (int) (lsn & (slots.length - 1));
   }
 
-  private long totalBytes() {
+  /** What all records of this term have taken on the heap. */
+  synchronized long totalBytes() {
     return endsAt(nextLsn - 1);
   }
 
   private long endsAt(long lsn) {
     return lsn < firstLsn ? droppedBytes : endBytes[slot(lsn)];
+  }
+
+  /** Whether the record is kept, or not appended yet. */
+  synchronized boolean holds(long lsn) {
+    return lsn >= firstLsn;
   }
 
   long lastLsn() {
@@ -91,7 +97,7 @@ final class Tail {
     long bytes = 0;
     for (long next = lsn + 1; next < nextLsn; next++) {
       ByteBuffer record = slots[slot(next)];
-      bytes += record.remaining();
+      bytes += Records.weightOf(record);
       if (bytes > capBytes && !payloads.isEmpty()) {
         break;
       }

@@ -9,36 +9,42 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
+import org.ackmark.quorum.net.BadMessageException;
+import org.ackmark.quorum.net.WireIn;
+import org.ackmark.quorum.net.WireOut;
 import org.ackmark.wal.CorruptLogException;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
+import org.ackmark.wal.io.ReplicaDirectory;
 import org.ackmark.wal.io.WholeFile;
 
 /**
- * Persists a replica's {@link TermState} in its log directory. The file is always synced,
- * regardless of the log variant. Otherwise a crash could erase the replica's highest term, and the
- * replica could accept an older leader again. Each change replaces the file atomically, using
- * {@link WholeFile}. Not thread-safe; the caller holds the log's lock.
+ * Persists a replica's {@link TermState} and {@link Membership} in its log directory. The file is
+ * always synced, regardless of the log variant. Otherwise a crash could erase the replica's highest
+ * term, and the replica could accept an older leader again. Each change replaces the file
+ * atomically, using {@link WholeFile}. Not thread-safe; the caller holds the log's lock.
  *
  * <pre>
  *   0        8         12      16             28            40
  *   +--------+---------+-------+--------------+-------------+
  *   | magic  | version | runs  | promised     | adopted     |
  *   +--------+---------+-------+--------------+-------------+
- *   | openings | installing LSN | per run: term, first LSN  | CRC32C
- *   +----------+----------------+---------------------------+-------+
+ *   | openings | installing LSN | per run: term, first LSN  | membership | CRC32C
+ *   +----------+----------------+---------------------------+------------+-------+
  *   40         48               56                          56 + 20 * runs
  * </pre>
  *
- * All fields are little-endian. A run is the range of LSNs written in one term. A term is stored as
- * its counter (8 bytes) followed by its leader's node number (4 bytes).
+ * The membership is encoded by {@link MembershipCodec}; version 1 of the file has none. All other
+ * fields are little-endian. A run is the range of LSNs written in one term. A term is stored as its
+ * counter (8 bytes) followed by its leader's node number (4 bytes).
  */
 record TermFile(Disk disk) {
-  static final String NAME = "terms";
+  static final String NAME = ReplicaDirectory.TERMS;
   private static final String UNFINISHED = "terms.new";
   private static final long MAGIC = 0x314d_5245_544b_4341L; // ACKTERM1
-  private static final int VERSION = 1;
+  private static final int VERSION = 2;
+  private static final int WITHOUT_MEMBERSHIP = 1;
   private static final int FIXED_BYTES = 56;
   private static final int RUN_BYTES = 20;
   private static final int CRC_BYTES = 4;
@@ -46,15 +52,19 @@ record TermFile(Disk disk) {
   /** Enough for one start of a leader in each second of a day, on a log that is never cleaned. */
   static final int MAX_RUNS = 100_000;
 
+  /** What the file holds. A file of version 1 gives a membership whose directory has no ID. */
+  record Content(TermState terms, Membership membership) {}
+
   /** Returns the stored state, if any; throws {@link CorruptLogException} when it is damaged. */
-  Optional<TermState> load() throws IOException {
+  Optional<Content> load() throws IOException {
     if (!disk.list().contains(NAME)) {
       return Optional.empty();
     }
     try (Arena arena = Arena.ofConfined();
         LogFile file = disk.open(NAME, FileMethod.FDATASYNC)) {
       long bytes = file.sizeBytes();
-      long maxBytes = FIXED_BYTES + (long) RUN_BYTES * MAX_RUNS + CRC_BYTES;
+      long maxBytes =
+          FIXED_BYTES + (long) RUN_BYTES * MAX_RUNS + MembershipCodec.MAX_BYTES + CRC_BYTES;
       check(bytes >= FIXED_BYTES + CRC_BYTES && bytes <= maxBytes, 0, "bytes=" + bytes);
       MemorySegment content = arena.allocate(bytes);
       check(file.read(content, 0, bytes, 0) == bytes, 0, "could not read the whole file");
@@ -62,14 +72,17 @@ record TermFile(Disk disk) {
     }
   }
 
-  private static TermState decode(ByteBuffer content) throws CorruptLogException {
+  private static Content decode(ByteBuffer content) throws CorruptLogException {
     int crcAt = content.limit() - CRC_BYTES;
     check(content.getInt(crcAt) == crc(content, crcAt), crcAt, "the checksum does not match");
     check(content.getLong() == MAGIC, 0, "the magic number is missing");
     int version = content.getInt();
-    check(version == VERSION, 8, "unsupported format version=" + version + ", expected " + VERSION);
+    check(
+        version == VERSION || version == WITHOUT_MEMBERSHIP,
+        8,
+        "unsupported format version=" + version + ", expected at most " + VERSION);
     int count = content.getInt();
-    check(crcAt == FIXED_BYTES + RUN_BYTES * (long) count, 12, "runs=" + count);
+    check(count >= 0 && crcAt >= FIXED_BYTES + RUN_BYTES * (long) count, 12, "runs=" + count);
     Term promised = term(content);
     Term adopted = term(content);
     long openings = content.getLong();
@@ -78,7 +91,23 @@ record TermFile(Disk disk) {
     for (int i = 0; i < count; i++) {
       runs.add(new TermRun(term(content), content.getLong()));
     }
-    return new TermState(promised, adopted, openings, installingLsn, runs);
+    TermState terms = new TermState(promised, adopted, openings, installingLsn, runs);
+    return new Content(terms, membership(version, content.limit(crcAt)));
+  }
+
+  private static Membership membership(int version, ByteBuffer rest) throws CorruptLogException {
+    try {
+      WireIn in = new WireIn(rest.slice());
+      Membership membership =
+          version == WITHOUT_MEMBERSHIP
+              ? Membership.unbound(0, LogIdentity.UPGRADED)
+              : MembershipCodec.membership(in);
+      in.end();
+      return membership;
+    } catch (BadMessageException | IllegalArgumentException e) {
+      throw new CorruptLogException(
+          NAME, rest.position(), 0, "invalid identity: " + e.getMessage());
+    }
   }
 
   private static Term term(ByteBuffer content) {
@@ -86,12 +115,12 @@ record TermFile(Disk disk) {
   }
 
   /**
-   * Makes {@code state} durable. Blocks on disk I/O.
+   * Makes both durable. Blocks on disk I/O.
    *
    * @throws IOException when that failed, and a crash may leave either state; or when the state has
    *     too many runs to be loaded again
    */
-  void store(TermState state) throws IOException {
+  void store(TermState state, Membership membership) throws IOException {
     if (state.runs().size() > MAX_RUNS) {
       throw new IOException(
           "runs="
@@ -101,15 +130,18 @@ record TermFile(Disk disk) {
               + ": the log spans too many leader terms; discard old records with truncateBefore");
     }
     try (Arena arena = Arena.ofConfined()) {
-      MemorySegment content = encode(state, arena);
+      MemorySegment content = encode(state, membership, arena);
       WholeFile.write(
           disk, UNFINISHED, NAME, file -> file.write(content, 0, content.byteSize(), 0));
     }
   }
 
-  private static MemorySegment encode(TermState state, Arena arena) {
+  private static MemorySegment encode(TermState state, Membership membership, Arena arena) {
+    WireOut counted = WireOut.counting();
+    MembershipCodec.write(membership, counted);
     int count = state.runs().size();
-    MemorySegment memory = arena.allocate(FIXED_BYTES + (long) RUN_BYTES * count + CRC_BYTES);
+    MemorySegment memory =
+        arena.allocate(FIXED_BYTES + (long) RUN_BYTES * count + counted.bytes() + CRC_BYTES);
     ByteBuffer content = littleEndian(memory);
     content.putLong(MAGIC).putInt(VERSION).putInt(count);
     put(state.promised(), content);
@@ -119,7 +151,8 @@ record TermFile(Disk disk) {
       put(run.term(), content);
       content.putLong(run.firstLsn());
     }
-    content.putInt(crc(content, content.position()));
+    MembershipCodec.write(membership, WireOut.to(content.order(ByteOrder.BIG_ENDIAN)));
+    content.order(ByteOrder.LITTLE_ENDIAN).putInt(crc(content, content.position()));
     return memory;
   }
 

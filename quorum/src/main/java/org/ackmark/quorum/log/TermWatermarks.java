@@ -19,6 +19,7 @@ final class TermWatermarks {
   private final Quorum quorum;
   private final Rules rules;
   private final Map<NodeId, ReplicaStatus> followers = new HashMap<>(); // guarded by this
+  private boolean frozen; // guarded by this
   private volatile long receivedLsn; // written under this, as are all below
   private volatile long writtenLsn;
   private volatile long durableLsn;
@@ -50,12 +51,24 @@ final class TermWatermarks {
 
   /**
    * Notes a follower's state if it counts in this term. The network's threads may deliver states
-   * out of order; a state from before a follower's restart must not count again.
+   * out of order. Returns whether the follower did not count before.
    */
-  synchronized void heard(NodeId follower, ReplicaStatus standing) {
+  synchronized boolean heard(NodeId follower, ReplicaStatus standing) {
+    int before = followers.size();
     if (rules.counts(standing, term)) {
       followers.merge(follower, standing, ReplicaStatus::laterOf);
     }
+    return followers.size() > before;
+  }
+
+  /** Drops what a follower has reported, because it may have restarted with less. */
+  synchronized void forget(NodeId follower) {
+    followers.remove(follower);
+  }
+
+  /** Keeps the watermarks where they are. */
+  synchronized void freeze() {
+    frozen = true;
   }
 
   synchronized int adopters() {
@@ -68,7 +81,7 @@ final class TermWatermarks {
     long ownDurableLsn = rules.ownLsnAt(own.log(), Level.SYNCED); // lowest first
     long ownWrittenLsn = rules.ownLsnAt(own.log(), Level.WRITTEN);
     long ownReceivedLsn = rules.ownLsnAt(own.log(), Level.RECEIVED);
-    if (!own.promised().equals(term)) {
+    if (frozen || !own.promised().equals(term)) {
       return false; // its log may have been truncated, and hold another leader's records
     }
     long received = reached(Level.RECEIVED, ownReceivedLsn, lastLsn);

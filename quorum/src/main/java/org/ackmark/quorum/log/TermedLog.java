@@ -4,11 +4,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import org.ackmark.wal.CorruptLogException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.Uninterrupted;
 
@@ -20,34 +21,22 @@ import org.ackmark.wal.io.Uninterrupted;
 final class TermedLog {
   private final Wal log;
   private final TermFile file;
-  private volatile TermState state;
+  private final AtomicReference<Membership> membership; // may be ahead of the file
+  private volatile TermState state; // written under the monitor of file, like the next two
+  private volatile Membership stored;
+  private boolean closed;
 
-  private TermedLog(Wal log, TermFile file, TermState state) {
+  private TermedLog(Wal log, TermFile file, Membership membership) {
     this.log = log;
     this.file = file;
-    this.state = state;
+    this.membership = new AtomicReference<>(membership);
   }
 
-  /**
-   * Opens the stored terms of a log, counts the opening, and completes an installation that a crash
-   * interrupted.
-   *
-   * @throws CorruptLogException when the log holds records but no terms are stored
-   */
-  static TermedLog open(Disk disk, Wal log, Installer installer) throws IOException {
-    TermFile file = new TermFile(disk);
-    Optional<TermState> stored = file.load();
-    if (stored.isEmpty() && log.appendedLsn() > 0) {
-      throw new CorruptLogException(
-          TermFile.NAME,
-          0,
-          log.appendedLsn(),
-          "the file of leader terms is missing from directory="
-              + disk
-              + ", although the log holds records: this is not a replica's directory");
-    }
-    TermedLog opened = new TermedLog(log, file, TermState.NEW);
-    opened.store(stored.orElse(TermState.NEW).opened());
+  /** Counts the opening, and completes an installation that a crash interrupted. */
+  static TermedLog open(Disk disk, Wal log, TermFile.Content content, Installer installer)
+      throws IOException {
+    TermedLog opened = new TermedLog(log, new TermFile(disk), content.membership());
+    opened.store(content.terms().opened());
     if (opened.state.installingLsn() != 0) {
       installer.complete(opened.state.installingLsn());
       opened.store(opened.state.installing(0));
@@ -56,8 +45,53 @@ final class TermedLog {
   }
 
   private void store(TermState next) throws IOException {
-    file.store(next);
-    state = next;
+    synchronized (file) {
+      if (closed) {
+        throw new WalClosedException("the replica is closed");
+      }
+      Membership present = membership.get();
+      file.store(next, present);
+      state = next;
+      stored = present;
+    }
+  }
+
+  Membership membership() {
+    return membership.get();
+  }
+
+  /** Changes the membership in memory; the next write of the term file includes it. */
+  void learn(UnaryOperator<Membership> change) {
+    membership.updateAndGet(change);
+  }
+
+  /** Notes that the leader of a term which this log follows has committed up to the LSN. */
+  void committedUpTo(Term term, long lsn) {
+    learn(known -> known.committedUpTo(new Position(term, lsn)));
+  }
+
+  boolean isMembershipStored() {
+    return membership.get().equals(stored);
+  }
+
+  /** Makes the membership durable. Needs no other lock, so appends go on meanwhile. */
+  void storeMembership() throws IOException {
+    synchronized (file) {
+      store(state);
+    }
+  }
+
+  /** Refuses later writes of the term file, because another replica may own the directory then. */
+  void close(boolean storing) throws IOException {
+    synchronized (file) {
+      try {
+        if (storing && !closed && !isMembershipStored()) {
+          store(state);
+        }
+      } finally {
+        closed = true;
+      }
+    }
   }
 
   Wal log() {
@@ -148,6 +182,14 @@ final class TermedLog {
     }
   }
 
+  /** Syncs every record, if the log can. */
+  void sync() throws IOException {
+    long lsn = log.appendedLsn();
+    if (log.durableLsn() < lsn && safest() == Level.SYNCED) {
+      Uninterrupted.run(() -> log.await(lsn, Level.SYNCED));
+    }
+  }
+
   /** Reads as many written records above {@code afterLsn} as fit, but at least one. */
   Records read(long afterLsn, long toLsn, long maxBytes) throws IOException {
     Collected collected = new Collected(maxBytes);
@@ -187,7 +229,7 @@ final class TermedLog {
 
     @Override
     public void visit(long lsn, ByteBuffer record) {
-      bytes += record.remaining();
+      bytes += Records.weightOf(record);
       if (bytes <= maxBytes || payloads.isEmpty()) {
         byte[] payload = new byte[record.remaining()];
         record.get(payload);

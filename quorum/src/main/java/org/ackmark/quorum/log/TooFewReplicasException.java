@@ -12,13 +12,21 @@ public final class TooFewReplicasException extends IOException {
   private static final long serialVersionUID = 1L;
 
   TooFewReplicasException(LogCluster cluster, String what, String troubles) {
-    super(
-        "%s within %s, with answers from fewer than w=%s of n=%s replicas: %s"
+    this(
+        "%s within %s, with answers from fewer than w=%s of n=%s replicas"
             .formatted(
-                what,
-                cluster.options().timeout(),
-                cluster.quorum().w(),
-                cluster.quorum().n(),
-                troubles.isEmpty() ? "the replicas answer too slowly" : troubles));
+                what, cluster.options().timeout(), cluster.quorum().w(), cluster.quorum().n()),
+        troubles);
+  }
+
+  TooFewReplicasException(String what, String troubles) {
+    super(what + ": " + (troubles.isEmpty() ? "the replicas answer too slowly" : troubles));
+  }
+
+  static TooFewReplicasException atStart(LogCluster cluster, int needed, String troubles) {
+    return new TooFewReplicasException(
+        "the leader did not start: it needs %s of n=%s replicas, and made no progress for %s"
+            .formatted(needed, cluster.quorum().n(), cluster.options().timeout()),
+        troubles);
   }
 }

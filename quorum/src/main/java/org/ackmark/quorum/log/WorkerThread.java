@@ -1,42 +1,74 @@
 package org.ackmark.quorum.log;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.wal.io.Uninterrupted;
 
-/** A daemon thread that starts with its first task. Drops tasks that come after {@link #close}. */
+/**
+ * Runs tasks one after another on a daemon thread. The thread exists only while there is work, so a
+ * log that is opened again can use the workers of one that was closed.
+ */
 final class WorkerThread implements Executor, AutoCloseable {
-  private final ExecutorService executor;
-  private volatile Thread thread; // null before it is needed
+  private static final long IDLE_MS = 1_000;
+
+  private final String name;
+
+  // guarded by this
+  private final Deque<Runnable> tasks = new ArrayDeque<>();
+  private Thread thread; // null while there is none
+  private boolean closing; // the thread ends as soon as it is idle
 
   WorkerThread(String name) {
-    this.executor =
-        Executors.newSingleThreadExecutor(
-            task -> thread = Thread.ofPlatform().daemon().name(name).unstarted(task));
+    this.name = name;
   }
 
   @Override
-  public void execute(Runnable task) {
-    try {
-      executor.execute(task);
-    } catch (RejectedExecutionException e) {
-      // closed
+  public synchronized void execute(Runnable task) {
+    if (thread == null) { // first, so that no task is accepted if the thread can't be started
+      thread = Thread.ofPlatform().daemon().name(name).start(this::work);
+      closing = false;
     }
+    tasks.add(task);
+    notifyAll();
+  }
+
+  private void work() {
+    for (Runnable task = next(); task != null; task = next()) {
+      try {
+        task.run();
+      } catch (RuntimeException | Error e) {
+        Thread.currentThread()
+            .getUncaughtExceptionHandler()
+            .uncaughtException(Thread.currentThread(), e);
+      }
+    }
+  }
+
+  private synchronized Runnable next() {
+    var _ = Thread.interrupted(); // a task's interrupt must not reach the next one
+    if (tasks.isEmpty() && !closing) {
+      Uninterrupted.run(() -> TimeUnit.MILLISECONDS.timedWait(this, IDLE_MS));
+    }
+    thread = tasks.isEmpty() ? null : thread;
+    return tasks.poll();
   }
 
   /**
    * Waits until all accepted tasks have run, even when interrupted, unless it is called on the
-   * thread itself. (An executor's own {@code close} drops waiting tasks when interrupted; then some
-   * listeners would never be called.)
+   * thread itself.
    */
   @Override
   public void close() {
-    executor.shutdown();
-    if (Thread.currentThread() != thread) {
-      Uninterrupted.run(() -> executor.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS));
+    Thread working;
+    synchronized (this) {
+      closing = true;
+      working = thread;
+      notifyAll();
+    }
+    if (working != null && working != Thread.currentThread()) {
+      Uninterrupted.run(working::join);
     }
   }
 }

@@ -25,7 +25,8 @@ public interface Workers extends AutoCloseable {
 
   /**
    * Waits until all accepted tasks have run; returns at once when a listener calls it. An interrupt
-   * does not end the wait; the thread stays interrupted.
+   * does not end the wait; the thread stays interrupted. The workers that this interface's factory
+   * methods return can be used again afterwards.
    */
   @Override
   void close();

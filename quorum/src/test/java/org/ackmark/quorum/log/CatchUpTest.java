@@ -85,7 +85,7 @@ class CatchUpTest {
           .network()
           .hook(envelope -> {
             if (envelope.to().equals(CYRENE)
-                && envelope.message() instanceof LogRequest.Append append) {
+                && SimLogs.content(envelope) instanceof LogRequest.Append append) {
               seen.add(append);
             }
             return MessageHook.Fate.TRAVELS;
@@ -95,7 +95,7 @@ class CatchUpTest {
       requireAll(logs, 1, 10 + missed);
       long sent = seen.stream().mapToLong(append -> append.records().payloads().size()).sum();
       assertEquals(missed, sent, "each record was sent once");
-      long largest = seen.stream().mapToLong(append -> append.records().bytes()).max().orElse(0);
+      long largest = seen.stream().mapToLong(append -> append.records().weight()).max().orElse(0);
       assertTrue(largest <= SimLogs.OPTIONS.batchBytes(), "bytes=" + largest);
       logs.node(BYZANTIUM).crash(CrashClass.POWER);
       putMany(logs, log, 1); // so it is one that acknowledges
@@ -252,7 +252,7 @@ class CatchUpTest {
           .network()
           .hook(envelope -> {
             if (!broken[0]
-                && envelope.message() instanceof LogRequest.Install install
+                && SimLogs.content(envelope) instanceof LogRequest.Install install
                 && install.part().offset() > 0) {
               broken[0] = true;
               logs.node(CYRENE).disk("log").faults().failFrom(Operation.Kind.WRITE, 1);

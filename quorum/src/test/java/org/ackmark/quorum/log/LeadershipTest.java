@@ -1,5 +1,6 @@
 package org.ackmark.quorum.log;
 
+import java.util.Map;
 import static org.ackmark.quorum.log.SimLogs.ATHENS;
 import static org.ackmark.quorum.log.SimLogs.BYZANTIUM;
 import static org.ackmark.quorum.log.SimLogs.CYRENE;
@@ -27,20 +28,24 @@ class LeadershipTest {
         new Leadership.Events(
             () -> {}, // no caller waits for the start or for a watermark
             () -> {},
+            () -> {},
+            _ -> {},
             how -> {
               throw new AssertionError(how);
             });
+    Membership known = own.describe().membership();
+    var enrolment = new LogRequest.Enrol(own.promised(), known.log(), 0, 0, known.roster(), true);
     return new Leadership(
-        logs.cluster(ATHENS), own, own.promised(), history, Rules.CORRECT, events);
+        logs.cluster(ATHENS), own, enrolment, history, Rules.CORRECT, events);
   }
 
   /** Commits records of one byte while all three replicas, or only two, keep up. */
-  private static long bytesInMemoryAfter(int records, boolean allKeepUp) throws Exception {
+  private static long recordsInMemoryAfter(int records, boolean allKeepUp) throws Exception {
     try (SimLogs logs = SimLogs.of(3)) {
       logs.putAll(logs.lead(ATHENS), "a", "b", "c");
       logs.settle();
       Leadership leadership = leadership(logs, logs.replica(ATHENS));
-      leadership.begin();
+      leadership.begin(Map.of());
       if (!allKeepUp) {
         logs.node(CYRENE).crash(CrashClass.POWER);
       }
@@ -50,15 +55,15 @@ class LeadershipTest {
       }
       leadership.stop();
       assertEquals(3 + records, leadership.lsnAt(Level.SYNCED));
-      return leadership.tail.bytesAfter(0);
+      return leadership.tail.bytesAfter(0) / (1 + Records.OVERHEAD_BYTES);
     }
   }
 
   // Otherwise each garbage collection copies them while all threads of the leader wait.
   @Test
   void shouldKeepOnlyRecordsInMemoryThatAReplicaLacks() throws Exception {
-    assertEquals(1, bytesInMemoryAfter(20, true), "the last one stays until the next");
-    assertEquals(20, bytesInMemoryAfter(20, false));
+    assertEquals(1, recordsInMemoryAfter(20, true), "the last one stays until the next");
+    assertEquals(20, recordsInMemoryAfter(20, false));
   }
 
   @Test
@@ -67,10 +72,10 @@ class LeadershipTest {
       logs.putAll(logs.lead(ATHENS), "a", "b", "c");
       Replica own = logs.replica(ATHENS);
       Leadership leadership = leadership(logs, own);
-      assertEquals(3, leadership.read(0, 3).lastLsn());
+      assertEquals(3, leadership.read(0, 3, 1 << 10).lastLsn());
 
-      own.handle(BYZANTIUM, new LogRequest.Prepare(new Term(9, 1)), reply -> {});
-      assertThrows(DeposedException.class, () -> leadership.read(0, 3));
+      own.handle(BYZANTIUM, new LogRequest.Prepare(own.promised().next(BYZANTIUM, 0)), reply -> {});
+      assertThrows(DeposedException.class, () -> leadership.read(0, 3, 1 << 10));
     }
   }
 
@@ -87,14 +92,14 @@ class LeadershipTest {
       Leadership leadership = leadership(logs, own);
       assertEquals(1, leadership.firstLsn());
       store.snapshot();
-      assertEquals(3, leadership.snapshotPart(0, 0).lsn());
+      assertEquals(3, leadership.snapshotPart(own.openSnapshot(), 0, 1).lsn());
       assertEquals(4, leadership.firstLsn());
       logs.cluster.await(store.putAsync(Bytes.utf8("key3"), Bytes.utf8("value")));
 
-      own.handle(BYZANTIUM, new LogRequest.Prepare(new Term(9, 1)), reply -> {});
+      own.handle(BYZANTIUM, new LogRequest.Prepare(own.promised().next(BYZANTIUM, 0)), reply -> {});
       own.log().truncateBefore(5); // as the other leader may ask
       assertEquals(4, leadership.firstLsn());
-      assertThrows(DeposedException.class, () -> leadership.snapshotPart(0, 0));
+      assertThrows(DeposedException.class, () -> leadership.snapshotPart(own.openSnapshot(), 0, 1));
     }
   }
 }

@@ -1,5 +1,6 @@
 package org.ackmark.quorum.log;
 
+import org.ackmark.quorum.log.LogReply.Description;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -33,18 +34,29 @@ class LogCodecTest {
         Stream.of(new byte[] {1}, new byte[0], new byte[] {2, 3}).map(ByteBuffer::wrap).toList());
   }
 
+  private static final Description DESCRIPTION =
+      new Description(-5, true, Samples.MEMBERSHIP, STANDING, "worn out");
+
+  private static LogRequest addressed(LogRequest request) {
+    return new LogRequest.Addressed(-5, 98, request);
+  }
+
   /** One of each; a type that is missing here is found by {@link #shouldHaveAllTypes}. */
   private static List<Message> messages() {
     return List.of(
-        new LogRequest.Prepare(TERM),
-        new LogRequest.Fetch(TERM, 12, 1 << 20),
-        new LogRequest.FetchSnapshot(TERM, 12, 34, 1 << 20),
-        new LogRequest.Adopt(TERM, HISTORY),
-        new LogRequest.Append(TERM, records(), Level.SYNCED, 17),
-        new LogRequest.Install(TERM, HISTORY, PART),
+        new LogRequest.Describe(),
+        new LogRequest.Unaddressed(new LogRequest.Prepare(TERM)),
+        addressed(Samples.ENROL),
+        addressed(new LogRequest.Prepare(TERM)),
+        addressed(new LogRequest.Fetch(TERM, 12, 1 << 20)),
+        addressed(new LogRequest.FetchSnapshot(TERM, 12, 34, 1 << 20)),
+        addressed(new LogRequest.Adopt(TERM, HISTORY)),
+        addressed(new LogRequest.Append(TERM, records(), Level.SYNCED, 17)),
+        addressed(new LogRequest.Install(TERM, HISTORY, PART)),
+        DESCRIPTION,
         new LogReply.Refused(TERM),
         new LogReply.Failed("the disk is full: \u00e4"),
-        new LogReply.Promise(TERM, STANDING, HISTORY),
+        new LogReply.Promise(TERM, DESCRIPTION, HISTORY),
         new LogReply.Fetched(records()),
         new LogReply.FetchedSnapshot(PART),
         new LogReply.Stands(STANDING),
@@ -86,7 +98,7 @@ class LogCodecTest {
     types.addAll(List.of(LogReply.class.getPermittedSubclasses()));
     assertEquals(
         types.size(),
-        messages().stream().map(Object::getClass).distinct().count(),
+        messages().stream().flatMap(each -> each instanceof LogRequest.Addressed outer ? Stream.of(outer, outer.request()) : Stream.of(each)).map(Object::getClass).distinct().count(),
         types::toString);
     assertTrue(messages().stream().allMatch(CODEC::covers));
   }

@@ -16,6 +16,7 @@ public final class LogMessages {
 
   private final SplittableRandom random;
   private Term term = new Term(1, 0);
+  private long session;
   private long lastLsn;
   private long guessedLsn;
   private int taken;
@@ -27,6 +28,10 @@ public final class LogMessages {
 
   /** The next one. */
   public Message next() {
+    return new LogRequest.Addressed(session, 0, request());
+  }
+
+  private LogRequest request() {
     History history = new History(List.of(new TermRun(new Term(0, 1), 1)), lastLsn);
     if (random.nextInt(PREPARE_ONE_IN) == 0) {
       return new LogRequest.Prepare(term);
@@ -60,6 +65,8 @@ public final class LogMessages {
   public void learn(Message reply) {
     if (reply instanceof LogReply.Refused refused) {
       term = refused.promised();
+    } else if (reply instanceof LogReply.Description description) {
+      session = description.session();
     } else if (reply instanceof LogReply.Stands stands) {
       taken += stands.standing().receivedLsn() > lastLsn ? 1 : 0;
       lastLsn = stands.standing().receivedLsn();
@@ -90,7 +97,7 @@ public final class LogMessages {
   /** One that a replica in good order answers by a promise, given what it refused the last by. */
   public Message prepare() {
     term = new Term(term.count() + 1, 0);
-    return new LogRequest.Prepare(term);
+    return new LogRequest.Addressed(session, 0, new LogRequest.Prepare(term));
   }
 
   /** Whether it is that promise. */

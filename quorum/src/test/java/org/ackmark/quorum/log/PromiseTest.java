@@ -71,7 +71,7 @@ class PromiseTest {
   private static void requireStored(SimLogs logs, Message answer) {
     SimDisk found = logs.node(CYRENE).disk("log").crashLosingAll(CrashClass.POWER);
     try {
-      Term stored = new TermFile(found).load().orElseThrow().promised();
+      Term stored = new TermFile(found).load().orElseThrow().terms().promised();
       assertEquals(stored, answer instanceof Promise promise ? promise.term() : refusedFor(answer));
     } catch (IOException e) {
       throw new AssertionError(e);

@@ -207,12 +207,13 @@ class RestartTest {
           logs.cluster.network().isolate(leader);
           logs.awaitFailure(TooFewReplicasException.class, logs.start(leader));
           logs.heal();
+          assertEquals(before, logs.replica(leader).promised(), "no quorum, so no promise");
         } else {
           logs.lead(leader);
           assertTrue(logs.replica(leader).promised().isAbove(last), "after " + last);
+          assertTrue(logs.replica(leader).promised().isAbove(before), "used once");
           last = logs.replica(leader).promised();
         }
-        assertTrue(logs.replica(leader).promised().isAbove(before), "used once");
         logs.members.forEach(id -> logs.node(id).start());
       }
     }

@@ -1,5 +1,6 @@
 package org.ackmark.quorum.log;
 
+import org.ackmark.quorum.net.Message;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -16,6 +17,7 @@ import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.sim.Boot;
 import org.ackmark.quorum.sim.DiskSpeed;
+import org.ackmark.quorum.sim.Envelope;
 import org.ackmark.quorum.sim.LinkQuality;
 import org.ackmark.quorum.sim.SimCluster;
 import org.ackmark.quorum.sim.SimHost;
@@ -186,6 +188,13 @@ final class SimLogs implements AutoCloseable {
       }
     }
     return lead(leader);
+  }
+
+  /** A message without its address. */
+  static Message content(Envelope envelope) {
+    return envelope.message() instanceof LogRequest.Addressed addressed
+        ? addressed.request()
+        : envelope.message();
   }
 
   static ByteBuffer record(String text) {

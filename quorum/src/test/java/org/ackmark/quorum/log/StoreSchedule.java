@@ -75,7 +75,7 @@ final class StoreSchedule {
         .network()
         .hook(envelope -> {
           boolean part =
-              envelope.message() instanceof LogRequest.Install
+              SimLogs.content(envelope) instanceof LogRequest.Install
                   || envelope.message() instanceof LogReply.FetchedSnapshot;
           installs += part ? 1 : 0;
           return MessageHook.Fate.TRAVELS;

@@ -31,8 +31,8 @@ class TermFileTest {
     TermFile file = new TermFile(new SimDisk("terms"));
     assertEquals(Optional.empty(), file.load());
     for (TermState state : List.of(TermState.NEW, OLD, NEW)) {
-      file.store(state);
-      assertEquals(Optional.of(state), file.load());
+      file.store(state, Samples.MEMBERSHIP);
+      assertEquals(Optional.of(new TermFile.Content(state, Samples.MEMBERSHIP)), file.load());
     }
   }
 
@@ -45,11 +45,11 @@ class TermFileTest {
       runs.add(new TermRun(new Term(i, 0), i));
     }
     TermState largest = OLD.withRuns(runs);
-    file.store(largest);
+    file.store(largest, Samples.MEMBERSHIP);
     runs.add(new TermRun(new Term(100_001, 0), 100_001));
-    IOException e = assertThrows(IOException.class, () -> file.store(OLD.withRuns(runs)));
+    IOException e = assertThrows(IOException.class, () -> file.store(OLD.withRuns(runs), Samples.MEMBERSHIP));
     assertTrue(e.getMessage().contains("runs=100001"), e.getMessage());
-    assertEquals(Optional.of(largest), file.load());
+    assertEquals(Optional.of(new TermFile.Content(largest, Samples.MEMBERSHIP)), file.load());
   }
 
   /** A crash while a promise is stored leaves the old one or the new one, never less. */
@@ -58,27 +58,27 @@ class TermFileTest {
     long seed = Seeds.of(TermFileTest.class);
     SimDisk disk = new SimDisk("terms");
     TermFile file = new TermFile(disk);
-    file.store(OLD);
+    file.store(OLD, Samples.MEMBERSHIP);
     List<SimDisk> crashed = new ArrayList<>();
     disk.hook(operation -> {
       if (operation.kind().changes()) {
         crashed.addAll(crashes(disk, seed + operation.number()));
       }
     });
-    file.store(NEW);
+    file.store(NEW, Samples.MEMBERSHIP);
     disk.hook(operation -> {});
 
     int found = 0;
     for (SimDisk each : crashed) {
-      TermState state = new TermFile(each).load().orElseThrow();
+      TermState state = new TermFile(each).load().orElseThrow().terms();
       assertTrue(state.equals(OLD) || state.equals(NEW), each + ": " + state);
-      new TermFile(each).store(OLD); // whatever was left over is in nobody's way
-      assertEquals(OLD, new TermFile(each.crashLosingAll(CrashClass.POWER)).load().orElseThrow());
+      new TermFile(each).store(OLD, Samples.MEMBERSHIP); // whatever was left over is in nobody's way
+      assertEquals(OLD, new TermFile(each.crashLosingAll(CrashClass.POWER)).load().orElseThrow().terms());
       found += state.equals(OLD) ? 1 : 0;
     }
     assertTrue(found > 0 && found < crashed.size(), "vacuous: found=" + found);
     for (SimDisk each : crashes(disk, seed)) { // store has returned: no crash takes it back
-      assertEquals(NEW, new TermFile(each).load().orElseThrow(), each.toString());
+      assertEquals(NEW, new TermFile(each).load().orElseThrow().terms(), each.toString());
     }
   }
 
@@ -96,7 +96,7 @@ class TermFileTest {
   @Test
   void shouldRefuseAFileInWhichABitHasFlipped() throws Exception {
     SimDisk disk = new SimDisk("terms");
-    new TermFile(disk).store(NEW);
+    new TermFile(disk).store(NEW, Samples.MEMBERSHIP);
     int bytes = disk.contents(TermFile.NAME).length;
     for (int at = 0; at < bytes; at++) {
       SimDisk damaged = disk.crash(CrashClass.PROCESS, at);
@@ -110,7 +110,7 @@ class TermFileTest {
   @Test
   void shouldRefuseAFileThatIsCutShort() throws Exception {
     SimDisk disk = new SimDisk("terms");
-    new TermFile(disk).store(NEW);
+    new TermFile(disk).store(NEW, Samples.MEMBERSHIP);
     int bytes = disk.contents(TermFile.NAME).length;
     for (int left = 0; left < bytes; left++) {
       SimDisk damaged = disk.crash(CrashClass.PROCESS, left);

@@ -68,6 +68,15 @@ class TermWatermarksTest {
     assertEquals(2, marks.adopters());
   }
 
+  @Test
+  void shouldNotCountWhatAFollowerSaidBeforeItsDirectoryWasCheckedAgain() {
+    marks.heard(BYZANTIUM, standing(TERM, 7, 9));
+    marks.forget(BYZANTIUM);
+    marks.heard(BYZANTIUM, standing(TERM, 2, 5)); // an older copy has had fewer openings
+    marks.update();
+    assertEquals(5, marks.lsnAt(Level.SYNCED));
+  }
+
   // Two threads of a network may bring two answers in the wrong order.
   @Test
   void shouldNotCountWhatAFollowerSaidBeforeARestartThatItHasSpokenAfter() {

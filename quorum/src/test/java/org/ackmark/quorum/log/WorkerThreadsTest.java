@@ -58,9 +58,21 @@ class WorkerThreadsTest {
           closed.countDown();
         });
     closed.await();
-    boolean[] ran = {false};
-    workers.completions().execute(() -> ran[0] = true);
-    assertTrue(!ran[0], "what comes after the end is dropped");
+  }
+
+  // A store is opened again with the opener, and so with the workers, of the one that was closed.
+  @Test
+  void shouldRunTasksAgainAfterTheyWereClosed() throws Exception {
+    try (WorkerThread network = new WorkerThread("network")) {
+      for (Workers workers : List.of(Workers.threads("test"), Workers.onNetwork("test", network))) {
+        workers.close();
+        CountDownLatch ran = new CountDownLatch(2);
+        workers.completions().execute(ran::countDown);
+        workers.background().execute(ran::countDown);
+        ran.await();
+        workers.close();
+      }
+    }
   }
 
   @Test
@@ -92,8 +104,6 @@ class WorkerThreadsTest {
       }
       workers.close();
       assertEquals(100, notified.size());
-      workers.completions().execute(() -> notified.add(100));
     }
-    assertEquals(100, notified.size(), "what comes after the end is dropped");
   }
 }

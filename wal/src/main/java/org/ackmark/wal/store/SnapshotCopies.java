@@ -1,5 +1,6 @@
 package org.ackmark.wal.store;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -51,12 +52,47 @@ public final class SnapshotCopies {
    * @throws java.nio.file.NoSuchFileException when a newer snapshot has replaced this one
    */
   public ByteBuffer read(long lsn, long offset, int maxBytes) throws IOException {
-    try (Arena arena = Arena.ofConfined();
-        LogFile file = disk.open(SnapshotName.of(lsn), FileMethod.FDATASYNC)) {
-      MemorySegment part = arena.allocate(maxBytes);
-      long bytes = file.read(part, 0, maxBytes, offset);
-      byte[] copy = part.asSlice(0, bytes).toArray(ValueLayout.JAVA_BYTE);
-      return ByteBuffer.wrap(copy).asReadOnlyBuffer();
+    try (Original original = open(lsn)) {
+      return original.read(offset, maxBytes);
+    }
+  }
+
+  /**
+   * Opens a snapshot for reading. It stays readable, and keeps its space on the disk, until it is
+   * closed, even if a newer snapshot replaces it.
+   *
+   * @throws java.nio.file.NoSuchFileException when a newer snapshot has replaced it already
+   */
+  public Original open(long lsn) throws IOException {
+    return new Original(disk.open(SnapshotName.of(lsn), FileMethod.FDATASYNC));
+  }
+
+  /** An open snapshot that is being copied. Its methods block on disk I/O. */
+  public static final class Original implements Closeable {
+    private final LogFile file;
+
+    private Original(LogFile file) {
+      this.file = file;
+    }
+
+    /** The length of the file in bytes. */
+    public long sizeBytes() throws IOException {
+      return file.sizeBytes();
+    }
+
+    /** Returns at most {@code maxBytes} bytes from {@code offset}; fewer only at the end. */
+    public ByteBuffer read(long offset, int maxBytes) throws IOException {
+      try (Arena arena = Arena.ofConfined()) {
+        MemorySegment part = arena.allocate(maxBytes);
+        long bytes = file.read(part, 0, maxBytes, offset);
+        byte[] copy = part.asSlice(0, bytes).toArray(ValueLayout.JAVA_BYTE);
+        return ByteBuffer.wrap(copy).asReadOnlyBuffer();
+      }
+    }
+
+    @Override
+    public void close() throws IOException {
+      file.close();
     }
   }
 
@@ -68,8 +104,9 @@ public final class SnapshotCopies {
   }
 
   /**
-   * Writes a part of a copy; nothing is durable yet. A part at offset 0 starts a new copy and
-   * deletes every unfinished one.
+   * Writes a part of a copy, which is not durable yet. A part at offset 0 starts a new copy and
+   * deletes every unfinished one. Syncs after every 4 MiB, so that a log on the same device never
+   * waits for the whole copy.
    */
   public void write(long lsn, long offset, ByteBuffer bytes) throws IOException {
     if (offset == 0) {
@@ -81,18 +118,23 @@ public final class SnapshotCopies {
       MemorySegment part = arena.allocate(Math.max(1, bytes.remaining()));
       part.asByteBuffer().put(bytes.duplicate());
       file.write(part, 0, bytes.remaining(), offset);
+      long sliceBytes = SnapshotWriter.SLICE_BYTES;
+      if ((offset + bytes.remaining()) / sliceBytes > offset / sliceBytes) {
+        file.sync();
+      }
     }
   }
 
   /**
-   * Makes a copy durable under its temporary name. Blocks on disk I/O.
+   * Checks a copy, one chunk at a time, and makes it durable under its temporary name. Blocks on
+   * disk I/O.
    *
    * @throws CorruptSnapshotException when the copy is not a complete snapshot
    */
   public void seal(long lsn) throws IOException {
     String name = SnapshotName.temporary(lsn);
     try (LogFile file = disk.open(name, FileMethod.FDATASYNC)) {
-      SnapshotReader.read(name, lsn, file);
+      SnapshotReader.verify(name, lsn, file);
       file.sync();
     }
     disk.sync();

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.ackmark.wal.io.LogFile;
 
@@ -20,11 +21,15 @@ final class SnapshotReader implements AutoCloseable {
   private final String name;
   private final LogFile file;
   private final long sizeBytes;
-  private final List<SortedTree.Node> nodes = new ArrayList<>();
+  private final Consumer<SortedTree.Node> entries;
+  private Bytes lastKey; // null before the first entry
+  private long count;
   private long fileOffset;
   private MemorySegment memory;
 
-  private SnapshotReader(String name, LogFile file) throws IOException {
+  private SnapshotReader(String name, LogFile file, Consumer<SortedTree.Node> entries)
+      throws IOException {
+    this.entries = entries;
     this.name = name;
     this.file = file;
     this.sizeBytes = file.sizeBytes();
@@ -34,22 +39,33 @@ final class SnapshotReader implements AutoCloseable {
 
   /** Throws {@link CorruptSnapshotException} with the offset at which the file is damaged. */
   static StoreState read(String name, long lsn, LogFile file) throws IOException {
-    try (SnapshotReader reader = new SnapshotReader(name, file)) {
+    List<SortedTree.Node> nodes = new ArrayList<>();
+    read(name, lsn, file, nodes::add);
+    return new StoreState(lsn, 0, SortedTree.ofSorted(nodes));
+  }
+
+  /** Like {@link #read(String, long, LogFile)}, but keeps only one chunk in memory. */
+  static void verify(String name, long lsn, LogFile file) throws IOException {
+    read(name, lsn, file, _ -> {});
+  }
+
+  private static void read(String name, long lsn, LogFile file, Consumer<SortedTree.Node> entries)
+      throws IOException {
+    try (SnapshotReader reader = new SnapshotReader(name, file, entries)) {
       ByteBuffer header = reader.next(SnapshotFormat.HEADER_BYTES);
       reader.crc.update(header.duplicate());
       long count = SnapshotFormat.count(name, lsn, header);
       while (reader.chunk()) {}
       reader.checkEnd(count);
-      return new StoreState(lsn, 0, SortedTree.ofSorted(reader.nodes));
     }
   }
 
-  private void checkEnd(long count) throws CorruptSnapshotException {
+  private void checkEnd(long expected) throws CorruptSnapshotException {
     check(fileOffset == sizeBytes, fileOffset, "unexpected bytes after the end of the snapshot");
     check(
-        nodes.size() == count,
+        count == expected,
         fileOffset,
-        "entries=" + nodes.size() + ", but the header specifies " + count);
+        "entries=" + count + ", but the header specifies " + expected);
   }
 
   private void check(boolean holds, long offset, String otherwise) throws CorruptSnapshotException {
@@ -78,10 +94,12 @@ final class SnapshotReader implements AutoCloseable {
 
   private void add(SortedTree.Node node) throws CorruptSnapshotException {
     check(
-        nodes.isEmpty() || nodes.getLast().key.compareTo(node.key) < 0,
+        lastKey == null || lastKey.compareTo(node.key) < 0,
         fileOffset,
         "keys are not in ascending order");
-    nodes.add(node);
+    lastKey = node.key;
+    count++;
+    entries.accept(node);
   }
 
   /** Reads the next {@code bytes} bytes of the file; the buffer is valid until the next call. */

@@ -1,0 +1,110 @@
+package org.ackmark.quorum.log;
+
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import org.ackmark.wal.BatchListener;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Wal;
+import org.ackmark.wal.io.Uninterrupted;
+
+/**
+ * Limits how long callers wait for the leader's own disk. Followers can acknowledge records without
+ * it, but the leader can't go on for ever without its own copy. Callers then get an error, so that
+ * an operator can fail over. Thread-safe.
+ */
+final class OwnDisk implements AutoCloseable {
+  private final LogCluster cluster;
+  private final Wal log;
+  private final WorkerThread thread;
+
+  OwnDisk(LogCluster cluster, Wal log) {
+    this.cluster = cluster;
+    this.log = log;
+    this.thread = new WorkerThread(cluster.self() + "-own-disk");
+  }
+
+  /** Work that blocks on the disk. */
+  interface Work {
+    void run() throws IOException;
+  }
+
+  /**
+   * Waits until the local log has written {@code lsn}, or its {@link System#nanoTime} deadline.
+   *
+   * @throws IllegalArgumentException when the record was truncated
+   */
+  void awaitWritten(long lsn, long deadlineNs) throws IOException {
+    CompletableFuture<Void> written = new CompletableFuture<>();
+    BatchListener listener =
+        (_, failure) -> {
+          var _ = failure == null ? written.complete(null) : written.completeExceptionally(failure);
+        };
+    log.await(lsn, Level.WRITTEN, listener);
+    if (!Futures.awaitUntil(written, deadlineNs)) {
+      throw stuck();
+    }
+    Futures.outcome(written);
+  }
+
+  /** Waits until the local log has written {@code lsn}, for as long as it makes progress. */
+  void awaitWritten(long lsn) throws IOException {
+    if (cluster.workers().mayBlock()) {
+      run(() -> Uninterrupted.run(() -> log.await(lsn, Level.WRITTEN)));
+    } else {
+      Uninterrupted.run(() -> log.await(lsn, Level.WRITTEN));
+    }
+  }
+
+  /**
+   * Runs the work on another thread, and waits until the log has made no progress for the timeout.
+   * Work that has begun by then goes on. A simulation has only one thread, so threads that may not
+   * wait for others run the work themselves.
+   */
+  void run(Work work) throws IOException {
+    if (!cluster.workers().mayBlock()) {
+      work.run();
+      return;
+    }
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    thread.execute(() -> {
+      try {
+        if (!done.isCancelled()) {
+          work.run();
+          done.complete(null);
+        }
+      } catch (IOException | RuntimeException | Error e) {
+        done.completeExceptionally(e);
+      }
+    });
+    long before = progress();
+    while (!Futures.awaitUntil(done, System.nanoTime() + cluster.options().timeout().toNanos())) {
+      if (progress() == before && done.cancel(false)) {
+        throw stuck();
+      }
+      before = progress();
+    }
+    Futures.outcome(done);
+  }
+
+  private long progress() {
+    return log.writtenLsn() + log.durableLsn();
+  }
+
+  private TooFewReplicasException stuck() {
+    return new TooFewReplicasException(
+        "the leader's own disk did not answer within " + cluster.options().timeout(),
+        "%s has synced lsn=%s of %s; start another leader"
+            .formatted(cluster.self(), log.durableLsn(), log.appendedLsn()));
+  }
+
+  /** Runs the work once the disk has finished what it was given; does not wait. */
+  void eventually(Runnable work) {
+    thread.execute(work);
+  }
+
+  /** Waits for work in progress. */
+  @Override
+  public void close() {
+    thread.close();
+  }
+}

@@ -1,0 +1,202 @@
+package org.ackmark.quorum.log;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.ackmark.quorum.log.LogReply.Description;
+import org.ackmark.quorum.log.LogReply.Promise;
+import org.ackmark.quorum.log.LogReply.Refused;
+import org.ackmark.quorum.log.Rules.Guard;
+import org.ackmark.quorum.net.NodeId;
+
+/**
+ * The first phase of one attempt to start a leader. It asks every member to describe itself, which
+ * changes nothing. Only when enough of them match does it choose a term and ask those to promise
+ * it. So a start without a quorum leaves no promise behind, and a foreign directory gets none. Used
+ * within the steps of a {@link LeaderStart}.
+ */
+final class Promises {
+  /** The start to which this belongs. Replies come back as steps of the same attempt. */
+  interface Start {
+    void ask(NodeId node, LogRequest request, Consumer<LogReply> answered);
+
+    /**
+     * Returns the own replica's promise of a term above {@code highest}; empty ends the attempt.
+     */
+    Optional<Promise> promiseOwn(Term highest);
+
+    /** The history of {@code best} holds every acknowledged record. */
+    void chosen(NodeId best);
+
+    /** Handles a reply that ends this attempt. */
+    void stoppedBy(NodeId node, LogReply reply);
+
+    boolean abandon(IOException how);
+  }
+
+  private final LogCluster cluster;
+  private final Replica own;
+  private final Rules rules;
+  private final Start start;
+  final Survey survey;
+  private final Map<NodeId, Promise> promises = new TreeMap<>();
+
+  private boolean waitsForAll = true;
+  private Term term; // null until the own replica has promised
+  private String shortfall = "";
+  private boolean over;
+
+  Promises(LogCluster cluster, Replica own, Rules rules, Start start) {
+    this.cluster = cluster;
+    this.own = own;
+    this.rules = rules;
+    this.start = start;
+    this.survey = new Survey(cluster, own.describe(), rules);
+  }
+
+  /** Asks, or asks again, the replicas that have not promised. */
+  void ask() {
+    for (NodeId node : cluster.others()) {
+      if (!over && !promises.containsKey(node)) {
+        start.ask(node, new LogRequest.Describe(), reply -> described(node, reply));
+        askToPromise(node);
+      }
+    }
+    advance();
+  }
+
+  /** Goes on with a quorum, though a replica that is silent may know better. */
+  void stopWaitingForAll() {
+    waitsForAll = false;
+    advance();
+  }
+
+  Promise of(NodeId node) {
+    return promises.get(node);
+  }
+
+  /** The descriptions of the other replicas that have promised. */
+  Map<NodeId, Description> followers() {
+    Map<NodeId, Description> followers = new TreeMap<>();
+    promises.forEach((node, promise) -> followers.put(node, promise.description()));
+    followers.remove(cluster.self());
+    return followers;
+  }
+
+  private void described(NodeId node, LogReply reply) {
+    Promise promise = promises.get(node);
+    if (over
+        || promise != null
+            && reply instanceof Description late
+            && late.session() == promise.description().session()) {
+      return;
+    }
+    promises.remove(node);
+    if (survey.add(node, reply)) {
+      askToPromise(node);
+    }
+    advance();
+  }
+
+  private void askToPromise(NodeId node) {
+    if (term != null && !over && survey.matching().contains(node)) {
+      start.ask(node, new LogRequest.Prepare(term), reply -> promised(node, reply));
+    }
+  }
+
+  private void promised(NodeId node, LogReply reply) {
+    if (over) {
+      return;
+    }
+    switch (reply) {
+      case Promise promise -> {
+        survey.add(node, promise.description());
+        promises.put(node, promise);
+        advance();
+      }
+      case Refused _ -> start.stoppedBy(node, reply);
+      default -> described(node, reply); // it has failed or restarted
+    }
+  }
+
+  private void advance() {
+    if (over || waitsForAll && !survey.isComplete()) {
+      return;
+    }
+    if (term == null) {
+      survey.add(cluster.self(), own.describe()); // later than what the others remember of it
+    }
+    Optional<String> refusal = refusal();
+    if (refusal.isPresent()) {
+      over = true;
+      start.abandon(new ReplicaMismatchException(refusal.get() + survey.troubles()));
+    } else if (term != null) {
+      chooseIfEnough();
+    } else if (survey.matching().size() >= rules.promisesNeeded(cluster.quorum())) {
+      promiseOwn();
+    }
+  }
+
+  private Optional<String> refusal() {
+    NodeId self = cluster.self();
+    IdentityCheck.Role role = survey.check().of(self, survey.description(self)).role();
+    if (role == IdentityCheck.Role.BEHIND) {
+      return Optional.of(self + " can't lead until it has caught up as a follower: ");
+    }
+    if (role == IdentityCheck.Role.MISMATCH) {
+      return Optional.of(self + " can't lead: ");
+    }
+    return cluster.quorum().n() - survey.mismatches() < rules.promisesNeeded(cluster.quorum())
+        ? Optional.of("too few replicas match the leader's log: ")
+        : Optional.empty();
+  }
+
+  private void promiseOwn() {
+    Optional<Promise> promise = start.promiseOwn(survey.highest(ReplicaStatus::promised));
+    over = promise.isEmpty();
+    if (!over) {
+      term = promise.get().term();
+      promises.put(cluster.self(), promise.get());
+      survey.add(cluster.self(), promise.get().description());
+      cluster.others().forEach(this::askToPromise);
+      chooseIfEnough();
+    }
+  }
+
+  private void chooseIfEnough() {
+    IdentityCheck check = survey.check();
+    List<NodeId> matching = survey.matching().stream().filter(promises::containsKey).toList();
+    List<NodeId> members = // the leader is first, and so preferred to others that are equally good
+        matching.stream()
+            .filter(node ->
+                check.of(node, promises.get(node).description()).role()
+                    == IdentityCheck.Role.MEMBER)
+            .toList();
+    if (over
+        || matching.size() < rules.promisesNeeded(cluster.quorum())
+        || members.size() < rules.witnessesNeeded(cluster.quorum())) {
+      return;
+    }
+    NodeId best =
+        members.stream()
+            .reduce((one, next) -> rules.better(promises.get(next), promises.get(one)) ? next : one)
+            .orElseThrow();
+    Position committed = survey.committed(term);
+    if (promises.get(best).description().position().compareTo(committed) < 0
+        && rules.guards(Guard.COMMITTED_RECORDS)) {
+      shortfall = "; none of %s has the records committed up to %s".formatted(members, committed);
+    } else {
+      over = true;
+      start.chosen(best);
+    }
+  }
+
+  String troubles() {
+    String troubles = survey.troubles();
+    return (troubles.isEmpty() ? "only " + promises.keySet() + " accepted the new term" : troubles)
+        + shortfall;
+  }
+}
