@@ -4,8 +4,8 @@ import java.io.IOException;
 
 /**
  * Protects the directory of a replica. A record that is appended there without the replicated log
- * could take the place of an acknowledged one, so a log in such a directory can only be read, unless
- * its replica has opened it.
+ * could take the place of an acknowledged one, so a log in such a directory can only be read,
+ * unless its replica has opened it.
  */
 public final class ReplicaDirectory {
   /** The file that only a replica's directory holds. */
@@ -20,7 +20,9 @@ public final class ReplicaDirectory {
     return ScopedValue.where(BY_REPLICA, true).call(opening);
   }
 
-  /** Whether a log that this thread opens in {@code disk} must refuse changes. Blocks to list it. */
+  /**
+   * Whether a log that this thread opens in {@code disk} must refuse changes. Blocks to list it.
+   */
   public static boolean isReadOnly(Disk disk) throws IOException {
     return !BY_REPLICA.isBound() && disk.list().contains(TERMS);
   }

@@ -10,12 +10,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.CorruptLogException;
 import org.ackmark.wal.Guarantee;
+import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FailStopDisk;
 import org.ackmark.wal.io.NoSpaceException;
+import org.ackmark.wal.io.ReadOnlyLogException;
+import org.ackmark.wal.io.ReplicaDirectory;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
@@ -41,7 +44,9 @@ public final class LogStore implements KeyValue {
   private final Acknowledgement acknowledgement;
   private final ApplyQueue queue;
   private final Backlog backlog;
+  private final SnapshotFiles files;
   private final Snapshots snapshots;
+  private final boolean readOnly;
   private final Optional<Housekeeper> housekeeper;
   private final StoreRecovery recovery;
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -52,20 +57,27 @@ public final class LogStore implements KeyValue {
       SnapshotFiles files,
       long durableSnapshotLsn,
       StoreOptions options,
-      StoreRecovery how) {
+      StoreRecovery how,
+      boolean readOnly) {
     this.log = log;
+    this.files = files;
+    this.readOnly = readOnly;
     this.acknowledgement = new Acknowledgement(log, options.level().orElse(log.level()));
     this.recovery = how;
     this.queue = new ApplyQueue(log, recovered);
     this.backlog = new Backlog(log);
     this.snapshots = new Snapshots(log, queue, files, options, durableSnapshotLsn);
-    this.housekeeper = Housekeeper.start(queue, snapshots, options);
+    this.housekeeper = readOnly ? Optional.empty() : Housekeeper.start(queue, snapshots, options);
   }
 
   /**
    * Opens the store in {@code disk}: loads the newest valid snapshot and replays the log from
    * there. Blocks while it reads. If a crash interrupts the opening, the next recovery gives the
    * same result.
+   *
+   * <p>In a {@linkplain ReplicaDirectory replica's directory}, a store over a single log can only
+   * be read. It changes no snapshot, and writes, {@link #snapshot} and {@link #clean} throw a
+   * {@link ReadOnlyLogException}.
    *
    * @param disk the directory of the store; {@link org.ackmark.wal.io.PosixDisk} implements it on
    *     the real file system
@@ -105,11 +117,29 @@ public final class LogStore implements KeyValue {
     List<CorruptSnapshotException> refused = new ArrayList<>();
     StoreState loaded = files.newest(log.firstLsn(), refused);
     StoreState replayed = replay(log, loaded);
-    long durableSnapshotLsn = makeDurable(files, loaded, log.firstLsn());
-    files.deleteTemporaries();
-    files.deleteOlder(durableSnapshotLsn);
+    boolean ofReplica = disk.list().contains(ReplicaDirectory.TERMS);
+    boolean readOnly = ofReplica && refusesChanges(log);
+    long durableSnapshotLsn = loaded.lsn();
+    if (!readOnly) {
+      durableSnapshotLsn = makeDurable(files, loaded, log.firstLsn());
+      // An in-memory log never looks at the directory, so it does not know whose it is.
+      if (!ofReplica || log.level() != Level.RECEIVED) {
+        files.deleteTemporaries();
+      }
+      files.deleteOlder(durableSnapshotLsn);
+    }
     StoreRecovery how = new StoreRecovery(loaded.lsn(), replayed.lsn() - loaded.lsn(), refused);
-    return new LogStore(log, replayed, files, durableSnapshotLsn, options, how);
+    return new LogStore(log, replayed, files, durableSnapshotLsn, options, how, readOnly);
+  }
+
+  /** Asks with a call that changes nothing, because a wrapper hides the log's class. */
+  private static boolean refusesChanges(Wal log) throws IOException {
+    try {
+      log.truncateBefore(1);
+      return false;
+    } catch (ReadOnlyLogException e) {
+      return true;
+    }
   }
 
   private static StoreState replay(Wal log, StoreState loaded) throws IOException {
@@ -291,6 +321,7 @@ public final class LogStore implements KeyValue {
    * @throws InterruptedException when interrupted while waiting for the log or for another snapshot
    */
   public long snapshot() throws IOException, InterruptedException {
+    requireWritable("snapshot");
     return snapshots.take();
   }
 
@@ -301,7 +332,29 @@ public final class LogStore implements KeyValue {
    * @throws InterruptedException when interrupted while waiting for a snapshot in progress
    */
   public void clean() throws IOException, InterruptedException {
+    requireWritable("clean");
     snapshots.clean();
+  }
+
+  private void requireWritable(String call) throws ReadOnlyLogException {
+    if (readOnly) {
+      throw new ReadOnlyLogException(call, files.disk());
+    }
+  }
+
+  /** Backs up every visible write, and keeps the files that hold them meanwhile. */
+  long backUp(BackupUpdate update) throws IOException {
+    long snapshotLsn = snapshots.pin(recovery.snapshotLsn());
+    try {
+      long lastLsn = visible().lsn();
+      if (lastLsn > log.durableLsn()) {
+        Uninterrupted.run(() -> Snapshots.syncLog(log, lastLsn));
+      }
+      update.fromStore(log, files, snapshotLsn, lastLsn);
+      return lastLsn;
+    } finally {
+      snapshots.unpin(snapshotLsn);
+    }
   }
 
   /** The LSN up to which the newest durable snapshot holds every record; 0 when there is none. */

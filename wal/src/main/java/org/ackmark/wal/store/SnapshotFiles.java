@@ -1,6 +1,8 @@
 package org.ackmark.wal.store;
 
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -59,6 +61,50 @@ record SnapshotFiles(Disk disk) {
     String name = SnapshotName.of(lsn);
     try (LogFile file = disk.open(name, FileMethod.FDATASYNC)) {
       return SnapshotReader.read(name, lsn, file);
+    }
+  }
+
+  /** Reads a whole snapshot; throws {@link CorruptSnapshotException} when it is damaged. */
+  void check(long lsn) throws IOException {
+    read(lsn);
+  }
+
+  /** Adds the bytes of a snapshot to {@code digest}. */
+  Digest addTo(Digest digest, long lsn) throws IOException {
+    forEachPart(lsn, (part, _) -> digest.add(part.asByteBuffer()));
+    return digest;
+  }
+
+  /** Copies a snapshot. The copy is durable on return, and older snapshots are unchanged. */
+  void copyTo(SnapshotFiles target, long lsn) throws IOException {
+    target.deleteTemporaries();
+    WholeFile.write(
+        target.disk,
+        SnapshotName.temporary(lsn),
+        SnapshotName.of(lsn),
+        copy ->
+            forEachPart(
+                lsn,
+                (part, offset) -> {
+                  if (offset > 0 && offset % SnapshotWriter.SLICE_BYTES == 0) {
+                    copy.sync(); // the device may be that of a live log
+                  }
+                  copy.write(part, 0, part.byteSize(), offset);
+                }));
+  }
+
+  private interface PartVisitor {
+    void visit(MemorySegment part, long offset) throws IOException;
+  }
+
+  private void forEachPart(long lsn, PartVisitor visitor) throws IOException {
+    try (Arena arena = Arena.ofConfined();
+        LogFile file = disk.open(SnapshotName.of(lsn), FileMethod.FDATASYNC)) {
+      MemorySegment part = arena.allocate(Math.min(file.sizeBytes(), SnapshotFormat.CHUNK_BYTES));
+      long offset = 0;
+      for (long bytes; (bytes = file.read(part, 0, part.byteSize(), offset)) > 0; offset += bytes) {
+        visitor.visit(part.asSlice(0, bytes), offset);
+      }
     }
   }
 

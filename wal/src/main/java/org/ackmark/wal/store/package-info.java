@@ -15,7 +15,9 @@
  * <p>{@link org.ackmark.wal.store.StateMachine} provides the same in-memory state for use with an
  * external log, such as a Raft library's log.
  *
+ * <p>{@link org.ackmark.wal.store.Backup} backs up and restores logs and stores.
+ *
  * <p>Depends on the contract of the log ({@code org.ackmark.wal}) and on {@code
- * org.ackmark.wal.io}.
+ * org.ackmark.wal.io}. Backups also read segment files, through {@code org.ackmark.wal.segment}.
  */
 package org.ackmark.wal.store;

@@ -1,0 +1,252 @@
+package org.ackmark.wal.store;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.ackmark.wal.Wal;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.PosixDisk;
+import org.ackmark.wal.io.ReplicaDirectory;
+import org.ackmark.wal.io.UnfinishedCopy;
+
+/**
+ * Backs up a live log or store, and restores it. A backup is a directory with an ordinary log or
+ * store that has the LSNs of its source, and with a label that says where the last update ended.
+ *
+ * <p>Every method blocks on disk I/O, and an interrupt does not end it. Its result is durable on
+ * return. It locks the backup and the target, and throws a {@link
+ * org.ackmark.wal.io.LogLockedException} if one of them is in use, as the source's own directory
+ * is.
+ *
+ * <p>A crash, a full disk or another failure leaves one of these states. In each of them, the call
+ * can be repeated.
+ *
+ * <table>
+ *   <caption>Crash points</caption>
+ *   <tr><th>call<th>last durable step<th>restoring the directory gives<th>opening it gives
+ *   <tr><td>first update, restore<td>none<td>a refusal<td>a new log, as in any empty directory
+ *   <tr><td><td>the mark {@code *.unfinished}; then snapshot, records, and label or {@link Finish}
+ *       <td>a refusal<td>a refusal
+ *   <tr><td><td>the mark is removed<td>the whole copy<td>the whole copy
+ *   <tr><td>later update<td>the label says "updating"<td>the old backup<td>the old backup
+ *   <tr><td><td>a new snapshot within the old records<td>the old state<td>the old state
+ *   <tr><td><td>a new snapshot beyond the old records<td>that snapshot, which is newer than the old
+ *       backup<td>as a store, a refusal until the old records are discarded; then that snapshot
+ *   <tr><td><td>some new records<td>as before this step<td>also those records
+ *   <tr><td><td>the label has the new LSN<td>the new backup<td>the new backup
+ * </table>
+ */
+public final class Backup {
+  private Backup() {}
+
+  /**
+   * What a restore has copied.
+   *
+   * @param firstLsn the log's low-water mark
+   * @param lastLsn LSN of the last record; {@code firstLsn - 1} when there is none
+   * @param snapshotLsn 0 when there is no snapshot
+   * @param digest 64 bits of a hash of the LSNs, the records and the snapshot; it does not depend
+   *     on how the records are spread over files
+   */
+  public record Contents(long firstLsn, long lastLsn, long snapshotLsn, long digest) {}
+
+  /** The last step of a restore, with which a replicated log makes the target a replica's. */
+  @FunctionalInterface
+  public interface Finish {
+    /**
+     * Called when the contents are durable in the target, which is still locked and can't be
+     * opened. May write files whose names begin with {@link ReplicaDirectory#TERMS}, and must make
+     * them durable.
+     *
+     * @throws IOException to leave the restore unfinished
+     */
+    void run(Contents contents) throws IOException;
+  }
+
+  /**
+   * A {@link Wal} whose identity does not depend on its directory, such as a replicated log. A
+   * store's backup recognises any other log by the ID in its segment files.
+   */
+  public interface Identified {
+    /** Returns an ID that no other log has, and that a restore does not keep. */
+    UUID logId();
+  }
+
+  /**
+   * Backs up a live log: fully into an empty directory, and incrementally into an earlier backup.
+   * First syncs the source, so the backup holds every record that was acknowledged before the call.
+   * Other threads may append and discard records meanwhile. Records that the source has discarded
+   * stay in the backup.
+   *
+   * <p>Every record that both hold is compared, and there must be at least one. So the source must
+   * keep the record whose LSN the last update returned. A difference in records that the source has
+   * discarded is not detected.
+   *
+   * @return the LSN of the backup's last record
+   * @throws BackupMismatchException when the target can't be shown to be a prefix of the source, is damaged, or holds something else; it is then unchanged
+   * @throws org.ackmark.wal.CorruptLogException when the source is damaged
+   * @throws IllegalArgumentException when the source holds records only in memory
+   * @throws IOException when the source can't be synced or read, or the target can't be written
+   */
+  public static long update(Wal source, Disk target) throws IOException {
+    try (BackupUpdate update = BackupUpdate.of(target)) {
+      return update.fromLog(source);
+    }
+  }
+
+  /** Like {@link #update(Wal, Disk)}. Creates the directory if it is missing. */
+  public static long update(Wal source, Path target) throws IOException {
+    return update(source, forBackup(target));
+  }
+
+  /**
+   * Backs up a live store: its newest snapshot and the records after it, with every write that was
+   * visible before the call. Copies only what the target lacks, and discards there what the
+   * snapshot replaces. Writes and snapshots go on meanwhile, but the store keeps the files that are
+   * being copied until its first snapshot after the call.
+   *
+   * <p>The records and the snapshot that both hold are compared. If the store has discarded all of
+   * them, its state replaces the backup, provided that its log has the same ID as at the last
+   * update. That check refuses another store and one that {@link #restore} has made. It does not
+   * detect a store whose files were replaced by an older copy of themselves.
+   *
+   * @return the LSN of the backup's last write
+   * @throws BackupMismatchException when the target can't be shown to be an earlier state of the
+   *     source, is damaged, or holds something else; it is then unchanged
+   * @throws CorruptSnapshotException when the source's snapshot is damaged
+   * @throws UnsupportedOperationException when the store's log can never sync
+   * @throws IOException as for a log
+   */
+  public static long update(LogStore source, Disk target) throws IOException {
+    try (BackupUpdate update = BackupUpdate.of(target)) {
+      return source.backUp(update);
+    }
+  }
+
+  /** Like {@link #update(LogStore, Disk)}. Creates the directory if it is missing. */
+  public static long update(LogStore source, Path target) throws IOException {
+    return update(source, forBackup(target));
+  }
+
+  /**
+   * Checks a backup, and copies its records and its snapshot into an empty directory. The result is
+   * a new log or store with the same LSNs. The backup does not change.
+   *
+   * <p>The directory of any closed log, store or replica can serve as the backup. Nothing there
+   * shows whether it is complete, and a replica may hold records that were never acknowledged.
+   *
+   * @param target empty, or left by a restore that did not finish
+   * @throws org.ackmark.wal.CorruptLogException when records of the backup are damaged or missing
+   * @throws CorruptSnapshotException when its snapshot is damaged or missing
+   * @throws IOException when the target is not empty; when the backup is empty, was written to, or
+   *     its first update did not finish; or when reading or writing fails. Only in the last case
+   *     has the target changed
+   */
+  public static Contents restore(Disk backup, Disk target) throws IOException {
+    return restore(backup, target, _ -> {});
+  }
+
+  /**
+   * Like {@link #restore(Disk, Disk)}. Creates the target if it is missing. The backup may be
+   * write-protected.
+   */
+  public static Contents restore(Path backup, Path target) throws IOException {
+    Disk from = new BackupDirectory(backup);
+    Disk to = new PosixDisk(target);
+    Optional<String> subdirectory = subdirectory(target);
+    if (subdirectory.isPresent()) {
+      throw notEmpty(to, subdirectory.get());
+    }
+    return restore(from, to);
+  }
+
+  /**
+   * Like {@link #restore(Disk, Disk)}, but the restore is unfinished until {@code finish} returns.
+   */
+  public static Contents restore(Disk backup, Disk target, Finish finish) throws IOException {
+    if (backup.list().stream().noneMatch(CopyTarget::isOfLogOrStore)) {
+      throw noBackup(backup);
+    }
+    try (CopyTarget to =
+            CopyTarget.lock(target, UnfinishedCopy.RESTORE, names -> requireEmpty(target, names));
+        Closeable _ = backup.lock()) {
+      StoredBackup from = StoredBackup.read(backup);
+      long lastLsn = from.completeLsn();
+      if (lastLsn == 0 && !backup.list().contains(BackupLabel.NAME)) {
+        throw noBackup(backup); // opening the wrong directory leaves such a log
+      }
+      to.beginAnew();
+      Contents contents = copy(from, lastLsn, to);
+      finish.run(contents);
+      to.removeMark();
+      return contents;
+    }
+  }
+
+  private static Contents copy(StoredBackup from, long lastLsn, CopyTarget to) throws IOException {
+    Digest digest = new Digest().add(from.firstLsn()).add(lastLsn).add(from.snapshotLsn());
+    to.reach(from.firstLsn() - 1);
+    from.log()
+        .replay(
+            from.firstLsn(),
+            lastLsn,
+            (lsn, record) -> {
+              digest.add(record.remaining()).add(record);
+              to.append(lsn, record);
+            });
+    to.closeLog(from.firstLsn());
+    if (from.snapshotLsn() > 0) {
+      SnapshotFiles files = new SnapshotFiles(from.disk());
+      files.addTo(digest, from.snapshotLsn());
+      files.copyTo(new SnapshotFiles(to.disk()), from.snapshotLsn());
+    }
+    return new Contents(from.firstLsn(), lastLsn, from.snapshotLsn(), digest.finish());
+  }
+
+  private static void requireEmpty(Disk target, List<String> names) throws IOException {
+    boolean unfinished = names.contains(UnfinishedCopy.RESTORE);
+    for (String name : names) {
+      boolean ours =
+          CopyTarget.isOfLogOrStore(name)
+              || name.startsWith(ReplicaDirectory.TERMS)
+              || name.equals(UnfinishedCopy.RESTORE);
+      if (!unfinished || !ours) {
+        throw notEmpty(target, name);
+      }
+    }
+  }
+
+  private static IOException notEmpty(Disk target, String name) {
+    return new IOException(
+        "directory=" + target + " holds file=" + name + "; restore into an empty directory");
+  }
+
+  private static IOException noBackup(Disk backup) {
+    return new IOException("directory=" + backup + " holds no backup");
+  }
+
+  private static Disk forBackup(Path target) throws IOException {
+    Disk disk = new PosixDisk(target);
+    Optional<String> subdirectory = subdirectory(target);
+    if (subdirectory.isPresent() && !disk.list().contains(BackupLabel.NAME)) {
+      throw BackupUpdate.mismatch(disk, "file=" + subdirectory.get() + " is no part of a backup");
+    }
+    return disk;
+  }
+
+  /** A {@link Disk} lists only files. The root of a new file system counts as empty. */
+  private static Optional<String> subdirectory(Path directory) throws IOException {
+    try (Stream<Path> entries = Files.list(directory)) {
+      return entries
+          .filter(Files::isDirectory)
+          .map(entry -> entry.getFileName().toString())
+          .filter(name -> !name.equals("lost+found"))
+          .findAny();
+    }
+  }
+}

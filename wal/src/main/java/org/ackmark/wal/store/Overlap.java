@@ -1,0 +1,37 @@
+package org.ackmark.wal.store;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/**
+ * Compares a source's records with those of its backup. Only digests of the backup's records are
+ * read ahead, so memory does not depend on the records' size. Not thread-safe.
+ */
+final class Overlap {
+  private static final int READ_AHEAD_RECORDS = 4096;
+
+  private final StoredBackup backup;
+  private final Digest digest = new Digest();
+  private final long[] digests = new long[READ_AHEAD_RECORDS];
+  private long fromLsn = 1; // of the records in digests
+  private long toLsn;
+
+  Overlap(StoredBackup backup) {
+    this.backup = backup;
+  }
+
+  /** Whether the backup has this record at {@code lsn}, which must lie within the backup. */
+  boolean matches(long lsn, ByteBuffer record) throws IOException {
+    if (lsn < fromLsn || lsn > toLsn) {
+      fromLsn = lsn;
+      toLsn = Math.min(backup.lastLsn(), lsn + READ_AHEAD_RECORDS - 1);
+      backup
+          .log()
+          .replay(
+              fromLsn,
+              toLsn,
+              (at, held) -> digests[(int) (at - fromLsn)] = digest.add(held).finish());
+    }
+    return digests[(int) (lsn - fromLsn)] == digest.add(record).finish();
+  }
+}

@@ -1,0 +1,77 @@
+package org.ackmark.wal.store;
+
+import java.io.IOException;
+import java.util.List;
+import org.ackmark.wal.CorruptLogException;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.ReplicaDirectory;
+import org.ackmark.wal.io.UnfinishedCopy;
+import org.ackmark.wal.segment.StoredLog;
+
+/**
+ * What the directory of a backup, or of any closed log or store, holds. Reading it changes no file.
+ * The caller holds the directory's lock. Not thread-safe.
+ *
+ * @param label for a directory without one, a label that fits its records
+ * @param firstLsn the first record that counts
+ * @param lastLsn the last record, or the snapshot's LSN if that is higher
+ * @param snapshotLsn of the newest snapshot; 0 when there is none
+ */
+record StoredBackup(
+    Disk disk, StoredLog log, BackupLabel label, long firstLsn, long lastLsn, long snapshotLsn) {
+
+  /** Checks every record and the snapshot, and throws when they are damaged or don't fit. */
+  static StoredBackup read(Disk disk) throws IOException {
+    List<String> names = disk.list();
+    UnfinishedCopy.refuse(disk, names);
+    StoredLog log = StoredLog.read(disk);
+    BackupLabel label =
+        names.contains(BackupLabel.NAME)
+            ? BackupLabel.load(disk)
+            : new BackupLabel(false, log.lastLsn(), 0, BackupLabel.NO_ID);
+    long snapshotLsn = SnapshotFiles.highestLsn(disk);
+    boolean mayBeInstalling =
+        names.contains(ReplicaDirectory.TERMS)
+            && names.stream().anyMatch(SnapshotName::isTemporary);
+    if (snapshotLsn < label.snapshotLsn()
+        || ((snapshotLsn > 0 || mayBeInstalling) && snapshotLsn + 1 < log.firstLsn())) {
+      throw new CorruptSnapshotException(
+          SnapshotName.of(Math.max(label.snapshotLsn(), log.firstLsn() - 1)),
+          0,
+          "the snapshot is missing from directory="
+              + disk
+              + (mayBeInstalling ? "; open the replica once, so that it installs its copy" : ""));
+    }
+    if (snapshotLsn > 0) {
+      new SnapshotFiles(disk).check(snapshotLsn);
+    }
+    if (snapshotLsn <= log.lastLsn()) {
+      return new StoredBackup(disk, log, label, log.firstLsn(), log.lastLsn(), snapshotLsn);
+    } else if (!label.updating()) {
+      throw endsBefore(snapshotLsn, log.lastLsn(), disk);
+    }
+    return new StoredBackup(disk, log, label, snapshotLsn + 1, snapshotLsn, snapshotLsn);
+  }
+
+  private static CorruptLogException endsBefore(long lsn, long lastLsn, Disk disk) {
+    return new CorruptLogException(
+        disk.toString(), 0, lastLsn + 1, "records are missing: the backup reached lsn=" + lsn);
+  }
+
+  /** Whether the directory was opened as a log or store, and written to. */
+  boolean wasAppendedTo() {
+    return !label.updating() && lastLsn > label.lastLsn();
+  }
+
+  /** The last LSN to restore: records that an interrupted update has added are left out. */
+  long completeLsn() throws IOException {
+    if (lastLsn < label.lastLsn()) {
+      throw endsBefore(label.lastLsn(), lastLsn, disk);
+    } else if (wasAppendedTo()) {
+      throw new IOException(
+          "directory=%s was written to after its backup at lsn=%s; to copy it as it is, delete its file %s"
+              .formatted(disk, label.lastLsn(), BackupLabel.NAME));
+    }
+    return Math.max(label.lastLsn(), Math.max(snapshotLsn, firstLsn - 1));
+  }
+}
