@@ -19,6 +19,7 @@ import org.ackmark.wal.format.SegmentName;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.Uninterrupted;
 import org.ackmark.wal.sim.SimDisk;
+import org.ackmark.wal.store.Backup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -222,17 +223,6 @@ public abstract class ReadingContract extends LogFixture {
     assertThrows(IllegalArgumentException.class, () -> wal.follow(1, Level.RECEIVED, checking));
   }
 
-  /** As wal/USING.md shows it. */
-  private static void backUp(Wal wal, Disk target, WalOptions options) throws IOException {
-    try (Wal backup = Wal.open(target, options)) {
-      long fromLsn = Math.max(backup.appendedLsn() + 1, wal.firstLsn());
-      if (fromLsn > backup.appendedLsn() + 1) {
-        backup.skipTo(fromLsn);
-      }
-      wal.replay(fromLsn, wal.durableLsn(), (lsn, record) -> backup.append(record));
-    }
-  }
-
   @Test
   void shouldBeBackedUpWhileItIsWritten() throws Exception {
     wal.truncateBefore(appendDurable(20) - 4);
@@ -247,7 +237,7 @@ public abstract class ReadingContract extends LogFixture {
     List<Long> durableBefore = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       durableBefore.add(wal.durableLsn());
-      backUp(wal, target, options);
+      Backup.update(wal, target);
     }
     done.set(true);
     writer.join();

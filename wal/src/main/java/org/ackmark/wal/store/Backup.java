@@ -88,7 +88,8 @@ public final class Backup {
    * discarded is not detected.
    *
    * @return the LSN of the backup's last record
-   * @throws BackupMismatchException when the target can't be shown to be a prefix of the source, is damaged, or holds something else; it is then unchanged
+   * @throws BackupMismatchException when the target can't be shown to be a prefix of the source, is
+   *     damaged, or holds something else; it is then unchanged
    * @throws org.ackmark.wal.CorruptLogException when the source is damaged
    * @throws IllegalArgumentException when the source holds records only in memory
    * @throws IOException when the source can't be synced or read, or the target can't be written

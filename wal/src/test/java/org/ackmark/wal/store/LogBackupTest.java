@@ -1,0 +1,210 @@
+package org.ackmark.wal.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.ackmark.wal.store.Backups.assertRefused;
+import static org.ackmark.wal.store.Backups.commit;
+import static org.ackmark.wal.store.Backups.log;
+import static org.ackmark.wal.store.Backups.put;
+import static org.ackmark.wal.store.Backups.records;
+import static org.ackmark.wal.store.Backups.restored;
+import static org.ackmark.wal.store.Backups.store;
+import static org.ackmark.wal.store.Backups.touch;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.Wal;
+import org.ackmark.wal.io.LogLockedException;
+import org.ackmark.wal.sim.CrashClass;
+import org.ackmark.wal.sim.Operation;
+import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Test;
+
+/** A log's backup holds one history of its source, or the update is refused. */
+class LogBackupTest {
+  private final SimDisk backup = new SimDisk("backup");
+
+  private void backUp(String... records) throws Exception {
+    try (Wal source = log(records)) {
+      Backup.update(source, backup);
+    }
+  }
+
+  private void assertMismatch(String text, Wal source) {
+    assertRefused(text, backup, () -> Backup.update(source, backup));
+  }
+
+  @Test
+  void shouldKeepLsnsAndWhatTheSourceDiscardsLater() throws Exception {
+    try (Wal source = log("a", "b", "c", "d")) {
+      source.truncateBefore(3);
+      source.truncateBefore(Backup.update(source, backup));
+      commit(source, "e");
+
+      assertEquals(5, Backup.update(source, backup));
+      assertEquals(5, Backup.update(source, backup), "nothing new");
+    }
+    assertEquals("3: c d e", records(restored(backup.crashLosingAll(CrashClass.POWER))));
+    assertEquals("3: c d e", records(backup));
+  }
+
+  @Test
+  void shouldContinueTheBackupOfALogWithoutRecords() throws Exception {
+    try (Wal source = log()) {
+      source.skipTo(8);
+      assertEquals(7, Backup.update(source, backup));
+      assertEquals("8:", records(restored(backup)));
+      commit(source, "h");
+      Backup.update(source, backup);
+    }
+    assertEquals("8: h", records(backup));
+  }
+
+  @Test
+  void shouldNotMissRecordsThatWereAcknowledgedWithoutASync() throws Exception {
+    Machine machine = Machine.simulated(Variant.BUFFERED);
+    try (Wal source = machine.opener().open(machine.disk(), 0)) {
+      commit(source, "a", "b");
+      Thread.currentThread().interrupt();
+      assertEquals(2, Backup.update(source, backup));
+      assertTrue(Thread.interrupted());
+      assertEquals(2, source.durableLsn());
+    }
+  }
+
+  @Test
+  void shouldBackUpWhatAFailedLogHasAcknowledged() throws Exception {
+    SimDisk disk = new SimDisk("source");
+    try (Wal source = log(disk)) {
+      commit(source, "a");
+      disk.faults().failFrom(Operation.Kind.SYNC, 1);
+      assertThrows(IOException.class, () -> commit(source, "b"));
+      assertEquals(1, Backup.update(source, backup));
+    }
+  }
+
+  @Test
+  void shouldRefuseADifferenceAnywhereInTheOverlap() throws Exception {
+    backUp("a", "b", "c");
+    try (Wal source = log("a", "x", "c", "d")) {
+      assertMismatch("lsn=2 differs", source);
+    }
+  }
+
+  @Test
+  void shouldRefuseADifferenceBeyondTheRecordsThatAreReadAhead() throws Exception {
+    try (Wal source = log()) {
+      for (int i = 0; i < 4100; i++) {
+        source.append(UTF_8.encode("r" + i));
+      }
+      Backup.update(source, backup);
+      source.truncateAfter(4098);
+      assertMismatch("the source only lsn=4098", source);
+      commit(source, "x", "r4099", "y");
+      assertMismatch("lsn=4099 differs", source);
+    }
+  }
+
+  @Test
+  void shouldRefuseASourceWithNoRecordToCompare() throws Exception {
+    try (Wal source = log("a", "b")) {
+      Backup.update(source, backup);
+      commit(source, "c", "d");
+      source.truncateBefore(3);
+      assertMismatch("no record to compare", source);
+      source.truncateBefore(4);
+      assertMismatch("new directory", source);
+    }
+  }
+
+  @Test
+  void shouldRefuseABackupThatWasAppendedTo() throws Exception {
+    backUp("a");
+    try (Wal opened = log(backup)) {
+      commit(opened, "b");
+    }
+    try (Wal source = log("a", "b", "c")) {
+      assertMismatch("written to", source);
+    }
+    SimDisk target = new SimDisk("target");
+    assertRefused("written to", target, () -> Backup.restore(backup, target));
+  }
+
+  @Test
+  void shouldRefuseADirectoryThatHoldsSomethingElse() throws Exception {
+    SimDisk own = new SimDisk("source");
+    try (Wal source = log(own)) {
+      assertThrows(LogLockedException.class, () -> Backup.update(source, own.view()));
+      for (String name : List.of("notes.txt", "terms", "restore.unfinished")) {
+        touch(backup, name);
+        assertMismatch("file=" + name, source);
+        backup.delete(name);
+      }
+      try (LogStore store = store(backup)) {
+        put(store, "a");
+        store.snapshot();
+      }
+      assertMismatch("holds a store", source);
+    }
+  }
+
+  @Test
+  void shouldRestoreAndContinueAPlainLog() throws Exception {
+    try (Wal plain = log(backup)) {
+      plain.skipTo(2);
+      commit(plain, "b");
+    }
+    assertEquals("2: b", records(restored(backup)));
+    backUp("a", "b", "c");
+    assertEquals("2: b c", records(restored(backup)));
+  }
+
+  @Test
+  void shouldTryAgainWhenTheSourceIsCleanedBeforeTheReplay() throws Exception {
+    try (Wal source = log("a", "b", "c", "d")) {
+      Wal cleaned =
+          Backups.wrapped(
+              source,
+              method -> {
+                if (method.equals("replay") && source.firstLsn() < 3) {
+                  source.truncateBefore(source.firstLsn() + 1);
+                }
+              });
+      Backup.update(cleaned, backup);
+    }
+    assertEquals("3: c d", records(backup));
+  }
+
+  @Test
+  void shouldNotTakeASourceThatIsTruncatedMeanwhileForComplete() throws Exception {
+    try (Wal source = log("a", "b")) {
+      Wal cut =
+          Backups.wrapped(
+              source,
+              method -> {
+                if (method.equals("replay")) {
+                  source.truncateAfter(1);
+                }
+              });
+      assertThrows(IOException.class, () -> Backup.update(cut, backup));
+    }
+    assertRefused("did not finish", backup, () -> records(backup));
+  }
+
+  @Test
+  void shouldKeepTheFormatOfTheLabel() throws Exception {
+    BackupLabel label = new BackupLabel(true, 42, 7, new UUID(1, 2));
+    label.store(backup);
+
+    assertEquals(label, BackupLabel.load(backup));
+    assertEquals(
+        "41434b4241434b3101000000010000002a00000000000000"
+            + "07000000000000000100000000000000020000000000000045162a24",
+        HexFormat.of().formatHex(backup.contents("backup.label")));
+  }
+}

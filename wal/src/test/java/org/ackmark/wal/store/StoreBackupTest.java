@@ -1,0 +1,164 @@
+package org.ackmark.wal.store;
+
+import static org.ackmark.wal.store.Backups.assertRefused;
+import static org.ackmark.wal.store.Backups.keys;
+import static org.ackmark.wal.store.Backups.log;
+import static org.ackmark.wal.store.Backups.put;
+import static org.ackmark.wal.store.Backups.restored;
+import static org.ackmark.wal.store.Backups.store;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.ackmark.wal.Wal;
+import org.ackmark.wal.sim.CrashClass;
+import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Test;
+
+/** A store's backup holds one state of its source, although the store cleans its log. */
+class StoreBackupTest {
+  private final SimDisk live = new SimDisk("live");
+  private final SimDisk backup = new SimDisk("backup");
+
+  private void assertMismatch(String text, LogStore source) {
+    assertRefused(text, backup, () -> Backup.update(source, backup));
+  }
+
+  @Test
+  void shouldFollowAStoreThatCleansItsLog() throws Exception {
+    try (LogStore source = store(live)) {
+      assertEquals(0, Backup.update(source, backup));
+      put(source, "a");
+      assertEquals(1, Backup.update(source, backup));
+      source.snapshot();
+      put(source, "b");
+      Backup.update(source, backup);
+      assertEquals("ab", keys(restored(backup)));
+      put(source, "c");
+      source.snapshot();
+      assertEquals(3, Backup.update(source, backup));
+    }
+    try (LogStore reopened = store(live)) {
+      put(reopened, "d");
+      reopened.snapshot();
+      put(reopened, "e");
+      Backup.update(reopened, backup);
+    }
+    Backup.Contents contents = Backup.restore(backup, new SimDisk("target"));
+    assertEquals(new Backup.Contents(5, 5, 4, contents.digest()), contents);
+    assertEquals(1, backup.list().stream().filter(name -> name.startsWith("snapshot")).count());
+    assertEquals("abcde", keys(backup.crashLosingAll(CrashClass.POWER)));
+  }
+
+  @Test
+  void shouldNotCopyTheSameSnapshotAgain() throws Exception {
+    try (LogStore source = store(live)) {
+      put(source, "a");
+      source.snapshot();
+      Backup.update(source, backup);
+      put(source, "b");
+      backup.hook(step -> assertFalse(step.kind().changes() && step.name().startsWith("snapshot")));
+      Backup.update(source, backup);
+    }
+    assertEquals("ab", keys(restored(backup)));
+  }
+
+  @Test
+  void shouldNotLoseItsFilesToASnapshotThatIsTakenMeanwhile() throws Exception {
+    try (LogStore source = store(live)) {
+      put(source, "a");
+      source.snapshot();
+      put(source, "b");
+      AtomicBoolean taken = new AtomicBoolean();
+      backup.hook(step -> {
+        if (step.kind().changes() && !taken.getAndSet(true)) {
+          try {
+            put(source, "c");
+            source.snapshot();
+          } catch (Exception e) {
+            throw new IOException(e);
+          }
+        }
+      });
+      assertEquals(2, Backup.update(source, backup));
+      assertEquals(3, source.snapshot());
+      assertFalse(live.list().contains(SnapshotName.of(1)), "kept only during the backup");
+    }
+    assertEquals("ab", keys(backup));
+  }
+
+  @Test
+  void shouldRefuseAnotherStoreWhetherOrNotItHasCleanedItsLog() throws Exception {
+    try (LogStore source = store(live);
+        LogStore other = store(new SimDisk("other"))) {
+      put(source, "a", "b");
+      Backup.update(source, backup);
+      put(other, "x");
+      assertMismatch("the source only lsn=1", other);
+      put(other, "b");
+      assertMismatch("lsn=1 differs", other);
+      other.snapshot();
+      assertMismatch("no record to compare", other);
+      source.snapshot();
+      Backup.update(source, backup);
+      assertMismatch("snapshot at lsn=2 differs", other);
+    }
+  }
+
+  @Test
+  void shouldRefuseAStoreThatWasRestoredFromAnOlderBackup() throws Exception {
+    SimDisk weekly = new SimDisk("weekly");
+    try (LogStore source = store(live)) {
+      put(source, "a");
+      source.snapshot();
+      Backup.update(source, weekly);
+      put(source, "b");
+      Backup.update(source, backup);
+    }
+    try (LogStore source = store(restored(weekly))) {
+      put(source, "x", "y");
+      assertEquals(3, Backup.update(source, weekly), "that one is a prefix");
+      assertMismatch("lsn=2 differs", source);
+      source.snapshot();
+      assertMismatch("no record to compare", source);
+    }
+  }
+
+  @Test
+  void shouldRecogniseALogByItsOwnIdInAnotherDirectory() throws Exception {
+    for (String[] keys : List.of(new String[] {"a"}, new String[] {"a", "b"})) {
+      LogOpener replicated =
+          (disk, _) -> {
+            Wal log = log(disk);
+            return (Wal)
+                Proxy.newProxyInstance(
+                    Wal.class.getClassLoader(),
+                    new Class<?>[] {Wal.class, Backup.Identified.class},
+                    (_, method, arguments) ->
+                        method.getName().equals("logId")
+                            ? new UUID(1, 2)
+                            : method.invoke(log, arguments));
+          };
+      try (LogStore source = new Machine(new SimDisk("leader"), replicated).open()) {
+        put(source, keys);
+        source.snapshot();
+        Backup.update(source, backup);
+      }
+    }
+    assertEquals("ab", keys(backup));
+  }
+
+  @Test
+  void shouldNotReplaceABackupWithADamagedSnapshot() throws Exception {
+    try (LogStore source = store(live)) {
+      put(source, "a");
+      Backup.update(source, backup);
+      live.corrupt(SnapshotName.of(source.snapshot()), 40, 0);
+      assertRefused("checksum", backup, () -> Backup.update(source, backup));
+    }
+  }
+}
