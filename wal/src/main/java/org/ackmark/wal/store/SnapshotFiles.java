@@ -64,9 +64,12 @@ record SnapshotFiles(Disk disk) {
     }
   }
 
-  /** Reads a whole snapshot; throws {@link CorruptSnapshotException} when it is damaged. */
+  /** Throws {@link CorruptSnapshotException} when a snapshot is damaged. Loads no entry. */
   void check(long lsn) throws IOException {
-    read(lsn);
+    String name = SnapshotName.of(lsn);
+    try (LogFile file = disk.open(name, FileMethod.FDATASYNC)) {
+      SnapshotChecksums.check(name, lsn, file);
+    }
   }
 
   /** Adds the bytes of a snapshot to {@code digest}. */

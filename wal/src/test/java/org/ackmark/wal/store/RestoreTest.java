@@ -119,6 +119,20 @@ class RestoreTest {
   }
 
   @Test
+  void shouldRefuseASnapshotWithAnyByteChangedOrCutOff() throws Exception {
+    backUpStore();
+    String name = SnapshotName.of(1);
+    for (int offset = 0; offset < backup.contents(name).length; offset++) {
+      SimDisk changed = copy();
+      changed.corrupt(name, offset, 7);
+      assertNotRestored("file=" + name, changed);
+      SimDisk cut = copy();
+      cut.truncate(name, offset);
+      assertNotRestored("file=" + name, cut);
+    }
+  }
+
+  @Test
   void shouldStayUnfinishedUntilTheLastStepHasReturned() throws Exception {
     backUpStore();
     Backup.Finish failing =
