@@ -169,8 +169,20 @@ final class Leader implements Acknowledgements.Source {
       if (!stopUnlessRenewed(present)) {
         return cutAfter(lsn);
       }
+      if (cluster.workers().mayBlock()) {
+        awaitOwnDisk();
+      }
       return restart(new Cut(present.term, lsn, lsn < present.lsnAt(Level.SYNCED)), lsn);
     } catch (RuntimeException | Error e) { // no term serves now
+      throw fail(e);
+    }
+  }
+
+  /** A start would wait for a frozen disk without a limit. */
+  private void awaitOwnDisk() throws IOException {
+    try {
+      ownDisk.run(own::sync);
+    } catch (IOException e) {
       throw fail(e);
     }
   }

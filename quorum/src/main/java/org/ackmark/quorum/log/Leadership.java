@@ -53,7 +53,7 @@ final class Leadership {
   final LogCluster cluster;
   final Replica own;
   final Term term;
-  private final long logId;
+  final long logId;
   final History history;
   private final Rules rules;
   private final Events events;

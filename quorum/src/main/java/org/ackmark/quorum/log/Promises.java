@@ -132,7 +132,7 @@ final class Promises {
     Optional<String> refusal = refusal();
     if (refusal.isPresent()) {
       over = true;
-      start.abandon(new ReplicaMismatchException(refusal.get() + survey.troubles()));
+      start.abandon(new ReplicaMismatchException(refusal.get()));
     } else if (term != null) {
       chooseIfEnough();
     } else if (survey.matching().size() >= rules.promisesNeeded(cluster.quorum())) {
@@ -142,15 +142,15 @@ final class Promises {
 
   private Optional<String> refusal() {
     NodeId self = cluster.self();
-    IdentityCheck.Role role = survey.check().of(self, survey.description(self)).role();
-    if (role == IdentityCheck.Role.BEHIND) {
-      return Optional.of(self + " can't lead until it has caught up as a follower: ");
+    IdentityCheck.Finding own = survey.check().of(self, survey.description(self));
+    if (own.role() == IdentityCheck.Role.BEHIND) {
+      return Optional.of(self + " can't lead until it has caught up as a follower: " + own.reason());
     }
-    if (role == IdentityCheck.Role.MISMATCH) {
-      return Optional.of(self + " can't lead: ");
+    if (own.role() == IdentityCheck.Role.MISMATCH) {
+      return Optional.of(self + " can't lead: " + own.reason());
     }
     return cluster.quorum().n() - survey.mismatches() < rules.promisesNeeded(cluster.quorum())
-        ? Optional.of("too few replicas match the leader's log: ")
+        ? Optional.of("too few replicas match the leader's log: " + survey.troubles())
         : Optional.empty();
   }
 

@@ -1,10 +1,12 @@
 package org.ackmark.quorum.log;
 
+import org.ackmark.wal.store.Backup;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -53,7 +55,7 @@ import org.ackmark.wal.store.LogOpener;
  * closes the log without waiting, and other blocking calls throw an {@link IllegalStateException}.
  * Thread-safe.
  */
-public final class QuorumWal implements Wal {
+public final class QuorumWal implements Wal, Backup.Identified {
   /** The maximum number of bytes of a request that brings one record, without the record. */
   private static final int MAX_REQUEST_HEAD_BYTES = 1 << 10;
 
@@ -233,6 +235,12 @@ public final class QuorumWal implements Wal {
     return level() == own.log().level() ? own.log().guarantee() : level().guarantee();
   }
 
+  /** The identity that all replicas of this log have stored. */
+  @Override
+  public UUID logId() {
+    return new UUID(0, leader.leadership().logId);
+  }
+
   Term term() {
     return leader.leadership().term;
   }
@@ -317,8 +325,6 @@ public final class QuorumWal implements Wal {
 
   private long cutAndWait(long lsn) throws IOException {
     requireOpen();
-    leader.requireWorking();
-    leader.ownDisk.run(own::sync); // the new term would wait for a frozen disk without a limit
     try {
       return Futures.outcome(cutAfter(lsn));
     } catch (Error e) { // the truncation may go on, and callers would append meanwhile

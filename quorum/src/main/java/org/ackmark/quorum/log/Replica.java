@@ -1,5 +1,6 @@
 package org.ackmark.quorum.log;
 
+import org.ackmark.wal.store.Backup;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -101,6 +102,19 @@ public final class Replica implements Service, Closeable {
    */
   public static void prepareReplacement(Disk disk, NodeId lost) throws IOException {
     ReplicaFiles.prepareReplacement(disk, lost, Rules.CORRECT);
+  }
+
+  /**
+   * Makes a member's directory for a new replicated log from a backup, with the same LSNs. Restore
+   * the same backup for every member, and then start them as usual. The first start gives the log a
+   * new identity, so that directories of the old log and the new one refuse each other. Durable on
+   * return; blocks on disk I/O. Throws as {@link Backup#restore(Disk, Disk)} does.
+   *
+   * @param backup a directory of {@link Backup#update}, or that of a closed log, store or replica
+   * @param target an empty directory
+   */
+  public static void restore(Disk backup, Disk target) throws IOException {
+    Backup.restore(backup, target, restored -> ReplicaFiles.markRestored(target, restored));
   }
 
   /** This replica's LSNs, and why it serves no requests, if so. Does not block. */

@@ -1,5 +1,6 @@
 package org.ackmark.quorum.log;
 
+import org.ackmark.wal.store.Backup;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
@@ -87,14 +88,14 @@ final class ReplicaFiles {
   }
 
   /** Makes restored records those of a replica that belongs to no log yet. */
-  static void markRestored(Disk disk, long lastLsn, long digest, Rules rules) throws IOException {
-    long origin = digest | Long.MIN_VALUE; // differs from the origins that are no backup
+  static void markRestored(Disk disk, Backup.Contents restored) throws IOException {
+    long origin = restored.digest() | Long.MIN_VALUE; // differs from the origins that are no backup
     new TermFile(disk)
         .store(
             TermState.NEW
                 .withPromised(RESTORED)
                 .withAdopted(RESTORED, List.of(new TermRun(RESTORED, 1))),
-            Membership.unbound(rules.randomId(), origin)
-                .committedUpTo(new Position(RESTORED, lastLsn)));
+            Membership.unbound(Rules.CORRECT.randomId(), origin)
+                .committedUpTo(new Position(RESTORED, restored.lastLsn())));
   }
 }

@@ -1,5 +1,7 @@
 package org.ackmark.quorum.sim;
 
+import org.ackmark.quorum.net.Codec;
+import org.ackmark.quorum.net.WireOut;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -29,6 +31,7 @@ public final class SimNetwork implements Network {
   private final Set<Link> partitioned = new HashSet<>();
   private final Set<Link> cut = new HashSet<>();
   private final Map<Link, Long> slownessNs = new HashMap<>();
+  private final Map<Link, Pipe> pipes = new HashMap<>();
   private final Map<Link, Long> latestArrived = new HashMap<>(); // the numbers of parcels
   final Map<NodeId, SimNode> nodes = new TreeMap<>();
   private final List<Parcel> waiting = new ArrayList<>();
@@ -50,6 +53,41 @@ public final class SimNetwork implements Network {
     Link link() {
       return new Link(envelope.from(), envelope.to());
     }
+  }
+
+  /** A link that carries one message after another, at a fixed rate. */
+  private static final class Pipe {
+    private final long bytesPerSecond;
+    private final Codec codec;
+    private long busyUntilNs;
+
+    Pipe(long bytesPerSecond, Codec codec) {
+      this.bytesPerSecond = bytesPerSecond;
+      this.codec = codec;
+    }
+
+    /** Returns the time until the message's last byte is on its way. */
+    long carry(Message message, long nowNs) {
+      WireOut counted = WireOut.counting();
+      if (codec.covers(message)) {
+        codec.write(message, counted);
+      }
+      busyUntilNs = Math.max(busyUntilNs, nowNs) + counted.bytes() * 1_000_000_000L / bytesPerSecond;
+      return busyUntilNs - nowNs;
+    }
+  }
+
+  /**
+   * Limits the rate of messages in this direction from now on; {@link #heal} does not end that.
+   * Messages queue without a limit.
+   *
+   * @param codec gives the size of messages; those of other protocols have none
+   */
+  public void limit(NodeId from, NodeId to, long bytesPerSecond, Codec codec) {
+    if (bytesPerSecond < 1) {
+      throw new IllegalArgumentException("bytesPerSecond=" + bytesPerSecond);
+    }
+    pipes.put(new Link(from, to), new Pipe(bytesPerSecond, codec));
   }
 
   /** Sets how links behave from now on. */
@@ -159,8 +197,10 @@ public final class SimNetwork implements Network {
     if (parcel.envelope.from().equals(parcel.envelope.to())) {
       loop.after(LOCAL_DELAY_NS, parcel.arrival);
     } else if (!stopped(parcel)) {
+      Pipe pipe = pipes.get(parcel.link());
+      long queuedNs = pipe == null ? 0 : pipe.carry(parcel.envelope.message(), loop.nowNs());
       for (int copies = copies(); copies > 0; copies--) {
-        loop.after(delayNs(parcel.link()), () -> arrive(parcel));
+        loop.after(queuedNs + delayNs(parcel.link()), () -> arrive(parcel));
       }
     }
   }

@@ -24,6 +24,7 @@ public final class SimNode {
   private final FaultCounts faults;
   private final Map<String, SimDisk> disks = new TreeMap<>();
   DiskSpeed speed = DiskSpeed.USUAL;
+  long bytesPerSecond = Long.MAX_VALUE;
   SimTimer incarnation; // replaced at each start
   private Boot.Running running; // null when down
 
@@ -54,6 +55,26 @@ public final class SimNode {
   /** Sets the speed of the machine's disks from now on. */
   public void speed(DiskSpeed value) {
     speed = value;
+  }
+
+  /** Limits how many bytes of records each of the machine's logs syncs in a second from now on. */
+  public void limitDisks(long newBytesPerSecond) {
+    if (newBytesPerSecond < 1) {
+      throw new IllegalArgumentException("bytesPerSecond=" + newBytesPerSecond);
+    }
+    bytesPerSecond = newBytesPerSecond;
+  }
+
+  /**
+   * Puts another directory in the place of one of the machine's, as an operator might.
+   *
+   * @throws IllegalStateException when the machine is running
+   */
+  public void mount(String name, SimDisk disk) {
+    if (isUp()) {
+      throw new IllegalStateException("node=" + id + " is running");
+    }
+    disks.put(name, disk);
   }
 
   /**

@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Guarantee;
@@ -26,15 +27,18 @@ final class SimWal implements Wal {
   private final Wal log;
   private final SimTimer timer;
   private final Supplier<DiskSpeed> speed;
+  private final LongSupplier bytesPerSecond;
   private final Deque<Waiter> waiters = new ArrayDeque<>();
   private final Map<Level, Long> busyUntilNs = new EnumMap<>(Level.class);
+  private long unsyncedBytes; // appended since the last sync was requested
   private boolean closed;
 
   /** Wraps a log that nothing else uses. No listener is called after the end of the timer. */
-  SimWal(Wal log, SimTimer timer, Supplier<DiskSpeed> speed) {
+  SimWal(Wal log, SimTimer timer, Supplier<DiskSpeed> speed, LongSupplier bytesPerSecond) {
     this.log = log;
     this.timer = timer;
     this.speed = speed;
+    this.bytesPerSecond = bytesPerSecond;
   }
 
   private record Waiter(long lsn, Level level, AckListener listener) {}
@@ -63,6 +67,11 @@ final class SimWal implements Wal {
   private long delayNs(Level level) {
     long nowNs = timer.nowNs();
     long dueNs = busyUntilNs.merge(level, nowNs + speed.get().delayNs(level), Math::max);
+    if (level == Level.SYNCED) {
+      dueNs += unsyncedBytes * 1_000_000_000 / bytesPerSecond.getAsLong();
+      busyUntilNs.put(level, dueNs);
+      unsyncedBytes = 0;
+    }
     return dueNs - nowNs;
   }
 
@@ -124,6 +133,7 @@ final class SimWal implements Wal {
 
   @Override
   public long append(ByteBuffer record) throws IOException {
+    unsyncedBytes += record.remaining();
     return log.append(record);
   }
 

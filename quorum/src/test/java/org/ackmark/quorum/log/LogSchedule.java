@@ -297,7 +297,7 @@ final class LogSchedule {
     try {
       NodeId node = logs.members.get(random.nextInt(logs.members.size()));
       Replica replica = logs.replica(node);
-      log = logs.leadAtLast(node);
+      log = logs.lead(node);
       serves(new Lead(node, replica, log));
       logs.putAll(log, "the end");
       logs.settle();

@@ -105,7 +105,7 @@ class QuorumWalTest {
       logs.cluster
           .network()
           .hook(envelope -> {
-            if (envelope.message() instanceof LogRequest.Append append
+            if (SimLogs.content(envelope) instanceof LogRequest.Append append
                 && !append.records().payloads().isEmpty()) {
               sizes.add(append.records().payloads().size());
             }
@@ -177,7 +177,7 @@ class QuorumWalTest {
       logs.node(CYRENE).crash(CrashClass.POWER);
       TooFewReplicasException e =
           logs.awaitFailure(TooFewReplicasException.class, logs.start(ATHENS));
-      assertTrue(e.getMessage().contains("only [athens] accepted the new term"), e.getMessage());
+      assertTrue(e.getMessage().contains("byzantium: no answer; cyrene: no answer"), e.getMessage());
       logs.node(CYRENE).start();
       logs.putAll(logs.lead(ATHENS), "a");
     }
@@ -195,12 +195,12 @@ class QuorumWalTest {
         outcomes.add(put(log, "x".repeat(1000)));
         full = failure(outcomes.getLast());
       }
-      assertEquals(66, outcomes.size(), "65 of them, and the one that was refused");
+      assertEquals(60, outcomes.size(), "59 of them, of 1,100 bytes on the heap, and the one that was refused");
       logs.heal();
       outcomes.removeLast();
       outcomes.forEach(logs.cluster::await);
       logs.putAll(log, "there is room again");
-      assertEquals(66, log.durableLsn(), "what was refused took no LSN");
+      assertEquals(60, log.durableLsn(), "what was refused took no LSN");
     }
   }
 

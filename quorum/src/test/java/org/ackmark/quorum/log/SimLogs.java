@@ -1,5 +1,11 @@
 package org.ackmark.quorum.log;
 
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
+import org.ackmark.wal.sim.SimDisk;
+import org.ackmark.wal.store.LogStore;
+import org.ackmark.wal.store.StoreOptions;
 import org.ackmark.quorum.net.Message;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,7 +57,8 @@ final class SimLogs implements AutoCloseable {
   final List<NodeId> members;
   private final Variant variant;
   private final Rules rules;
-  private final boolean snapshots;
+  final boolean snapshots;
+  final Set<NodeId> withOtherSnapshotSetting = new HashSet<>(); // from their next start on
   private final UnaryOperator<Disk> disks;
   private final LogOptions options;
   private final Map<NodeId, SimHost> hosts = new HashMap<>(); // of the present incarnation
@@ -121,16 +128,77 @@ final class SimLogs implements AutoCloseable {
   }
 
   private Boot.Running boot(NodeId id, SimHost host) throws IOException {
-    Replica replica =
-        Replica.open(
-            disks.apply(host.disk("log")),
-            host.logs(WalOptions.of(variant)),
-            snapshots,
-            Workers.on(host.timer()),
-            rules);
     hosts.put(id, host);
-    replicas.put(id, replica);
-    return new Boot.Running(replica, replica);
+    boolean otherSetting = withOtherSnapshotSetting.contains(id);
+    try {
+      Replica replica =
+          Replica.open(
+              disks.apply(host.disk("log")),
+              host.logs(WalOptions.of(variant)),
+              snapshots != otherSetting,
+              Workers.on(host.timer()),
+              rules);
+      replicas.put(id, replica);
+      return new Boot.Running(replica, replica);
+    } catch (IllegalArgumentException e) {
+      if (!otherSetting) {
+        throw e;
+      }
+      replicas.remove(id); // the machine runs, but its replica refused to open
+      return new Boot.Running((_, _, _) -> {}, () -> {});
+    }
+  }
+
+  /** Stops a node, and returns a copy of its directory. */
+  SimDisk unmount(NodeId id) {
+    node(id).crash(CrashClass.PROCESS);
+    return copy(node(id).disk("log"));
+  }
+
+  /** Returns a copy of a node's directory, for which the node is stopped for a moment. */
+  SimDisk copyOf(NodeId id) {
+    SimDisk copy = unmount(id);
+    node(id).start();
+    return copy;
+  }
+
+  static SimDisk copy(SimDisk disk) {
+    return disk.crashLosingAll(CrashClass.PROCESS);
+  }
+
+  /** Starts a node on a copy of that directory. */
+  void mount(NodeId id, SimDisk disk) {
+    node(id).crash(CrashClass.PROCESS);
+    node(id).mount("log", copy(disk));
+    node(id).start();
+  }
+
+  /** Starts a node on a directory that was prepared to replace its lost one. */
+  void replace(NodeId id) {
+    SimDisk disk = new SimDisk("replacement");
+    try {
+      ReplicaFiles.prepareReplacement(disk, id, rules);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    mount(id, disk);
+  }
+
+  void stop(NodeId... ids) {
+    Arrays.stream(ids).forEach(id -> node(id).crash(CrashClass.PROCESS));
+  }
+
+  /** Limits every link of a node, in both directions. */
+  void limitLinks(NodeId id, long bytesPerSecond) {
+    for (NodeId other : members) {
+      cluster.network().limit(id, other, bytesPerSecond, new LogCodec());
+      cluster.network().limit(other, id, bytesPerSecond, new LogCodec());
+    }
+  }
+
+  /** Opens the store of a leader. */
+  LogStore store(NodeId leader, QuorumWal log) throws IOException {
+    return LogStore.open(host(leader).disk("log"), (_, _) -> log, StoreOptions.DEFAULTS);
   }
 
   SimNode node(NodeId id) {
@@ -157,37 +225,30 @@ final class SimLogs implements AutoCloseable {
   }
 
   LogCluster cluster(NodeId leader) {
+    return cluster(leader, members, quorum);
+  }
+
+  private LogCluster cluster(NodeId leader, List<NodeId> all, Quorum wanted) {
     SimHost host = hosts.get(leader);
     return new LogCluster(
-        leader, members, quorum, host.network(), host.timer(), Workers.on(host.timer()), options);
+        leader, all, wanted, host.network(), host.timer(), Workers.on(host.timer()), options);
   }
 
   /** Starts a leader. */
   CompletableFuture<QuorumWal> start(NodeId leader) {
-    return QuorumWal.start(cluster(leader), replicas.get(leader), rules).toCompletableFuture();
+    return start(leader, members, quorum.w());
+  }
+
+  /** Starts a leader that may have other settings than the log. */
+  CompletableFuture<QuorumWal> start(NodeId leader, List<NodeId> all, int w) {
+    Quorum wanted = new Quorum(all.size(), all.size(), w, quorum.level());
+    return QuorumWal.start(cluster(leader, all, wanted), replicas.get(leader), rules)
+        .toCompletableFuture();
   }
 
   /** A leader that serves. */
   QuorumWal lead(NodeId leader) {
     return cluster.await(start(leader));
-  }
-
-  /**
-   * The same, by an operator who starts it again when it has met a promise of some start that came
-   * to nothing: that replica was not among those who promised.
-   */
-  QuorumWal leadAtLast(NodeId leader) {
-    for (int starts = 1; starts < 4; starts++) {
-      CompletableFuture<QuorumWal> start = start(leader);
-      cluster.await(start.handle((log, failure) -> log));
-      if (!start.isCompletedExceptionally()) {
-        return start.join();
-      }
-      if (!(start.exceptionNow() instanceof DeposedException)) {
-        break;
-      }
-    }
-    return lead(leader);
   }
 
   /** A message without its address. */

@@ -185,17 +185,13 @@ final class StoreSchedule {
 
   private void serves(NodeId node, Replica replica, QuorumWal log) {
     try {
-      Lead lead = new Lead(node, replica, log, open(node, log));
+      Lead lead = new Lead(node, replica, log, logs.store(node, log));
       leads.removeIf(other -> other.node.equals(node));
       leads.add(lead);
       check(lead);
     } catch (IOException | RuntimeException e) {
       violated(node + " leads, and its store can't be read: " + e);
     }
-  }
-
-  private LogStore open(NodeId node, QuorumWal log) throws IOException {
-    return LogStore.open(logs.host(node).disk("log"), (disk, known) -> log, StoreOptions.DEFAULTS);
   }
 
   /** What was acknowledged in lower terms is there. */
@@ -232,8 +228,8 @@ final class StoreSchedule {
 
   private Lead lead(NodeId node) throws IOException {
     try {
-      QuorumWal log = logs.leadAtLast(node);
-      return new Lead(node, logs.replica(node), log, open(node, log));
+      QuorumWal log = logs.lead(node);
+      return new Lead(node, logs.replica(node), log, logs.store(node, log));
     } catch (CompletionException | IllegalStateException e) {
       violated("all is mended, but " + node + " can't lead: " + e);
       return null;

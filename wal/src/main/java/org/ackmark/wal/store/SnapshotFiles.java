@@ -68,7 +68,7 @@ record SnapshotFiles(Disk disk) {
   void check(long lsn) throws IOException {
     String name = SnapshotName.of(lsn);
     try (LogFile file = disk.open(name, FileMethod.FDATASYNC)) {
-      SnapshotChecksums.check(name, lsn, file);
+      SnapshotReader.verify(name, lsn, file);
     }
   }
 
