@@ -50,6 +50,7 @@ final class Peer {
             .addLast(new Handshake(network.options, network.self, peer, done))
             .addLast(ABSENCE, new Absence())
             .addLast(new ConnectionErrors(network.counters, incidents));
+        network.channels.add(channel);
       }
     };
   }
@@ -65,6 +66,9 @@ final class Peer {
   }
 
   private void connect(InetSocketAddress address, Throwable unknown) {
+    if (closed) {
+      return;
+    }
     if (unknown != null) {
       failed("could not resolve host name '" + place.given().getHostString() + "'");
       return;
@@ -148,7 +152,7 @@ final class Peer {
     }
   }
 
-  /** Stops connecting. The connection ends with its event loop. */
+  /** Stops connecting. The network closes the connection. */
   void close() {
     closed = true;
   }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.quorum.net.Codec;
 import org.ackmark.quorum.net.Message;
@@ -53,6 +54,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
   final Codecs codecs;
   final Incidents incidents;
   final TcpCounters counters = new TcpCounters();
+  final OpenChannels channels = new OpenChannels();
   final EventLoop loop;
   private final Map<NodeId, Peer> peers = new ConcurrentHashMap<>();
   private final ConnectedPeers callers;
@@ -123,6 +125,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
         new ServerBootstrap()
             .group(group)
             .channel(Sockets.listening())
+            .handler(channels.adding())
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.ALLOCATOR, allocator)
             .childOption(ChannelOption.RECVBUF_ALLOCATOR, reading())
@@ -159,6 +162,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
             .addLast(new FlowControlHandler()) // holds requests back when too many replies wait
             .addLast(new Handshake(options, self, null, TcpNetwork.this::serve))
             .addLast(new ConnectionErrors(counters, incidents));
+        channels.add(channel);
       }
     };
   }
@@ -286,6 +290,11 @@ public final class TcpNetwork implements Network, AutoCloseable {
   @Override
   public void close() {
     peers.values().forEach(Peer::close);
+    try {
+      loop.execute(channels::close);
+    } catch (RejectedExecutionException e) {
+      // an earlier call has closed them
+    }
     var ended = group.shutdownGracefully(QUIET_MS, CLOSE_MS, TimeUnit.MILLISECONDS);
     if (!loop.inEventLoop()) {
       ended.awaitUninterruptibly();

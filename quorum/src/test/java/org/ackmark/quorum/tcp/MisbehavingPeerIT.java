@@ -2,6 +2,7 @@ package org.ackmark.quorum.tcp;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -137,6 +138,20 @@ class MisbehavingPeerIT {
     }
     for (RawPeer each : silent) {
       each.close();
+    }
+  }
+
+  /** A shutdown that begins while the network thread runs a task is the one that Netty misses. */
+  @Test
+  void shouldCloseItsSocketsWhenItIsClosedDuringATask() throws Exception {
+    try (RawPeer slow = member().withTimeout(10_000)) {
+      byte[] request = RawPeer.request(CODECS, 1, new Text("?"));
+      slow.send(ByteBuffer.allocate(request.length + 1).put(request).put(request[0]).array());
+      assertEquals(1, slow.read().id()); // the node now holds the first byte of another frame
+
+      node.thread().execute(node::close);
+
+      assertNull(slow.read());
     }
   }
 }
