@@ -116,6 +116,20 @@ public final class SegmentedLog implements Wal {
     }
   }
 
+  @Override
+  public long tryAppend(ByteBuffer record) throws IOException {
+    WalOptions.requireRecordBytes(record.remaining());
+    idleMarker.watch();
+    progress.requireOpen();
+    progress.requireWorking();
+    long lsn = offer(record);
+    if (lsn == 0) { // the ring also refuses when the log has just ended
+      progress.requireOpen();
+      progress.requireWorking();
+    }
+    return lsn;
+  }
+
   private long offer(ByteBuffer record) throws IOException {
     try {
       return core.ring().offer(record);
