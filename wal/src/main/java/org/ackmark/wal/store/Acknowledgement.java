@@ -33,6 +33,11 @@ record Acknowledgement(Wal log, Level level) {
     log.await(lsn, level, listener);
   }
 
+  /** An LSN up to which every record is acknowledged; later ones may be, too. */
+  long reachedLsn() {
+    return level == Level.SYNCED ? log.durableLsn() : log.writtenLsn();
+  }
+
   private void requestCommit(long lsn) throws IOException {
     if (level.compareTo(log.level()) < 0) {
       log.commit(lsn, IGNORE_RESULT);

@@ -57,7 +57,7 @@ public final class LogStore implements KeyValue {
     this.acknowledgement = new Acknowledgement(log, options.level().orElse(log.level()));
     this.recovery = how;
     this.queue = new ApplyQueue(log, recovered);
-    this.backlog = new Backlog(log);
+    this.backlog = new Backlog(acknowledgement);
     this.snapshots = new Snapshots(log, queue, files, options, durableSnapshotLsn);
     this.housekeeper = Housekeeper.start(queue, snapshots, options);
   }
@@ -195,15 +195,19 @@ public final class LogStore implements KeyValue {
   /**
    * {@inheritDoc} Stages complete on the log's completion thread, in LSN order, after their write
    * has become visible. The call blocks uninterruptibly while the log's buffer is full, or while
-   * incomplete writes occupy 8 MiB. To avoid deadlock, the 8 MiB limit does not apply to calls made
-   * from a stage of any store, or while a stage is waiting for a lock that the writer may hold.
+   * incomplete writes occupy 8 MiB.
+   *
+   * <p>A stage may be waiting for the caller. So if no acknowledged write completes for 1 s, the
+   * limit rises to 64 MiB. If none completes for 10 s at that limit, the returned stage fails with
+   * an {@link IOException}, and nothing is appended. Calls from stages of any store have another 64
+   * MiB; beyond that, calls on this store's completion thread fail at once.
    */
   @Override
   public CompletionStage<Boolean> writeAsync(Batch batch) {
-    Uninterrupted.run(backlog::awaitRoom);
     ApplyQueue.PendingWrite write = new ApplyQueue.PendingWrite(batch);
     Outcome outcome = new Outcome(write, batch);
     try {
+      Uninterrupted.run(backlog::awaitRoom);
       queue.append(write);
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
@@ -216,6 +220,7 @@ public final class LogStore implements KeyValue {
     private final CompletableFuture<Boolean> stage = new CompletableFuture<>();
     private final ApplyQueue.PendingWrite write;
     private final long bytes;
+    private boolean byStage;
 
     Outcome(ApplyQueue.PendingWrite write, Batch batch) {
       this.write = write;
@@ -224,7 +229,7 @@ public final class LogStore implements KeyValue {
 
     /** The write must be appended. */
     CompletableFuture<Boolean> later() {
-      backlog.add(bytes);
+      byStage = backlog.add(bytes, write.lsn());
       boolean listens = false;
       try {
         acknowledgement.await(write.lsn(), this);
@@ -233,7 +238,7 @@ public final class LogStore implements KeyValue {
         stage.completeExceptionally(e);
       } finally {
         if (!listens) {
-          backlog.remove(bytes);
+          backlog.remove(bytes, byStage);
         }
       }
       return stage;
@@ -241,7 +246,7 @@ public final class LogStore implements KeyValue {
 
     @Override
     public void completed(long lsn, IOException failure) {
-      backlog.remove(bytes);
+      backlog.remove(bytes, byStage);
       try {
         backlog.completing();
         if (failure == null) {
@@ -251,6 +256,8 @@ public final class LogStore implements KeyValue {
         }
       } catch (RuntimeException | Error e) { // the next write that is acknowledged applies it
         stage.completeExceptionally(e);
+      } finally {
+        backlog.completed();
       }
     }
   }

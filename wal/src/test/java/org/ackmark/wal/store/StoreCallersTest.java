@@ -1,13 +1,26 @@
 package org.ackmark.wal.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.StampedLock;
 import java.util.stream.Stream;
 import org.ackmark.wal.Caller;
 import org.ackmark.wal.Variant;
@@ -68,6 +81,10 @@ class StoreCallersTest {
 
   /** Runs the action on the completion thread, in a stage. */
   private void inStage(LogStore store, Runnable action) {
+    inStage(machine, store, action);
+  }
+
+  private static void inStage(Machine machine, LogStore store, Runnable action) {
     try (HeldSyncs held = new HeldSyncs()) {
       held.hold();
       ((SimDisk) machine.disk()).hook(held);
@@ -76,11 +93,12 @@ class StoreCallersTest {
   }
 
   @Test
-  void shouldHoldAWriterBackWhileStagesAreSlow() throws Exception {
-    Semaphore released = new Semaphore(0);
+  void shouldHoldAWriterBackWhileTheDiskIsSlow() throws Exception {
     AtomicInteger puts = new AtomicInteger();
-    try (LogStore store = machine.open()) {
-      inStage(store, released::acquireUninterruptibly);
+    try (LogStore store = machine.open();
+        HeldSyncs held = new HeldSyncs()) {
+      held.hold();
+      machine.simDisk().hook(held);
       Thread writer =
           Thread.ofPlatform()
               .start(() -> {
@@ -94,7 +112,7 @@ class StoreCallersTest {
         }
         assertEquals(FITTING + 1, puts.get(), "the last one waits");
       } finally {
-        released.release();
+        held.release();
       }
       writer.join();
     }
@@ -103,6 +121,70 @@ class StoreCallersTest {
   private static boolean waitsForRoom(Thread thread) {
     return Stream.of(thread.getStackTrace())
         .anyMatch(f -> f.getMethodName().equals("awaitRemoved"));
+  }
+
+  /** Each way has a store of its own, and all run at once, because each takes one short stall. */
+  @Test
+  void shouldNotDeadlockWhateverAStageWaitsFor() throws Exception {
+    Lock stamped = new StampedLock().asWriteLock();
+    stamped.lock();
+    Semaphore permit = new Semaphore(0);
+    CompletableFuture<Void> future = new CompletableFuture<>();
+    AtomicBoolean flag = new AtomicBoolean();
+    Runnable poll =
+        () -> {
+          while (!flag.get()) {
+            LockSupport.parkNanos(1_000_000);
+          }
+        };
+    List<Callable<Void>> writers =
+        List.of(
+            () -> writeWhileAStageWaits(stamped::lock, stamped::unlock),
+            () -> writeWhileAStageWaits(permit::acquireUninterruptibly, permit::release),
+            () -> writeWhileAStageWaits(future::join, () -> future.complete(null)),
+            () -> writeWhileAStageWaits(poll, () -> flag.set(true)));
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Future<Void> writer : threads.invokeAll(writers)) {
+        writer.get();
+      }
+    }
+  }
+
+  private static Void writeWhileAStageWaits(Runnable waiting, Runnable release) throws Exception {
+    Machine own = Machine.simulated(Variant.GROUP);
+    try (LogStore store = own.open()) {
+      inStage(own, store, waiting);
+      List<CompletableFuture<Boolean>> stages = new ArrayList<>();
+      for (int i = 0; i < FITTING + 2; i++) {
+        stages.add(store.putAsync(KEY, LARGE).toCompletableFuture());
+      }
+      release.run();
+      stages.forEach(CompletableFuture::join);
+    }
+    return null;
+  }
+
+  @Test
+  void shouldRefuseTheWritesOfAStageAtTheHardLimit() throws Exception {
+    Bytes value = Bytes.of(new byte[(int) Backlog.MAX_BYTES]);
+    int fitting = (int) (Backlog.HARD_BYTES / Backlog.MAX_BYTES);
+    CompletableFuture<CompletionStage<Boolean>> last = new CompletableFuture<>();
+    try (LogStore store = machine.open()) {
+      inStage(
+          store,
+          () -> {
+            for (int i = 0; i < fitting; i++) {
+              store.putAsync(KEY, value);
+            }
+            last.complete(store.putAsync(KEY, KEY));
+          });
+
+      Future<Boolean> refused = last.get().toCompletableFuture();
+      assertInstanceOf(
+          IOException.class, assertThrows(ExecutionException.class, refused::get).getCause());
+      assertEquals(1 + fitting, store.counters().appends());
+      store.putAsync(KEY, KEY).toCompletableFuture().get();
+    }
   }
 
   @Test
