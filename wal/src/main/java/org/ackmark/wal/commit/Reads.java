@@ -2,6 +2,7 @@ package org.ackmark.wal.commit;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.RecordVisitor;
@@ -19,17 +20,19 @@ final class Reads {
   /** Reads the segments that the log has in one epoch. */
   private record Reader(LogReader segments, Epoch epoch) {}
 
-  private final Disk disk;
   private final LogCore core;
   private final Progress progress;
   private final Replays replays;
   private final Truncations truncations;
 
-  /** Kept for its memory and its position, which make a short replay cheap. */
+  /** All readers share its pool of memory. Null once the log is closed. */
+  private volatile LogReader first;
+
+  /** Kept for its position, which makes a short replay cheap if it continues the last one. */
   private final AtomicReference<Reader> spare = new AtomicReference<>();
 
   Reads(Disk disk, LogCore core, Replays replays, Truncations truncations) {
-    this.disk = disk;
+    this.first = new LogReader(disk, List.of());
     this.core = core;
     this.progress = core.progress();
     this.replays = replays;
@@ -79,11 +82,12 @@ final class Reads {
     Epoch epoch = progress.epoch();
     return old != null && old.epoch == epoch
         ? old
-        : new Reader(new LogReader(disk, core.segments()), epoch);
+        : new Reader(first.sibling(core.segments()), epoch);
   }
 
-  /** Releases the spare reader's memory; no replay may run any more. */
+  /** Releases the readers' memory; no replay may run any more. */
   void free() {
+    first = null;
     spare.set(null);
   }
 

@@ -25,30 +25,24 @@ public final class EntryCursor implements Closeable {
   private long endOffset = SegmentHeader.BYTES; // where the next one is expected
 
   public EntryCursor(Disk disk, String name, SegmentHeader header) throws IOException {
-    this(disk, name, header, null);
+    this(disk, name, header, new ReadBuffers());
   }
 
-  /** Uses the memory of an earlier cursor, unless that is null. */
-  EntryCursor(Disk disk, String name, SegmentHeader header, FileWindow.Memory spare)
-      throws IOException {
+  /** Borrows its memory from {@code buffers} until it is closed. */
+  EntryCursor(Disk disk, String name, SegmentHeader header, ReadBuffers buffers) throws IOException {
     this.header = header;
     this.place = new Place(header);
-    this.window = open(disk.open(name, FileMethod.FDATASYNC), spare);
+    this.window = open(disk.open(name, FileMethod.FDATASYNC), buffers);
   }
 
-  private static FileWindow open(LogFile file, FileWindow.Memory spare) throws IOException {
+  private static FileWindow open(LogFile file, ReadBuffers buffers) throws IOException {
     try {
-      return new FileWindow(file, spare);
+      return new FileWindow(file, buffers);
     } catch (IOException | RuntimeException | Error e) {
       try (file) {
         throw e;
       }
     }
-  }
-
-  /** See {@link FileWindow#spare}. */
-  FileWindow.Memory spare() {
-    return window.spare();
   }
 
   public void moveTo(long fileOffset) {

@@ -22,21 +22,16 @@ final class FileWindow implements Closeable {
 
   private static final boolean CAN_READ_AHEAD = Runtime.getRuntime().availableProcessors() > 1;
 
-  /**
-   * Memory and a view of it. It does not belong to an arena, because each checksum of an arena's
-   * memory would first have to lock the arena.
-   */
-  record Memory(MemorySegment segment, ByteBuffer view) {
-    static Memory ofBytes(int bytes) {
-      ByteBuffer buffer = ByteBuffer.allocateDirect(bytes);
-      return new Memory(MemorySegment.ofBuffer(buffer), buffer.asReadOnlyBuffer());
-    }
-  }
+  /** Lets a record whose size is a power of two fit into little more, with its header. */
+  private static final int HEADER_ROOM_BYTES = 4096;
 
   private final LogFile file;
   private final long sizeBytes;
-  private Memory own;
-  private Memory memory;
+  private final ReadBuffers buffers;
+  private int windowBytes; // grows to the largest entry
+  private MemorySegment own; // null before the first read, like the next two fields
+  private MemorySegment memory; // own, or a chunk that was read ahead
+  private ByteBuffer view;
   private long base; // file offset that corresponds to the memory's first byte
   private long start; // file offset of the first byte held
   private long end;
@@ -45,24 +40,12 @@ final class FileWindow implements Closeable {
   private boolean mayReadAhead = CAN_READ_AHEAD;
   private ReadAhead ahead; // null while no thread reads ahead
 
-  /** Closing the window closes {@code file}. */
-  FileWindow(LogFile file) throws IOException {
-    this(file, null);
-  }
-
-  /** Uses the memory of an earlier window, unless that is null. */
-  FileWindow(LogFile file, Memory spare) throws IOException {
+  /** Closing the window closes {@code file}, and gives its memory back to {@code buffers}. */
+  FileWindow(LogFile file, ReadBuffers buffers) throws IOException {
     this.file = file;
+    this.buffers = buffers;
     this.sizeBytes = file.sizeBytes();
-    int bytes = (int) Math.min(WINDOW_BYTES, sizeBytes);
-    this.own = spare != null && spare.segment.byteSize() >= bytes ? spare : Memory.ofBytes(bytes);
-    this.memory = own;
-  }
-
-  /** Memory for a later window, once this one is closed; null if it has grown for a record. */
-  Memory spare() {
-    ByteBuffer unused = own.view.duplicate(); // a visitor may have changed the byte order
-    return own.segment.byteSize() <= WINDOW_BYTES ? new Memory(own.segment, unused) : null;
+    this.windowBytes = (int) Math.min(WINDOW_BYTES, sizeBytes);
   }
 
   long sizeBytes() {
@@ -71,7 +54,7 @@ final class FileWindow implements Closeable {
 
   /** The window's memory; {@link #index} converts a file offset to a position in it. */
   MemorySegment memory() {
-    return memory.segment;
+    return memory;
   }
 
   long index(long fileOffset) {
@@ -81,7 +64,7 @@ final class FileWindow implements Closeable {
   /** Returns a view of bytes that the window holds; the next call reuses it. */
   ByteBuffer view(long fileOffset, int bytes) {
     int from = (int) index(fileOffset);
-    return memory.view.limit(from + bytes).position(from);
+    return view.limit(from + bytes).position(from);
   }
 
   /** Makes the window hold these bytes; returns false when the file ends before. */
@@ -94,49 +77,71 @@ final class FileWindow implements Closeable {
     }
     moves = at >= start && at <= end ? moves + 1 : 0;
     if (ahead == null && mayReadAhead && moves > MOVES_BEFORE_READING_AHEAD) {
-      ahead = new ReadAhead(file, end, sizeBytes);
+      ahead = new ReadAhead(file, end, sizeBytes, buffers);
     }
     return ahead == null ? read(at, bytes) : advance(at, bytes);
   }
 
   private boolean read(long at, int bytes) throws IOException {
-    if (bytes > own.segment.byteSize()) {
-      own = Memory.ofBytes(bytes);
+    windowBytes = Math.max(windowBytes, bytes);
+    int wanted = end == 0 ? Math.clamp(FIRST_READ_BYTES, bytes, windowBytes) : windowBytes;
+    if (own == null || wanted > own.byteSize()) {
+      MemorySegment small = own;
+      own = buffers.take(rounded(wanted));
+      buffers.give(small);
     }
-    long wanted = end == 0 ? Math.max(bytes, FIRST_READ_BYTES) : Long.MAX_VALUE;
-    memory = own;
+    show(own);
     base = at;
     start = at;
-    end = at + file.read(own.segment, 0, Math.min(wanted, own.segment.byteSize()), at);
+    end = at + file.read(own, 0, wanted, at);
     return at + bytes <= end;
+  }
+
+  /** Rounds up to one of a few sizes, so that reads of other records can use the memory too. */
+  private static int rounded(int bytes) {
+    int room = bytes > WINDOW_BYTES ? HEADER_ROOM_BYTES : 0;
+    return 2 * Integer.highestOneBit(Math.max(FIRST_READ_BYTES, bytes - room) - 1) + room;
+  }
+
+  private void show(MemorySegment next) {
+    view = next.asByteBuffer().asReadOnlyBuffer();
+    memory = next;
   }
 
   // Copies the rest of this window in front of the next one, which begins where this one ends.
   private boolean advance(long at, int bytes) throws IOException {
     long left = end - at;
     if (moves == 0 || left > ReadAhead.HEADROOM_BYTES || bytes > left + ReadAhead.CHUNK_BYTES) {
-      ahead.close();
-      ahead = null;
+      stopReadingAhead();
       mayReadAhead = moves == 0; // records of this size are read one by one
       return read(at, bytes);
     }
     ReadAhead.Chunk next = ahead.take();
     MemorySegment.copy(
-        memory.segment, index(at), next.memory().segment, ReadAhead.HEADROOM_BYTES - left, left);
+        memory, index(at), next.memory(), ReadAhead.HEADROOM_BYTES - left, left);
     ahead.release();
-    memory = next.memory();
+    show(next.memory());
     base = next.fileOffset() - ReadAhead.HEADROOM_BYTES;
     start = at;
     end = next.fileOffset() + next.bytes();
     return at + bytes <= end;
   }
 
+  private void stopReadingAhead() {
+    ReadAhead running = ahead;
+    ahead = null;
+    if (running != null) {
+      running.close();
+    }
+  }
+
   @Override
   public void close() throws IOException {
     try (file) {
-      if (ahead != null) {
-        ahead.close();
-      }
+      stopReadingAhead();
+      MemorySegment used = own;
+      own = null; // given back only once
+      buffers.give(used);
     }
   }
 }

@@ -15,8 +15,8 @@ import org.ackmark.wal.io.Disk;
 public final class LogReader {
   private final Disk disk;
   private final List<Segment> segments;
+  private final ReadBuffers buffers;
 
-  private FileWindow.Memory spare;
   private long nextLsn;
 
   // where the last record that was visited ends
@@ -25,8 +25,21 @@ public final class LogReader {
   private long resumeLsn; // of the record after it
 
   public LogReader(Disk disk, List<Segment> segments) {
+    this(disk, segments, new ReadBuffers());
+  }
+
+  private LogReader(Disk disk, List<Segment> segments, ReadBuffers buffers) {
     this.disk = disk;
     this.segments = segments;
+    this.buffers = buffers;
+  }
+
+  /**
+   * Returns a new reader of {@code others} that shares this reader's pool of memory. Any thread may
+   * call it. A reader borrows memory only while it replays.
+   */
+  public LogReader sibling(List<Segment> others) {
+    return new LogReader(disk, others, buffers);
   }
 
   /** Returns the last LSN visited, or {@code fromLsn - 1}; throws on a corrupt record. */
@@ -50,7 +63,7 @@ public final class LogReader {
   }
 
   private long replay(Segment segment, long toLsn, RecordVisitor visitor) throws IOException {
-    try (EntryCursor cursor = new EntryCursor(disk, segment.name(), segment.header(), spare)) {
+    try (EntryCursor cursor = new EntryCursor(disk, segment.name(), segment.header(), buffers)) {
       boolean resumes = segment == resumeSegment && nextLsn == resumeLsn;
       cursor.moveTo(resumes ? resumeOffset : segment.offsetBefore(nextLsn));
       while (nextLsn <= toLsn && cursor.next()) {
@@ -66,7 +79,6 @@ public final class LogReader {
         resumeOffset = cursor.endOffset();
         resumeLsn = nextLsn;
       }
-      spare = cursor.spare();
       return cursor.endOffset();
     }
   }

@@ -26,6 +26,7 @@ import org.ackmark.wal.io.Disk;
  */
 final class LogScan {
   private final Disk disk;
+  private final ReadBuffers buffers = new ReadBuffers();
   private final List<Segment> all;
   private final TreeMap<Long, Long> keptByEpoch = new TreeMap<>();
 
@@ -118,7 +119,7 @@ final class LogScan {
   }
 
   private EntryCursor open(Segment segment) throws IOException {
-    return new EntryCursor(disk, segment.name(), segment.header());
+    return new EntryCursor(disk, segment.name(), segment.header(), buffers);
   }
 
   /** Returns false when a valid record is not the expected one and so ends the prefix. */

@@ -2,6 +2,7 @@ package org.ackmark.wal.segment;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.ackmark.wal.io.Joining;
@@ -26,12 +27,13 @@ final class ReadAhead implements Closeable {
   private static final long MAX_SLEEP_NS = 100_000;
 
   /** Bytes that were read; they begin at {@link #HEADROOM_BYTES} of the memory. */
-  record Chunk(FileWindow.Memory memory, long fileOffset, long bytes) {}
+  record Chunk(MemorySegment memory, long fileOffset, long bytes) {}
 
   private final LogFile file;
   private final long fromOffset;
   private final long toOffset;
-  private final FileWindow.Memory[] memories = new FileWindow.Memory[CHUNKS];
+  private final ReadBuffers buffers;
+  private final MemorySegment[] memories = new MemorySegment[CHUNKS];
   private final Chunk[] chunks = new Chunk[CHUNKS];
   private final Thread thread;
 
@@ -41,12 +43,13 @@ final class ReadAhead implements Closeable {
   private volatile Throwable failure;
   private long takenCount; // used by the thread that takes chunks
 
-  ReadAhead(LogFile file, long fromOffset, long toOffset) {
+  ReadAhead(LogFile file, long fromOffset, long toOffset, ReadBuffers buffers) {
+    this.buffers = buffers;
     this.file = file;
     this.fromOffset = fromOffset;
     this.toOffset = toOffset;
     for (int i = 0; i < CHUNKS; i++) {
-      memories[i] = FileWindow.Memory.ofBytes(HEADROOM_BYTES + CHUNK_BYTES);
+      memories[i] = buffers.take(HEADROOM_BYTES + CHUNK_BYTES);
     }
     thread = Thread.ofPlatform().daemon().name("ackmark-read-ahead").start(this::work);
   }
@@ -60,9 +63,9 @@ final class ReadAhead implements Closeable {
         if (closed) {
           return;
         }
-        FileWindow.Memory memory = memories[(int) (n % CHUNKS)];
+        MemorySegment memory = memories[(int) (n % CHUNKS)];
         long wanted = Math.min(CHUNK_BYTES, toOffset - offset);
-        long bytes = file.read(memory.segment(), HEADROOM_BYTES, wanted, offset);
+        long bytes = file.read(memory, HEADROOM_BYTES, wanted, offset);
         if (bytes == 0) {
           throw new IOException("the file was truncated to bytes=" + offset + " while it was read");
         }
@@ -106,10 +109,13 @@ final class ReadAhead implements Closeable {
     }
   }
 
-  /** Ends the reading; the file can be closed when this method returns. */
+  /** Ends the reading and gives up all chunks; the file can be closed afterwards. Call it once. */
   @Override
   public void close() {
     closed = true;
     Joining.uninterruptibly(thread);
+    for (MemorySegment memory : memories) {
+      buffers.give(memory);
+    }
   }
 }

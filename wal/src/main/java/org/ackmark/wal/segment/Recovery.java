@@ -32,6 +32,7 @@ public final class Recovery {
   private static final long MAX_NEGLIGIBLE_BYTES = 1 << 20;
 
   private final Disk disk;
+  private final ReadBuffers buffers = new ReadBuffers();
   private final SegmentFiles files;
   private final WalOptions options;
   private final int runAlignmentBytes;
@@ -210,7 +211,7 @@ public final class Recovery {
   private void rewriteAbove(Segment segment, long durableLsn, long lastLsn) throws IOException {
     long from = SegmentHeader.BYTES;
     long to = 0;
-    try (EntryCursor cursor = new EntryCursor(disk, segment.name(), segment.header())) {
+    try (EntryCursor cursor = new EntryCursor(disk, segment.name(), segment.header(), buffers)) {
       cursor.moveTo(segment.offsetBefore(Math.max(segment.firstLsn(), durableLsn)));
       while (cursor.next() && cursor.lsn() <= lastLsn) {
         boolean isRecord = cursor.type() == EntryType.RECORD;
@@ -301,7 +302,7 @@ public final class Recovery {
 
   /** Returns where that record ends; if it is not found, which means damage, the file's size. */
   private long endOf(long lsn, Segment segment) throws IOException {
-    try (EntryCursor cursor = new EntryCursor(disk, segment.name(), segment.header())) {
+    try (EntryCursor cursor = new EntryCursor(disk, segment.name(), segment.header(), buffers)) {
       cursor.moveTo(segment.offsetBefore(lsn));
       while (cursor.next()) {
         if (cursor.type() == EntryType.RECORD && cursor.lsn() == lsn) {

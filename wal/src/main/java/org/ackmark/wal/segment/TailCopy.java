@@ -20,6 +20,7 @@ import org.ackmark.wal.io.Disk;
  */
 final class TailCopy {
   private final Disk disk;
+  private final ReadBuffers buffers = new ReadBuffers();
   private final List<Segment> segments; // oldest first
   private final long lowWaterLsn;
   private final long lastLsn;
@@ -69,7 +70,7 @@ final class TailCopy {
   /** Adds up the bytes of the records from {@code fromLsn} on; stops above {@code enoughBytes}. */
   private long recordBytes(Segment segment, long fromLsn, long enoughBytes) throws IOException {
     long sum = 0;
-    try (EntryCursor cursor = new EntryCursor(disk, segment.name(), segment.header())) {
+    try (EntryCursor cursor = new EntryCursor(disk, segment.name(), segment.header(), buffers)) {
       cursor.moveTo(segment.offsetBefore(fromLsn));
       while (sum <= enoughBytes && cursor.next()) {
         boolean counts =

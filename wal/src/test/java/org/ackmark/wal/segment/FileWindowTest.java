@@ -52,7 +52,7 @@ class FileWindowTest {
   }
 
   private FileWindow open() throws IOException {
-    return new FileWindow(disk.open(FILE, FileMethod.FDATASYNC));
+    return new FileWindow(disk.open(FILE, FileMethod.FDATASYNC), new ReadBuffers());
   }
 
   private void assertShows(FileWindow window, int at, int length) throws IOException {
