@@ -36,7 +36,9 @@ final class OpenChannels {
     };
   }
 
-  /** Closes the sockets. Their buffers are released by tasks, which the loop runs before it ends. */
+  /**
+   * Closes the sockets. Their buffers are released by tasks, which the loop runs before it ends.
+   */
   void close() {
     closed = true;
     List.copyOf(open).forEach(OpenChannels::closeAtOnce);

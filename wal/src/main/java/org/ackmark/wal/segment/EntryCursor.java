@@ -29,7 +29,8 @@ public final class EntryCursor implements Closeable {
   }
 
   /** Borrows its memory from {@code buffers} until it is closed. */
-  EntryCursor(Disk disk, String name, SegmentHeader header, ReadBuffers buffers) throws IOException {
+  EntryCursor(Disk disk, String name, SegmentHeader header, ReadBuffers buffers)
+      throws IOException {
     this.header = header;
     this.place = new Place(header);
     this.window = open(disk.open(name, FileMethod.FDATASYNC), buffers);

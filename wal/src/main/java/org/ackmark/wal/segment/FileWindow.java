@@ -117,8 +117,7 @@ final class FileWindow implements Closeable {
       return read(at, bytes);
     }
     ReadAhead.Chunk next = ahead.take();
-    MemorySegment.copy(
-        memory, index(at), next.memory(), ReadAhead.HEADROOM_BYTES - left, left);
+    MemorySegment.copy(memory, index(at), next.memory(), ReadAhead.HEADROOM_BYTES - left, left);
     ahead.release();
     show(next.memory());
     base = next.fileOffset() - ReadAhead.HEADROOM_BYTES;

@@ -66,10 +66,11 @@ class BacklogTest {
 
   @Test
   void shouldFailAtTheHardLimitWhileAStageIsBlocked() throws Exception {
-    start(() -> {
-          backlog.completing();
-          return null;
-        })
+    start(
+            () -> {
+              backlog.completing();
+              return null;
+            })
         .get();
 
     IOException e = assertThrows(IOException.class, () -> write(2 * HARD));
