@@ -21,7 +21,8 @@ public enum Preallocation {
    * Like {@link #RECYCLED}, but {@link WalOptions#spareSegments} segments are created in advance.
    * Until they are used up, a growing log is as fast as a log that recycles segments. Opening the
    * log blocks until the spares exist or the disk is full. The log replenishes spares when idle,
-   * and retains up to twice that number when segments fall below the low-water mark.
+   * and retains up to twice that number when segments fall below the low-water mark. On a full
+   * disk, spares give way to other files (see {@link Wal#releaseSpares}).
    */
   PREPARED
 }

@@ -77,8 +77,8 @@ public interface Wal extends AutoCloseable {
   long append(ByteBuffer record) throws IOException;
 
   /**
-   * Like {@link #append}, but neither waits for the disk nor calls it. Succeeds whenever all earlier
-   * records are at {@link Level#WRITTEN} and no other thread appends.
+   * Like {@link #append}, but neither waits for the disk nor calls it. Succeeds whenever all
+   * earlier records are at {@link Level#WRITTEN} and no other thread appends.
    *
    * <p>This default calls {@link #append}, and may block; Ackmark's logs on a disk do not.
    *
@@ -267,6 +267,20 @@ public interface Wal extends AutoCloseable {
    * @throws IOException when the log has failed or is closed, or fails during the call
    */
   void skipTo(long lsn) throws IOException;
+
+  /**
+   * Deletes the log's spare segment files, to make room for another file on the same disk. Call it
+   * after a {@link org.ackmark.wal.io.NoSpaceException}. The log makes no new spares until it next
+   * removes a segment or is opened again. No record is affected. Blocks on disk I/O.
+   *
+   * <p>This default does nothing and returns false.
+   *
+   * @return whether spares may have held space, so that one more attempt can succeed
+   * @throws IOException when a file can't be deleted, or the log is closed
+   */
+  default boolean releaseSpares() throws IOException {
+    return false;
+  }
 
   /** Returns the operation counts since this log was opened. */
   WalCounters counters();

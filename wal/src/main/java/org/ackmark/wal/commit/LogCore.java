@@ -77,6 +77,11 @@ final class LogCore {
     return entries.segment().segments();
   }
 
+  /** Takes no lock, so commits go on. The caller must prevent truncations meanwhile. */
+  boolean releaseSpares() throws IOException {
+    return entries.segment().releaseSpares();
+  }
+
   StagedGroup newGroup() {
     return entries.newGroup();
   }

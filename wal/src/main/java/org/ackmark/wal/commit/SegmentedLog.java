@@ -274,6 +274,11 @@ public final class SegmentedLog implements Wal {
   }
 
   @Override
+  public boolean releaseSpares() throws IOException {
+    return truncations.releaseSpares();
+  }
+
+  @Override
   public void close() throws IOException {
     synchronized (closing) {
       if (closed) {

@@ -87,6 +87,15 @@ final class Truncations {
     }
   }
 
+  /** Runs between truncations, which replace the writer of the segments. */
+  boolean releaseSpares() throws IOException {
+    progress.completions().requireMayWait("releaseSpares");
+    synchronized (this) {
+      progress.requireOpen();
+      return core.releaseSpares();
+    }
+  }
+
   void truncateAfter(long lsn) throws IOException {
     cut(
         "truncateAfter",

@@ -84,7 +84,7 @@ public final class Recovery {
     SegmentFiles files = new SegmentFiles(disk, options, runAlignmentBytes(disk, options));
     Recovery recovery = new Recovery(disk, options, files);
     Recovered recovered = recovery.recover();
-    new SpareMaker(files).makeAll();
+    files.spareMaker.makeAll();
     return recovery.opened(recovered);
   }
 

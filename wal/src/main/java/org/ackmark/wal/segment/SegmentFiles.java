@@ -42,8 +42,10 @@ final class SegmentFiles {
   private final long maxSpares;
   private final boolean commitsSync;
   final boolean copiesOnWrite; // asked once, because the answer takes a scan of all mounts
+  final SpareMaker spareMaker = new SpareMaker(this);
   private final Deque<String> spares = new ArrayDeque<>(); // guarded by this, as are the next
   private long reservations;
+  private boolean released; // the spares gave way to another file, and no segment was retired since
   private String begun; // the unfinished file of the next segment, or null
 
   /** Each write, the first entry and the end are at multiples of {@code runAlignmentBytes}. */
@@ -76,7 +78,45 @@ final class SegmentFiles {
   Segment make(SegmentHeader header, Head head, long entryBytes) throws IOException {
     long sizeBytes =
         Math.max(segmentBytes, aligned(firstEntryOffset() + entryBytes, runAlignmentBytes));
-    return make(header, head, sizeBytes, takeSpare(SegmentName.unfinished(header.number())));
+    try {
+      return make(header, head, sizeBytes, takeSpare(SegmentName.unfinished(header.number())));
+    } catch (NoSpaceException e) {
+      if (isNamed(header) || !releaseSpares()) {
+        throw e;
+      }
+      return make(header, head, sizeBytes, false);
+    }
+  }
+
+  /** If a segment has its name despite a failure, the directory's sync failed: never retry that. */
+  private boolean isNamed(SegmentHeader header) throws IOException {
+    return disk.list().contains(SegmentName.segment(header.number()));
+  }
+
+  /**
+   * Deletes all spares, and allows no new ones until a segment is retired. The deletions need no
+   * sync, because a spare that a crash brings back is adopted like any other. The caller must not
+   * hold this object's lock.
+   *
+   * @return whether spares have held space, or may have
+   */
+  boolean releaseSpares() throws IOException {
+    synchronized (spareMaker) { // or a spare that is being finished would be added afterwards
+      spareMaker.abandon();
+      return deleteSpares();
+    }
+  }
+
+  private synchronized boolean deleteSpares() throws IOException {
+    released |= makesSpares() || !spares.isEmpty();
+    while (!spares.isEmpty()) {
+      disk.delete(spares.remove());
+    }
+    return released;
+  }
+
+  synchronized boolean sparesAreReleased() {
+    return released;
   }
 
   /**
@@ -94,7 +134,13 @@ final class SegmentFiles {
 
   /** Like {@link #make} after {@link #extendAtOnce}, for a log that waits for the segment. */
   Segment makeAtOnce(SegmentHeader header, long entryBytes) throws IOException {
-    extendAtOnce(header);
+    try {
+      extendAtOnce(header);
+    } catch (NoSpaceException e) {
+      if (!releaseSpares()) {
+        throw e;
+      }
+    }
     return make(header, entryBytes);
   }
 
@@ -247,6 +293,7 @@ final class SegmentFiles {
 
   /** Keeps the segment's file for recycling if the options ask for that; otherwise deletes it. */
   synchronized void retire(Segment segment) throws IOException {
+    released = false;
     if (!wanted(segment.name())) {
       disk.delete(segment.name());
       return;
@@ -304,7 +351,7 @@ final class SegmentFiles {
   }
 
   synchronized boolean lacksSpares() {
-    return spares.size() < minSpares;
+    return !released && spares.size() < minSpares;
   }
 
   /** Returns a name that no spare has: the prefix and a number. */

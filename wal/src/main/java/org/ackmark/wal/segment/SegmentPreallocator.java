@@ -6,6 +6,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.wal.format.SegmentHeader;
@@ -59,12 +60,10 @@ final class SegmentPreallocator implements Closeable {
   private volatile long pauseNs = MAX_PAUSE_NS;
   private volatile Throwable failure; // the first one; written in the background
   private volatile boolean busy; // the log has written since the background last checked
-  private final SpareMaker spareMaker; // used in the background, like the next field
-  private boolean replenishing;
+  private boolean replenishing; // used in the background
 
   SegmentPreallocator(SegmentFiles files) {
     this.files = files;
-    this.spareMaker = new SpareMaker(files);
     background.setExecuteExistingDelayedTasksAfterShutdownPolicy(false); // else closing waits
     background.execute(() -> {}); // starts the thread, or fails here, where nothing waits for it
   }
@@ -104,7 +103,7 @@ final class SegmentPreallocator implements Closeable {
       replenishAfter(FIRST_PAUSE_NS);
     } else if (files.lacksSpares()) {
       long startNs = System.nanoTime();
-      spareMaker.step();
+      files.spareMaker.step();
       replenishAfter(Math.max(MIN_PAUSE_NS, System.nanoTime() - startNs));
     }
   }
@@ -194,7 +193,7 @@ final class SegmentPreallocator implements Closeable {
     try {
       step.run();
     } catch (NoSpaceException e) {
-      attempt(spareMaker::abandon);
+      attempt(files.spareMaker::abandon);
       SegmentHeader header = wanted;
       if (header != null) {
         fillAfter(RETRY_NS, header);
@@ -206,8 +205,8 @@ final class SegmentPreallocator implements Closeable {
 
   /** Returns the segment last requested; makes it now if it is not ready or too small. */
   Segment take(long entryBytes) throws IOException {
-    if (ready == null) { // on a full disk it needs the space of those that are about to be retired
-      awaitBackground();
+    if (ready == null || entryBytes > files.roomBytes()) {
+      awaitBackground(); // on a full disk it needs the space of those that are about to be retired
     }
     synchronized (this) {
       requireWorking();
@@ -219,16 +218,20 @@ final class SegmentPreallocator implements Closeable {
       if (entryBytes <= files.roomBytes()) {
         return prepared;
       }
-      retire(List.of(prepared)); // it stays empty; a larger segment gets the next number
+      files.retire(prepared); // a larger segment gets its space, and the next number
       return files.makeAtOnce(prepared.header().withNumber(prepared.number() + 1), entryBytes);
     }
   }
 
   // Not by a CompletableFuture: a worker of a ForkJoinPool that waits for one runs other tasks of
   // its pool meanwhile, and those would enter the log in the middle of a change of segments.
-  private void awaitBackground() {
+  void awaitBackground() {
     CountDownLatch reached = new CountDownLatch(1);
-    background.execute(reached::countDown);
+    try {
+      background.execute(reached::countDown);
+    } catch (RejectedExecutionException e) {
+      return; // closed by a truncation that then failed
+    }
     Uninterrupted.run(() -> reached.await());
   }
 

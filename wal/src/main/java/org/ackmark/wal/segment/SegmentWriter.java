@@ -19,8 +19,8 @@ import org.ackmark.wal.io.NoSpaceException;
  * Tracks the active log segment and its write position, and switches to the next segment. Keeps
  * files with unsynced entries open so that they can be synced in order.
  *
- * <p>Any thread may call {@link #segments}. For all other methods, the caller must hold the log's
- * I/O lock.
+ * <p>Any thread may call {@link #segments} and {@link #releaseSpares}. For all other methods, the
+ * caller must hold the log's I/O lock.
  */
 public final class SegmentWriter implements Closeable {
   /** The next segment must be ready when this fraction of the active one is left. */
@@ -154,6 +154,12 @@ public final class SegmentWriter implements Closeable {
   /** The segments of the log, oldest first; safe to read from any thread. */
   public List<Segment> segments() {
     return segments;
+  }
+
+  /** See {@link org.ackmark.wal.Wal#releaseSpares}. */
+  public boolean releaseSpares() throws IOException {
+    supply.awaitBackground(); // segments that are being retired become spares first
+    return files.releaseSpares();
   }
 
   public void lowWaterMarked() {

@@ -12,7 +12,7 @@ import org.ackmark.wal.io.WholeFile;
 /**
  * Creates spare segment files in advance for {@link Preallocation#PREPARED}. Each file is filled
  * under a temporary name, and is renamed for use as a spare only after its blocks are durable.
- * Blocks on disk I/O. Not thread-safe.
+ * Blocks on disk I/O. Thread-safe; its lock is taken before that of {@link SegmentFiles}.
  */
 final class SpareMaker {
   /** No segment has this number. */
@@ -35,7 +35,7 @@ final class SpareMaker {
   }
 
   /** Makes all missing spares, or as many as the disk holds. */
-  void makeAll() throws IOException {
+  synchronized void makeAll() throws IOException {
     try {
       while (files.lacksSpares()) {
         WholeFile.begin(files.disk, UNFINISHED);
@@ -47,7 +47,10 @@ final class SpareMaker {
   }
 
   /** Fills the next part of one spare. After an exception the next step begins a new file. */
-  void step() throws IOException {
+  synchronized void step() throws IOException {
+    if (files.sparesAreReleased()) {
+      return; // since the caller found that one is missing
+    }
     if (!begun) {
       WholeFile.begin(files.disk, UNFINISHED);
     }
@@ -63,8 +66,8 @@ final class SpareMaker {
     }
   }
 
-  /** Deletes a spare that is partly filled, because a segment needs its space. */
-  void abandon() throws IOException {
+  /** Deletes a spare that is partly filled, because another file needs its space. */
+  synchronized void abandon() throws IOException {
     if (begun) {
       begun = false;
       files.disk.delete(UNFINISHED);

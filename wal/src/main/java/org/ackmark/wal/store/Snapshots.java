@@ -4,6 +4,7 @@ import java.io.IOException;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalClosedException;
+import org.ackmark.wal.io.NoSpaceException;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
@@ -44,7 +45,7 @@ final class Snapshots {
       StoreState state = queue.visible();
       if (state.lsn() > durableLsn) {
         syncLog(log, state.lsn());
-        files.write(state);
+        write(state);
         durableLsn = state.lsn();
       }
       raiseLowWaterMark();
@@ -52,6 +53,17 @@ final class Snapshots {
       return durableLsn;
     } finally {
       endTurn();
+    }
+  }
+
+  private void write(StoreState state) throws IOException {
+    try {
+      files.write(state);
+    } catch (NoSpaceException e) {
+      if (!log.releaseSpares()) {
+        throw e;
+      }
+      files.write(state);
     }
   }
 

@@ -1,7 +1,6 @@
 package org.ackmark.wal.segment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
 import java.util.List;
@@ -10,7 +9,6 @@ import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.format.SegmentHeader;
-import org.ackmark.wal.io.NoSpaceException;
 import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +27,7 @@ class SpareMakerTest {
               .withSegmentBytes(SEGMENT_BYTES)
               .withPreallocation(Preallocation.PREPARED, 1),
           Long.BYTES);
-  private final SpareMaker maker = new SpareMaker(files);
+  private final SpareMaker maker = files.spareMaker;
 
   private void step(int steps) throws IOException {
     for (int i = 0; i < steps; i++) {
@@ -41,11 +39,9 @@ class SpareMakerTest {
   void shouldGiveTheSpaceOfAPartlyFilledSpareToASegment() throws IOException {
     disk.faults().capacity(SEGMENT_BYTES + SegmentFiles.STEP_BYTES);
     step(STEPS - 1);
-    assertThrows(NoSpaceException.class, () -> files.make(HEADER, 0));
 
-    maker.abandon();
+    Segment segment = files.makeAtOnce(HEADER, 0);
 
-    Segment segment = files.make(HEADER, 0);
     assertEquals(List.of(segment.name()), disk.list());
   }
 
@@ -67,5 +63,16 @@ class SpareMakerTest {
     maker.abandon();
 
     assertEquals(List.of("prepared-1"), disk.list());
+  }
+
+  @Test
+  void shouldNotTakeTheSpaceBackThatItHasReleased() throws Exception {
+    maker.step();
+
+    files.releaseSpares();
+    maker.step();
+    maker.makeAll();
+
+    assertEquals(List.of(), disk.list());
   }
 }
