@@ -6,6 +6,7 @@ import java.util.List;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalClosedException;
+import org.ackmark.wal.io.NoSpaceException;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
@@ -68,7 +69,7 @@ final class Snapshots {
       StoreState state = queue.visible();
       if (state.lsn() > durableLsn) {
         syncLog(log, state.lsn());
-        files.write(state);
+        write(state);
         durableLsn = state.lsn();
       }
       raiseLowWaterMark();
@@ -76,6 +77,17 @@ final class Snapshots {
       return durableLsn;
     } finally {
       endTurn();
+    }
+  }
+
+  private void write(StoreState state) throws IOException {
+    try {
+      files.write(state);
+    } catch (NoSpaceException e) {
+      if (!log.releaseSpares()) {
+        throw e;
+      }
+      files.write(state);
     }
   }
 
