@@ -192,11 +192,11 @@ final class Acceptor {
 
   /** Checks what the leader has checked, because another leader may have enrolled it since. */
   private LogReply enrol(LogRequest.Enrol request, Replier replier) throws IOException {
-    Optional<String> conflict =
+    IdentityCheck.Finding finding =
         new IdentityCheck(request.log(), request.roster(), rules)
-            .conflict(request.node(), copy.membership(), installer.keepsSnapshots());
-    if (conflict.isPresent()) {
-      return new Failed(conflict.get());
+            .ofSettings(request.node(), copy.membership(), installer.keepsSnapshots());
+    if (finding.role() == IdentityCheck.Role.MISMATCH) {
+      return new Failed(finding.reason());
     }
     copy.learn(membership -> membership.enrolled(request));
     promise(request.term());

@@ -24,8 +24,6 @@ record IdentityCheck(LogIdentity log, Roster roster, Rules rules) {
 
   /** A role, and for all but members the reason and the remedy. */
   record Finding(Role role, String reason) {
-    static final Finding MEMBER = new Finding(Role.MEMBER, "");
-
     static Finding mismatch(String reason) {
       return new Finding(Role.MISMATCH, reason);
     }
@@ -34,26 +32,34 @@ record IdentityCheck(LogIdentity log, Roster roster, Rules rules) {
   /** The roster must already include what the described replica knows, if it is of this log. */
   Finding of(NodeId node, Description found) {
     Membership its = found.membership();
-    Optional<String> conflict = conflict(node.number(), its, found.snapshots());
-    if (conflict.isPresent()) {
-      return Finding.mismatch(conflict.get());
-    }
-    if (its.replacement() && its.generation() == 0) {
-      return new Finding(Role.BEHIND, "the replacement has not caught up yet");
-    }
     Optional<Roster.Member> known = roster.member(node);
-    if (!includes(its)) {
-      Optional<String> stranger = stranger(found, known);
-      if (stranger.isPresent()) {
-        return Finding.mismatch(stranger.get());
-      }
-      if (known.isEmpty() && log.origin() != LogIdentity.CREATED && its.origin() != log.origin()) {
-        return rules.guards(Guard.EMPTY_DIRECTORY)
-            ? new Finding(Role.NEWCOMER, "the directory was empty, but the log holds records")
-            : Finding.MEMBER;
-      }
-    }
-    return known.map(member -> progress(found, member)).orElse(Finding.MEMBER);
+    return enforced(
+        conflict(node.number(), its, found.snapshots())
+            .or(() -> replacement(its))
+            .or(() -> includes(its) ? Optional.empty() : stranger(found, known))
+            .or(() -> known.flatMap(member -> loss(found, member))));
+  }
+
+  /** Checks only what a replica can check by itself. */
+  Finding ofSettings(int node, Membership its, boolean snapshots) {
+    return enforced(conflict(node, its, snapshots));
+  }
+
+  private Finding enforced(Optional<Objection> objection) {
+    return objection
+        .filter(each -> rules.guards(each.guard))
+        .map(each -> new Finding(each.role, each.reason))
+        .orElse(new Finding(Role.MEMBER, ""));
+  }
+
+  private record Objection(Guard guard, Role role, String reason) {}
+
+  private static Optional<Objection> mismatch(Guard guard, String reason) {
+    return Optional.of(new Objection(guard, Role.MISMATCH, reason));
+  }
+
+  private static Optional<Objection> behind(Guard guard, String reason) {
+    return Optional.of(new Objection(guard, Role.BEHIND, reason));
   }
 
   /** Whether the directory has joined this log, so that its roster describes this log's members. */
@@ -62,60 +68,71 @@ record IdentityCheck(LogIdentity log, Roster roster, Rules rules) {
   }
 
   /** Compares what a directory has stored, and how it was opened, with the log. */
-  Optional<String> conflict(int node, Membership its, boolean snapshots) {
+  private Optional<Objection> conflict(int node, Membership its, boolean snapshots) {
     LogIdentity stored = its.log();
-    if (stored.established() && stored.id() != log.id() && rules.guards(Guard.OTHER_LOG)) {
-      return Optional.of("the directory belongs to %s, not to %s".formatted(stored, log));
+    if (stored.established() && stored.id() != log.id()) {
+      return mismatch(Guard.OTHER_LOG, "the directory belongs to %s, not to %s".formatted(stored, log));
     }
-    if (its.node() != Membership.NO_NODE && its.node() != node && rules.guards(Guard.OTHER_NODE)) {
-      return Optional.of(
+    if (its.node() != Membership.NO_NODE && its.node() != node) {
+      return mismatch(
+          Guard.OTHER_NODE,
           "the directory belongs to node=%s, not to node=%s"
               .formatted(log.nameOf(its.node()), log.nameOf(node)));
     }
-    if (stored.id() != 0 && !stored.hasQuorumOf(log) && rules.guards(Guard.OTHER_QUORUM)) {
-      return Optional.of(
+    if (stored.id() != 0 && !stored.hasQuorumOf(log)) {
+      return mismatch(
+          Guard.OTHER_QUORUM,
           "the directory was written with %s, which can't be changed to %s"
               .formatted(stored.quorum(), log.quorum()));
     }
-    if (snapshots != log.snapshots() && rules.guards(Guard.OTHER_SNAPSHOT_SETTING)) {
-      return Optional.of(
+    if (snapshots != log.snapshots()) {
+      return mismatch(
+          Guard.OTHER_SNAPSHOT_SETTING,
           "the replica was opened with snapshots=%s, but the leader with snapshots=%s"
               .formatted(snapshots, log.snapshots()));
     }
     return Optional.empty();
   }
 
-  /** Checks a directory that has not joined this log. */
-  private Optional<String> stranger(Description found, Optional<Roster.Member> known) {
-    Membership its = found.membership();
-    boolean holdsOwn = its.origin() != LogIdentity.CREATED && found.standing().receivedLsn() > 0;
-    if (holdsOwn && its.origin() != log.origin() && rules.guards(Guard.OTHER_LOG)) {
-      return Optional.of(
-          "the directory holds the records of another log or of another backup than the leader's");
-    }
-    if (known.isEmpty() || known.get().directory() == its.directory()) {
-      return Optional.empty();
-    }
-    return rules.guards(Guard.EMPTY_DIRECTORY)
-        ? Optional.of(
-            (holdsOwn ? "the directory is not the one" : "the directory is empty, unlike the one")
-                + " that this node had; mount that one, or see Replica.prepareReplacement")
+  private static Optional<Objection> replacement(Membership its) {
+    return its.replacement() && its.generation() == 0
+        ? behind(Guard.EMPTY_DIRECTORY, "the replacement has not caught up yet")
         : Optional.empty();
   }
 
-  private Finding progress(Description found, Roster.Member known) {
+  /** Checks a directory that has not joined this log. */
+  private Optional<Objection> stranger(Description found, Optional<Roster.Member> known) {
     Membership its = found.membership();
-    if (!includes(its) && !rules.guards(Guard.EMPTY_DIRECTORY) || !rules.guards(Guard.OLDER_COPY)) {
-      return Finding.MEMBER;
+    boolean holdsOwn = its.origin() != LogIdentity.CREATED && found.standing().receivedLsn() > 0;
+    if (holdsOwn && its.origin() != log.origin()) {
+      return mismatch(
+          Guard.OTHER_LOG, "the directory holds the records of another log or of another backup");
     }
+    if (known.isPresent() && known.get().directory() != its.directory()) {
+      return mismatch(
+          Guard.EMPTY_DIRECTORY,
+          (holdsOwn ? "the directory is not the one" : "the directory is empty, unlike the one")
+              + " that this node had; mount that one, or see Replica.prepareReplacement");
+    }
+    if (known.isEmpty() && log.origin() != LogIdentity.CREATED && its.origin() != log.origin()) {
+      return Optional.of(
+          new Objection(
+              Guard.EMPTY_DIRECTORY, Role.NEWCOMER, "the directory was empty, unlike the others"));
+    }
+    return Optional.empty();
+  }
+
+  /** Compares a directory with what the others remember of it. */
+  private Optional<Objection> loss(Description found, Roster.Member known) {
+    Membership its = found.membership();
     if (known.directory() != its.directory() || known.generation() > its.generation()) {
-      return new Finding(Role.BEHIND, "the directory is out of date and has not caught up yet");
+      return behind(Guard.OLDER_COPY, "the directory is out of date and has not caught up yet");
     }
     Position reached = roster.surviving(known.reached());
     return found.position().compareTo(reached) >= 0
-        ? Finding.MEMBER
-        : new Finding(
-            Role.BEHIND,
+        ? Optional.empty()
+        : behind(
+            Guard.OLDER_COPY,
             "the directory is an older copy: it ends at %s, but had reached %s"
                 .formatted(found.position(), reached));
   }

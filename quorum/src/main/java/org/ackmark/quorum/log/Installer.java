@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.ackmark.quorum.log.LogReply.Wants;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.NoSpaceException;
 import org.ackmark.wal.store.CorruptSnapshotException;
 import org.ackmark.wal.store.SnapshotCopies;
 
@@ -108,10 +109,17 @@ final class Installer {
     if (closed) {
       return Optional.of(new LogReply.Failed("the replica is closed"));
     }
-    if (!take(part) || !part.last()) {
-      return Optional.of(new Wants(part.lsn(), part.lsn() == takingLsn ? takenBytes : 0));
+    try {
+      if (take(part) && part.last()) {
+        return seal(part.lsn());
+      }
+    } catch (NoSpaceException e) {
+      if (!log.releaseSpares()) {
+        throw e;
+      }
+      takingLsn = 0; // it may have been a sync that failed, so the copy begins again
     }
-    return seal(part.lsn());
+    return Optional.of(new Wants(part.lsn(), part.lsn() == takingLsn ? takenBytes : 0));
   }
 
   /** Waits for a part that is being written, and refuses later ones. */

@@ -27,6 +27,9 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
   /** The retry intervals without a reply after which another replica's history is first chosen. */
   private static final int FIRST_PATIENCE = 5;
 
+  /** The pause between attempts grows up to so many times the first one. */
+  private static final int MAX_PAUSES = 4;
+
   private final LogCluster cluster;
   private final Replica own;
   private final Rules rules;
@@ -40,6 +43,7 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
   // used within steps, like all fields below
   private Optional<Cut> cut;
   private int attempt;
+  private int pauses;
   private boolean pausing; // before the next attempt
   private Term term; // the own replica's latest promise to this start, or to the cutting leader
   private Promises promises;
@@ -172,7 +176,7 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
     forget();
     pausing = true;
     int rank = cluster.members().stream().sorted().toList().indexOf(cluster.self());
-    later(retryNs / 4 * (1 + rank), this::attempt);
+    later(retryNs / 4 * (1 + rank) * Math.min(++pauses, MAX_PAUSES), this::attempt);
   }
 
   private void forget() {

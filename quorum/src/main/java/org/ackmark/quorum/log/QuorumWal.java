@@ -348,6 +348,12 @@ public final class QuorumWal implements Wal, Backup.Identified {
     throw new UnsupportedOperationException("a replicated log can't skip to lsn=" + lsn);
   }
 
+  /** {@inheritDoc} Applies to the leader's own log; each follower releases its own when it must. */
+  @Override
+  public boolean releaseSpares() throws IOException {
+    return own.log().releaseSpares();
+  }
+
   /** {@inheritDoc} Counts only the leader's own log. */
   @Override
   public WalCounters counters() {

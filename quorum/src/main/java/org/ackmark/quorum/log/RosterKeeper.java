@@ -115,7 +115,9 @@ final class RosterKeeper {
     long generation = Math.max(its.generation(), known.map(Roster.Member::generation).orElse(0L));
     boolean behind = finding.role() == IdentityCheck.Role.BEHIND;
     Roster.Member member =
-        new Roster.Member(its.directory(), generation + (behind ? 1 : 0), Position.NONE);
+        behind
+ ? new Roster.Member(its.directory(), generation + 1, Position.NONE)
+ : known.orElse(new Roster.Member(its.directory(), generation, Position.NONE));
     storedVersions.remove(node);
     if (behind || known.isEmpty()) {
       roster = roster.with(node, member);
@@ -130,9 +132,7 @@ final class RosterKeeper {
   /** False when a replica that answered late knew of a later generation of this member. */
   synchronized boolean isCurrent(NodeId node, Roster.Member member) {
     Roster.Member known = roster.member(node).orElseThrow();
-    return known.generation() == member.generation() && known.directory() == member.directory()
-        || !rules.guards(Guard.OLDER_COPY)
-        || !rules.guards(Guard.EMPTY_DIRECTORY);
+    return known.generation() == member.generation() && known.directory() == member.directory();
   }
 
   boolean isLeaderCurrent() {

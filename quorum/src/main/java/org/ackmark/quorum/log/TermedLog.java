@@ -11,6 +11,7 @@ import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.NoSpaceException;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
@@ -50,7 +51,14 @@ final class TermedLog {
         throw new WalClosedException("the replica is closed");
       }
       Membership present = membership.get();
-      file.store(next, present);
+      try {
+        file.store(next, present);
+      } catch (NoSpaceException e) {
+        if (!log.releaseSpares()) {
+          throw e;
+        }
+        file.store(next, present); // a new file, so no failed sync is repeated
+      }
       state = next;
       stored = present;
     }

@@ -1,5 +1,9 @@
 package org.ackmark.quorum.log;
 
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.concurrent.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -53,7 +57,8 @@ final class OperatorSchedule {
   private final SimLogs logs;
   private final SimClients clients;
   private final SimOperator operator;
-  private final Map<NodeId, Map<Long, String>> committed = new TreeMap<>(); // as each node knew it
+  private final Map<Replica, Map<Long, String>> committed = new HashMap<>(); // as each one knew it
+  private final List<CompletableFuture<?>> starts = new ArrayList<>();
   private boolean storming;
   private boolean writing = true;
   private boolean mayLose;
@@ -137,30 +142,57 @@ final class OperatorSchedule {
       logs.cluster.await(clients.put(lead));
     }
     logs.cluster.runFor(SimLogs.OPTIONS.retry().multipliedBy(15));
+    every(16_000_000, () -> writing, clients::write);
     if (absent) {
       operator.blunder();
-    }
-    long atNs = random.nextLong(STORM.toNanos() * 2 / 3);
-    if (operator.mistake == SimOperator.Mistake.RECENT_COPY) {
-      logs.cluster.loop().after(random.nextLong(atNs + 1), operator::takeCopy);
-    }
-    if (!absent) {
+    } else if (random.nextBoolean()) {
+      ambush();
+    } else {
+      long atNs = random.nextLong(STORM.toNanos() * 2 / 3);
+      logs.cluster.loop().after(random.nextLong(atNs + 1), this::takeRecentCopy);
       logs.cluster.loop().after(atNs + 1, this::blunder);
     }
   }
 
-  /** A restart of all nodes, as for maintenance, is when a mistake does the most harm. */
+  private void takeRecentCopy() {
+    if (operator.mistake == SimOperator.Mistake.RECENT_COPY) {
+      operator.takeCopy();
+    }
+  }
+
   private void blunder() {
     mayLose = operator.mistake == SimOperator.Mistake.RECENT_COPY;
     operator.blunder();
-    if (random.nextBoolean()) {
-      NodeId late = anyone();
-      clients.leads().forEach(lead -> logs.stop(lead.node()));
-      logs.members.stream().filter(id -> !id.equals(late)).forEach(id -> {
-        long delayNs = id.equals(operator.node) ? 0 : random.nextLong(200_000_000);
-        logs.cluster.loop().after(delayNs, logs.node(id)::start);
-      });
+  }
+
+  /**
+   * The worst moment for a mistake: W replicas acknowledge records that the others miss. Then one of
+   * the W is the mistake's victim, and is joined by those others.
+   */
+  private void ambush() {
+    List<NodeId> holders = new ArrayList<>(logs.members);
+    holders.remove(operator.node);
+    List<NodeId> lagging = new ArrayList<>();
+    while (holders.size() >= logs.quorum.w()) {
+      lagging.add(holders.remove(random.nextInt(holders.size())));
     }
+    takeRecentCopy();
+    separate(holders, lagging);
+    blunder();
+    checkCommitted();
+    separate(lagging, holders);
+  }
+
+  /** Cuts some nodes off for a while, and perhaps starts a leader among the others. */
+  private void separate(List<NodeId> withVictim, List<NodeId> away) {
+    List<NodeId> side = new ArrayList<>(withVictim);
+    side.add(operator.node);
+    logs.heal();
+    logs.cluster.network().partition(side, away);
+    if (clients.leads().isEmpty() || random.nextInt(3) > 0) {
+      lead(side.get(random.nextInt(side.size())));
+    }
+    logs.cluster.runFor(Duration.ofMillis(random.nextInt(80, 250)));
   }
 
   private NodeId anyone() {
@@ -178,12 +210,10 @@ final class OperatorSchedule {
   private void storm() {
     FaultPlan plan = new FaultPlan(logs.cluster, FAULTS, PACE, random.nextLong());
     storming = true;
+    logs.heal();
     plan.start();
-    every(16_000_000, () -> writing, clients::write);
     every(100_000_000, () -> storming, this::govern);
-    if (operator.mistake == SimOperator.Mistake.RECENT_COPY) {
-      every(60_000_000, () -> storming, this::checkCommitted);
-    }
+    every(60_000_000, () -> storming, this::checkCommitted);
     logs.cluster.runFor(STORM);
     storming = false;
     plan.stop();
@@ -194,42 +224,39 @@ final class OperatorSchedule {
   }
 
   private void govern() {
-    NodeId node = anyone();
-    if ((clients.leads().isEmpty() || random.nextInt(3) == 0)
-        && logs.node(node).isUp()
+    if (clients.leads().isEmpty() || random.nextInt(3) == 0) {
+      lead(anyone());
+    }
+  }
+
+  private void lead(NodeId node) {
+    if (logs.node(node).isUp()
         && logs.replica(node) != null
         && operator.members().contains(node)) {
-      var _ = operator.isForeign(node) ? logs.start(node) : start(node);
+      starts.add(operator.isForeign(node) ? logs.start(node) : start(node));
     }
   }
 
   /** Even after a loss that nobody could detect, no replica gives up what it knew to be committed. */
   private void checkCommitted() {
     for (NodeId id : logs.members) {
-      if (logs.node(id).isUp() && !id.equals(operator.node)) {
-        Wal log = logs.replica(id).log();
-        TreeMap<Long, String> held = SimLogs.contents(log);
-        committed.getOrDefault(id, Map.of()).forEach((lsn, text) -> {
-          if (lsn >= log.firstLsn() && !text.equals(held.get(lsn))) {
+      if (mayLose && logs.node(id).isUp()) {
+        Replica replica = logs.replica(id);
+        TreeMap<Long, String> held = SimLogs.contents(replica.log());
+        committed.getOrDefault(replica, Map.of()).forEach((lsn, text) -> {
+          if (lsn >= replica.log().firstLsn() && !text.equals(held.get(lsn))) {
             found(Finding.LOSS, id + " has cut the committed lsn=" + lsn);
           }
         });
-        committed.put(id, held.headMap(Math.min(storedCommit(id), log.durableLsn()), true));
+        committed.put(replica, held.headMap(replica.describe().membership().committedLsn(), true));
       }
-    }
-  }
-
-  private long storedCommit(NodeId id) {
-    try {
-      return new TermFile(logs.node(id).disk("log")).load().orElseThrow().membership().committedLsn();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 
   private void recover() throws IOException {
     operator.mend();
-    logs.cluster.runFor(SimLogs.OPTIONS.retry().multipliedBy(5));
+    // The start of a node that has crashed never ends.
+    logs.cluster.loop().runUntil(() -> starts.stream().allMatch(Future::isDone), SimLogs.TIMEOUT);
     SimClients.Lead lead = serving();
     boolean healthy = lead != null && awaitHealthy(lead);
     if (lead != null && !healthy && !clients.leads().contains(lead)) { // an earlier start has won
@@ -237,23 +264,25 @@ final class OperatorSchedule {
       healthy = lead != null && awaitHealthy(lead);
     }
     writing = false;
-    if (operator.mistake == SimOperator.Mistake.RECENT_COPY) {
-      checkCommitted();
-    }
+    checkCommitted();
     if (lead != null) {
       logs.cluster.runFor(SimLogs.OPTIONS.retry().multipliedBy(3));
       clients.check(lead);
       compareReplicas(lead);
     }
-    if (!healthy && finding != Finding.UNDETECTABLE_LOSS && !keepsOtherHistory(lead)) {
+    if (!healthy && finding != Finding.UNDETECTABLE_LOSS && !isRightlyRefused(lead)) {
       found(Finding.NO_PROGRESS, lead == null ? "nobody leads: " + refusal : lead.log().replicas().toString());
     }
   }
 
-  /** A log that has lost its only copy of committed records rightly stays refused. */
-  private boolean keepsOtherHistory(SimClients.Lead lead) {
+  /**
+   * It is right that a log stays refused if committed records are lost, or if W is 1 and a replica has
+   * lost data that no running leader can give back.
+   */
+  private boolean isRightlyRefused(SimClients.Lead lead) {
     String troubles = lead == null ? refusal : lead.log().replicas().toString();
-    return mayLose && (logs.quorum.w() == 1 || troubles.contains("committed up to"));
+    boolean lostOnlyCopy = logs.quorum.w() == 1 && troubles.contains("until it has caught up");
+    return lostOnlyCopy || (mayLose && troubles.contains("committed up to"));
   }
 
   /** The leader of the highest term goes on if it can. Otherwise each node is tried once. */
