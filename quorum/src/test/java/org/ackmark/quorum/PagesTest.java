@@ -80,6 +80,11 @@ class PagesTest {
     assertTrue(count(MENTION, text) >= 5, "vacuous: " + page + " names no tests");
   }
 
+  @Test
+  void shouldLinkOnlyToFilesThatExistFromTheOperatorsPage() {
+    assertEquals(List.of(), missing(read(Path.of("OPERATING.md"))));
+  }
+
   /** The negative control. */
   @Test
   void shouldNoticeATestOrAFileThatDoesNotExist() {

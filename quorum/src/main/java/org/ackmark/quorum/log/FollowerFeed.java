@@ -69,7 +69,7 @@ final class FollowerFeed {
     } else if (sentLsn + 1 < lead.firstLsn()
         && !(live && adopted && lead.tail.holds(sentLsn + 1))) {
       if (lead.own.keepsSnapshots()) {
-        retention.begin(lead.firstLsn());
+        retention.keepFrom(shipping.source().map(sent -> sent.lsn() + 1).orElse(lead.firstLsn()));
       }
       shipping.ship();
     } else if (adopted) {

@@ -71,7 +71,8 @@ record IdentityCheck(LogIdentity log, Roster roster, Rules rules) {
   private Optional<Objection> conflict(int node, Membership its, boolean snapshots) {
     LogIdentity stored = its.log();
     if (stored.established() && stored.id() != log.id()) {
-      return mismatch(Guard.OTHER_LOG, "the directory belongs to %s, not to %s".formatted(stored, log));
+      return mismatch(
+          Guard.OTHER_LOG, "the directory belongs to %s, not to %s".formatted(stored, log));
     }
     if (its.node() != Membership.NO_NODE && its.node() != node) {
       return mismatch(

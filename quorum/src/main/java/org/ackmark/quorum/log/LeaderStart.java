@@ -1,9 +1,9 @@
 package org.ackmark.quorum.log;
 
-import java.util.HashSet;
-import java.util.Set;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;

@@ -144,7 +144,8 @@ final class Promises {
     NodeId self = cluster.self();
     IdentityCheck.Finding own = survey.check().of(self, survey.description(self));
     if (own.role() == IdentityCheck.Role.BEHIND) {
-      return Optional.of(self + " can't lead until it has caught up as a follower: " + own.reason());
+      return Optional.of(
+          self + " can't lead until it has caught up as a follower: " + own.reason());
     }
     if (own.role() == IdentityCheck.Role.MISMATCH) {
       return Optional.of(self + " can't lead: " + own.reason());

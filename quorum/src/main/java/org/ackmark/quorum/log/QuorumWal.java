@@ -1,6 +1,5 @@
 package org.ackmark.quorum.log;
 
-import org.ackmark.wal.store.Backup;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,6 +21,7 @@ import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.commit.Epoch;
+import org.ackmark.wal.store.Backup;
 import org.ackmark.wal.store.LogOpener;
 
 /**

@@ -1,6 +1,5 @@
 package org.ackmark.quorum.log;
 
-import org.ackmark.wal.store.Backup;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,6 +20,7 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FailStopDisk;
 import org.ackmark.wal.io.ReplicaDirectory;
+import org.ackmark.wal.store.Backup;
 import org.ackmark.wal.store.LogOpener;
 
 /**

@@ -1,6 +1,5 @@
 package org.ackmark.quorum.log;
 
-import org.ackmark.wal.store.Backup;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
@@ -10,6 +9,7 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.CorruptLogException;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.store.Backup;
 import org.ackmark.wal.store.SnapshotCopies;
 
 /** Gives a directory its first term file, and checks the file when a replica opens. */

@@ -30,12 +30,12 @@ final class Retention {
     return firstLsn != Long.MAX_VALUE;
   }
 
-  void begin(long fromLsn) {
+  void keepFrom(long lsn) {
     if (!isActive()) {
-      firstLsn = fromLsn;
       settledBytes = tail.totalBytes();
       snapshotBytes = 0;
     }
+    firstLsn = lsn;
   }
 
   void sending(Installer.Source snapshot) {

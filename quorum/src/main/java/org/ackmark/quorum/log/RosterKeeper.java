@@ -116,8 +116,8 @@ final class RosterKeeper {
     boolean behind = finding.role() == IdentityCheck.Role.BEHIND;
     Roster.Member member =
         behind
- ? new Roster.Member(its.directory(), generation + 1, Position.NONE)
- : known.orElse(new Roster.Member(its.directory(), generation, Position.NONE));
+            ? new Roster.Member(its.directory(), generation + 1, Position.NONE)
+            : known.orElse(new Roster.Member(its.directory(), generation, Position.NONE));
     storedVersions.remove(node);
     if (behind || known.isEmpty()) {
       roster = roster.with(node, member);

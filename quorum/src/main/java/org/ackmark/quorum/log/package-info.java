@@ -3,13 +3,13 @@
  *
  * <pre>
  *  append, await        LeaderStart: starts a new term (rules 1 to 3 below)
- *       |                    |
+ *       |                    |       Promises (with a Survey of identities), then HistoryFetch
  *   QuorumWal ------- Leadership (one term) ---- TermWatermarks: the W-th largest LSN of each level
- *       |               |         |
- *  Acknowledgements     |    FollowerLink ...  one for each follower, fed from
- *  (waiting callers)    |         |            Tail (memory), own log, or snapshot (SnapshotSender)
- *                       |         |  Adopt, Append, Install
- *                    Replica   Replica ...     a log of any variant, a TermFile, an Installer
+ *       |               |         |              RosterKeeper: which directory serves each member
+ *  AppendGate, OwnDisk  |    FollowerLink ...  one for each follower: a FollowerSession, and a
+ *  Acknowledgements     |         |            FollowerFeed from the Tail, the own log or a snapshot
+ *  (waiting callers)    |         |  Describe, Enrol, Adopt, Append, Install
+ *                    Replica   Replica ...     an Acceptor, a log of any variant, a TermFile
  * </pre>
  *
  * <h2>The rules</h2>
@@ -26,13 +26,13 @@
  * separately stores the LSN range of each term, called a <em>run</em>.
  *
  * <ol>
- *   <li>A leader stores its own promise of a new term and then asks the other replicas to promise
- *       the same term. It waits for N − W + 1 promises or W promises, whichever number is larger,
- *       counting its own. Among these replicas, it chooses the history with the highest adopted
- *       term, and breaks ties by the highest last LSN. Safety needs only N − W + 1 promises.
- *       However, the leader needs W replicas to serve writes anyway. Waiting for W promises
- *       reveals, before a history is chosen, whether any of these replicas has promised a higher
- *       term.
+ *   <li>A leader asks all replicas to describe themselves. When enough of them match its log, it
+ *       stores its own promise of a new term and then asks the other replicas to promise the same
+ *       term. It waits for N − W + 1 promises or W promises, whichever number is larger, counting
+ *       its own. Among these replicas, it chooses the history with the highest adopted term, and
+ *       breaks ties by the highest last LSN. Safety needs only N − W + 1 promises. However, the
+ *       leader needs W replicas to serve writes anyway. Waiting for W promises reveals, before a
+ *       history is chosen, whether any of these replicas has promised a higher term.
  *   <li>The leader makes its own log match the chosen history: it truncates divergent records,
  *       fetches missing records, syncs everything and adopts the term.
  *   <li>Every follower updates its log and adopts the term in the same way. The leader begins to
@@ -75,6 +75,55 @@
  * restart count. A replica that restarts without the records that it had not synced reports lower
  * watermarks with a higher restart count, and late replies from before the restart do not count.
  *
+ * <h2>Replicas that are not what the leader expects</h2>
+ *
+ * The argument above assumes that each member keeps its own directory. {@code IdentityCheck} tests
+ * that, from what the directory has stored ({@code Membership}) and what the others remember of it
+ * ({@code Roster}). Every request names the opening of the replica that was checked.
+ *
+ * <table>
+ *   <caption>Mistakes</caption>
+ *   <tr><th>the directory<th>found by<th>role
+ *   <tr><td>is of another log<td>the log's ID; without one, where its records came from<td>none
+ *   <tr><td>is of another node<td>its node; without one, the same opening answers twice<td>none
+ *   <tr><td>has other members, W or snapshot setting<td>its stored settings<td>none
+ *   <tr><td>is empty<td>the roster names another directory ID<td>none
+ *   <tr><td>is empty, in a log whose first directories were not<td>the log's origin<td>joins, but
+ *       its promise does not count
+ *   <tr><td>is an older copy<td>the roster names a later term, LSN or generation<td>behind
+ *   <tr><td>is a prepared replacement<td>its mark<td>behind
+ *   <tr><td>is a copy that no roster shows to be older<td>nothing, unless a replica knows a later
+ *       record to be committed<td>member; but its terms differ from the lost ones, and the holders of
+ *       committed records refuse to truncate them
+ * </table>
+ *
+ * <p><b>A replica that is behind</b> has lost records and promises. A start needs N − W + 1
+ * promises without it. The leader gives it a new generation in the roster, and counts it when two
+ * things hold. First, it has adopted the term and synced the log as far as that went when it was
+ * found, so it holds whatever it once acknowledged. Second, min(W, N − W + 1) other replicas have
+ * stored the new generation while they followed this term. Every set of promises includes one of
+ * them. So no higher term had begun with a promise that the replica forgot, and a start that is in
+ * progress learns that such a promise no longer counts. This follows the crash vectors of Michael
+ * and others (2017).
+ *
+ * <p><b>A log's ID is chosen like a value in Paxos.</b> A leader that finds no established ID takes
+ * the one that goes with the chosen history, or draws one. Replicas store it before they adopt the
+ * term, and until it is established a later leader may replace it. The leader declares it
+ * established when W replicas have adopted the term, and serves when W have stored that. New
+ * directories, restored ones and those of versions without identities all take this way.
+ *
+ * <table>
+ *   <caption>Crash points</caption>
+ *   <tr><th>last durable step<th>what the next start finds
+ *   <tr><td>a directory has its own ID, and the file has version 2<td>its terms and records, unchanged
+ *   <tr><td>fewer than W have adopted a term under the log's ID<td>that ID or none; it may draw another
+ *   <tr><td>W have adopted such a term<td>that ID, with the best history
+ *   <tr><td>some have stored that it is established<td>that ID, in either way
+ *   <tr><td>a replacement is prepared, or has some records<td>a replica that is behind
+ *   <tr><td>some have stored its generation<td>the same; it gets the next generation
+ *   <tr><td>it has stored that it counts<td>a member
+ * </table>
+ *
  * <h2>State after a crash at each step</h2>
  *
  * "Stored" means: written to the file {@code terms} and synced. Each entry describes a crash of one
@@ -88,7 +137,7 @@
  *       repeats its request. Records that the replica had reported but not synced may be lost. If
  *       the leader needed those records for H, it repeats its start-up.
  *   <li><b>The leader's own promise</b>, stored before it asks other replicas. Its next start uses
- *       a higher term, so no term is used twice.
+ *       a higher term.
  *   <li><b>Adopt</b> t. First the log is truncated at m; a crash leaves it whole or truncated. The
  *       removed records are not in H, so they were not acknowledged, and the next leader compares
  *       the logs again.
@@ -114,16 +163,19 @@
  *       stores the installation as complete. After a crash, the replica finishes a pending
  *       installation before it answers any request. Each of these steps can be repeated.
  *   <li><b>Truncation by the caller</b> ({@code truncateAfter}). The leader starts again on the
- *       same node, and H is its own log up to the truncation. The truncation is permanent once W
- *       replicas have adopted the new term. If a crash occurs before then, the next leader finds
- *       the log either whole or truncated. That leader starts a new term, so no LSN is used twice
- *       within one term.
+ *       same node, and H is its own log up to the truncation. If that removes committed records,
+ *       each replica first stores that its knowledge of them has ended. The truncation is permanent
+ *       once W replicas have adopted the new term. If a crash occurs before then, the next leader
+ *       finds the log either whole or truncated. That leader starts a new term, so no LSN is used
+ *       twice within one term.
  * </ul>
  *
  * <p>{@code LogScheduleIT} crashes replicas at random moments. When {@code LogMutant} deliberately
  * breaks a rule, that test detects the violation. {@code ReplicaCrashTest} crashes one replica
  * before every operation on its disk. {@code TermFileTest}, {@code PromiseTest}, {@code
- * RestartTest}, {@code CatchUpTest} and {@code IncompleteWriteTest} test single steps.
+ * RestartTest}, {@code CatchUpTest} and {@code IncompleteWriteTest} test single steps. {@code
+ * OperatorScheduleIT} adds an operator's mistakes, and removes each guard against them in turn;
+ * {@code UpgradeTest} crashes the first start.
  *
  * <h2>Why simpler rules would be unsafe</h2>
  *
@@ -156,6 +208,7 @@
  *
  * <p>Depends on {@code org.ackmark.wal} and {@code org.ackmark.quorum.net}. This package blocks
  * only for disk I/O and in the blocking methods that applications call. It starts no threads except
- * those of {@link org.ackmark.quorum.log.Workers}, and runs unchanged in a simulation.
+ * those of {@link org.ackmark.quorum.log.Workers} and one that waits for the leader's own disk, and
+ * runs unchanged in a simulation.
  */
 package org.ackmark.quorum.log;

@@ -21,7 +21,8 @@ public final class Incarnation {
    * Returns the next number, which no earlier start received. It is synced when this method
    * returns. Blocks on disk I/O.
    *
-   * @param store the coordinator's own store; its log must be able to sync
+   * @param store the coordinator's own store; its log must be able to sync. If it is lost or
+   *     restored from a copy, numbers repeat, so the coordinator then needs a new node number
    * @return a number from 1
    * @throws IOException when the number can't be made durable, or no numbers are left
    * @throws InterruptedException when interrupted; the number may be used up

@@ -33,7 +33,8 @@ public final class RegisterReplica implements Service {
   /**
    * Creates a replica that passes on {@link RegisterMessage.StoreHint} messages.
    *
-   * @param store must not be written by anything else
+   * @param store must not be written by anything else. Nothing checks that it is this node's, so an
+   *     empty, foreign or restored store can hide acknowledged writes
    * @param hints receives the hints, for example a {@link HintStore}
    */
   public RegisterReplica(KeyValue store, Service hints) {

@@ -61,6 +61,9 @@ public final class SimHost {
             .withIdleMarkNs(IDLE_MARK_NS);
     return (disk, knownDurableLsn) ->
         new SimWal(
-            Wal.open(disk, small.withKnownDurableLsn(knownDurableLsn)), timer, () -> node.speed, () -> node.bytesPerSecond);
+            Wal.open(disk, small.withKnownDurableLsn(knownDurableLsn)),
+            timer,
+            () -> node.speed,
+            () -> node.bytesPerSecond);
   }
 }

@@ -1,7 +1,5 @@
 package org.ackmark.quorum.sim;
 
-import org.ackmark.quorum.net.Codec;
-import org.ackmark.quorum.net.WireOut;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -12,9 +10,11 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.ackmark.quorum.net.Codec;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
+import org.ackmark.quorum.net.WireOut;
 
 /**
  * The simulated network of a {@link SimCluster}, deterministic for a given seed. A message is lost
@@ -72,7 +72,8 @@ public final class SimNetwork implements Network {
       if (codec.covers(message)) {
         codec.write(message, counted);
       }
-      busyUntilNs = Math.max(busyUntilNs, nowNs) + counted.bytes() * 1_000_000_000L / bytesPerSecond;
+      busyUntilNs =
+          Math.max(busyUntilNs, nowNs) + counted.bytes() * 1_000_000_000L / bytesPerSecond;
       return busyUntilNs - nowNs;
     }
   }

@@ -43,7 +43,9 @@ enum GuardMutant {
 
       @Override
       Term next(Term highest, NodeId self) {
-        return GuardMutant.this == TERMS_NOT_UNIQUE ? highest.next(self, 0) : super.next(highest, self);
+        return GuardMutant.this == TERMS_NOT_UNIQUE
+            ? highest.next(self, 0)
+            : super.next(highest, self);
       }
 
       @Override

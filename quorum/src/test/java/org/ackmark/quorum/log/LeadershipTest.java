@@ -1,6 +1,5 @@
 package org.ackmark.quorum.log;
 
-import java.util.Map;
 import static org.ackmark.quorum.log.SimLogs.ATHENS;
 import static org.ackmark.quorum.log.SimLogs.BYZANTIUM;
 import static org.ackmark.quorum.log.SimLogs.CYRENE;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.List;
+import java.util.Map;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.sim.CrashClass;
@@ -35,8 +35,7 @@ class LeadershipTest {
             });
     Membership known = own.describe().membership();
     var enrolment = new LogRequest.Enrol(own.promised(), known.log(), 0, 0, known.roster(), true);
-    return new Leadership(
-        logs.cluster(ATHENS), own, enrolment, history, Rules.CORRECT, events);
+    return new Leadership(logs.cluster(ATHENS), own, enrolment, history, Rules.CORRECT, events);
   }
 
   /** Commits records of one byte while all three replicas, or only two, keep up. */

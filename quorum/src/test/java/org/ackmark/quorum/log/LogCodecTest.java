@@ -1,6 +1,5 @@
 package org.ackmark.quorum.log;
 
-import org.ackmark.quorum.log.LogReply.Description;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.ackmark.quorum.log.LogReply.Description;
 import org.ackmark.quorum.net.BadMessageException;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.WireIn;
@@ -98,7 +98,14 @@ class LogCodecTest {
     types.addAll(List.of(LogReply.class.getPermittedSubclasses()));
     assertEquals(
         types.size(),
-        messages().stream().flatMap(each -> each instanceof LogRequest.Addressed outer ? Stream.of(outer, outer.request()) : Stream.of(each)).map(Object::getClass).distinct().count(),
+        messages().stream()
+            .flatMap(each ->
+                each instanceof LogRequest.Addressed outer
+                    ? Stream.of(outer, outer.request())
+                    : Stream.of(each))
+            .map(Object::getClass)
+            .distinct()
+            .count(),
         types::toString);
     assertTrue(messages().stream().allMatch(CODEC::covers));
   }

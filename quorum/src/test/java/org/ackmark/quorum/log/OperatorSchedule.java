@@ -1,20 +1,19 @@
 package org.ackmark.quorum.log;
 
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.concurrent.Future;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.net.NodeId;
@@ -23,13 +22,13 @@ import org.ackmark.quorum.sim.FaultPace;
 import org.ackmark.quorum.sim.FaultPlan;
 import org.ackmark.quorum.sim.LinkQuality;
 import org.ackmark.wal.Level;
-import org.ackmark.wal.Wal;
 
 /**
- * A run of a replicated log or store that a seed decides, on links and disks of finite speed. After a
- * calm beginning, nodes crash, links fail, leaders start beside each other, and an operator makes a
- * mistake. Then the faults end, and the operator mends the mistake. No acknowledged record may be lost
- * or changed, no misplaced directory may be changed, and in the end every replica must count again.
+ * A run of a replicated log or store that a seed decides, on links and disks of finite speed. After
+ * a calm beginning, nodes crash, links fail, leaders start beside each other, and an operator makes
+ * a mistake. Then the faults end, and the operator mends the mistake. No acknowledged record may be
+ * lost or changed, no misplaced directory may be changed, and in the end every replica must count
+ * again.
  */
 final class OperatorSchedule {
   private static final Duration STORM = Duration.ofMillis(700);
@@ -37,7 +36,9 @@ final class OperatorSchedule {
   private static final FaultPace PACE = FaultPace.of(Duration.ofMillis(60), Duration.ofMillis(400));
   private static final Set<FaultKind> FAULTS =
       EnumSet.complementOf(EnumSet.of(FaultKind.CLOCK_JUMP)); // nobody reads that clock
-  private static final int[][] SIZES = {{3, 2}, {3, 2}, {3, 2}, {3, 2}, {3, 1}, {3, 3}, {4, 2}, {5, 3}};
+  private static final int[][] SIZES = {
+    {3, 2}, {3, 2}, {3, 2}, {3, 2}, {3, 1}, {3, 3}, {4, 2}, {5, 3}
+  };
 
   /** The worst thing that a schedule found, from harmless to bad. */
   enum Finding {
@@ -51,7 +52,12 @@ final class OperatorSchedule {
 
   /** What a schedule did; {@code refusals} counts the starts that were refused for a mismatch. */
   record Outcome(
-      String setup, SimOperator.Mistake mistake, int acknowledged, int refusals, Finding finding, String how) {}
+      String setup,
+      SimOperator.Mistake mistake,
+      int acknowledged,
+      int refusals,
+      Finding finding,
+      String how) {}
 
   private final SplittableRandom random;
   private final SimLogs logs;
@@ -118,12 +124,16 @@ final class OperatorSchedule {
   }
 
   private void every(long maxNs, BooleanSupplier going, Runnable task) {
-    logs.cluster.loop().after(random.nextLong(maxNs), () -> {
-      if (going.getAsBoolean()) {
-        task.run();
-        every(maxNs, going, task);
-      }
-    });
+    logs.cluster
+        .loop()
+        .after(
+            random.nextLong(maxNs),
+            () -> {
+              if (going.getAsBoolean()) {
+                task.run();
+                every(maxNs, going, task);
+              }
+            });
   }
 
   /** Ends when every member has stored that the operator's copy is out of date. */
@@ -166,8 +176,8 @@ final class OperatorSchedule {
   }
 
   /**
-   * The worst moment for a mistake: W replicas acknowledge records that the others miss. Then one of
-   * the W is the mistake's victim, and is joined by those others.
+   * The worst moment for a mistake: W replicas acknowledge records that the others miss. Then one
+   * of the W is the mistake's victim, and is joined by those others.
    */
   private void ambush() {
     List<NodeId> holders = new ArrayList<>(logs.members);
@@ -203,7 +213,8 @@ final class OperatorSchedule {
     return clients
         .start(node, operator.members(), operator.w())
         .whenComplete((_, failure) -> {
-          refusals += failure != null && failure.getCause() instanceof ReplicaMismatchException ? 1 : 0;
+          refusals +=
+              failure != null && failure.getCause() instanceof ReplicaMismatchException ? 1 : 0;
         });
   }
 
@@ -230,24 +241,26 @@ final class OperatorSchedule {
   }
 
   private void lead(NodeId node) {
-    if (logs.node(node).isUp()
-        && logs.replica(node) != null
-        && operator.members().contains(node)) {
+    if (logs.node(node).isUp() && logs.replica(node) != null && operator.members().contains(node)) {
       starts.add(operator.isForeign(node) ? logs.start(node) : start(node));
     }
   }
 
-  /** Even after a loss that nobody could detect, no replica gives up what it knew to be committed. */
+  /**
+   * Even after a loss that nobody could detect, no replica gives up what it knew to be committed.
+   */
   private void checkCommitted() {
     for (NodeId id : logs.members) {
       if (mayLose && logs.node(id).isUp()) {
         Replica replica = logs.replica(id);
         TreeMap<Long, String> held = SimLogs.contents(replica.log());
-        committed.getOrDefault(replica, Map.of()).forEach((lsn, text) -> {
-          if (lsn >= replica.log().firstLsn() && !text.equals(held.get(lsn))) {
-            found(Finding.LOSS, id + " has cut the committed lsn=" + lsn);
-          }
-        });
+        committed
+            .getOrDefault(replica, Map.of())
+            .forEach((lsn, text) -> {
+              if (lsn >= replica.log().firstLsn() && !text.equals(held.get(lsn))) {
+                found(Finding.LOSS, id + " has cut the committed lsn=" + lsn);
+              }
+            });
         committed.put(replica, held.headMap(replica.describe().membership().committedLsn(), true));
       }
     }
@@ -271,13 +284,15 @@ final class OperatorSchedule {
       compareReplicas(lead);
     }
     if (!healthy && finding != Finding.UNDETECTABLE_LOSS && !isRightlyRefused(lead)) {
-      found(Finding.NO_PROGRESS, lead == null ? "nobody leads: " + refusal : lead.log().replicas().toString());
+      found(
+          Finding.NO_PROGRESS,
+          lead == null ? "nobody leads: " + refusal : lead.log().replicas().toString());
     }
   }
 
   /**
-   * It is right that a log stays refused if committed records are lost, or if W is 1 and a replica has
-   * lost data that no running leader can give back.
+   * It is right that a log stays refused if committed records are lost, or if W is 1 and a replica
+   * has lost data that no running leader can give back.
    */
   private boolean isRightlyRefused(SimClients.Lead lead) {
     String troubles = lead == null ? refusal : lead.log().replicas().toString();
@@ -294,7 +309,8 @@ final class OperatorSchedule {
     }
     int first = random.nextInt(logs.members.size());
     for (int i = 0; i < logs.members.size(); i++) {
-      CompletableFuture<SimClients.Lead> start = start(logs.members.get((first + i) % logs.members.size()));
+      CompletableFuture<SimClients.Lead> start =
+          start(logs.members.get((first + i) % logs.members.size()));
       if (succeeds(start)) {
         return start.join();
       }
@@ -311,8 +327,10 @@ final class OperatorSchedule {
   private boolean awaitHealthy(SimClients.Lead lead) {
     long lsn = lead.log().appendedLsn() + 1;
     BooleanSupplier healthy =
-        () -> lead.log().durableLsn() >= lsn && lead.log().replicas().values().stream()
-            .allMatch(state -> state.problem().isEmpty() && state.durableLsn() >= lsn);
+        () ->
+            lead.log().durableLsn() >= lsn
+                && lead.log().replicas().values().stream()
+                    .allMatch(state -> state.problem().isEmpty() && state.durableLsn() >= lsn);
     for (long ticks = RECOVERY.dividedBy(SimLogs.OPTIONS.retry());
         ticks > 0 && !healthy.getAsBoolean() && clients.leads().contains(lead);
         ticks--) {
@@ -324,14 +342,19 @@ final class OperatorSchedule {
   /** Whatever was lost, replicas that count together never hold different records. */
   private void compareReplicas(SimClients.Lead lead) {
     Map<Long, String> leaders = SimLogs.contents(lead.log());
-    lead.log().replicas().forEach((id, state) -> {
-      if (state.problem().isEmpty()) {
-        logs.contents(id).forEach((lsn, text) -> {
-          if (!leaders.getOrDefault(lsn, text).equals(text)) {
-            found(Finding.LOSS, id + " counts with another record than the leader's at lsn=" + lsn);
+    lead.log()
+        .replicas()
+        .forEach((id, state) -> {
+          if (state.problem().isEmpty()) {
+            logs.contents(id)
+                .forEach((lsn, text) -> {
+                  if (!leaders.getOrDefault(lsn, text).equals(text)) {
+                    found(
+                        Finding.LOSS,
+                        id + " counts with another record than the leader's at lsn=" + lsn);
+                  }
+                });
           }
         });
-      }
-    });
   }
 }

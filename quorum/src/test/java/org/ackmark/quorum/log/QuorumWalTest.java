@@ -177,7 +177,8 @@ class QuorumWalTest {
       logs.node(CYRENE).crash(CrashClass.POWER);
       TooFewReplicasException e =
           logs.awaitFailure(TooFewReplicasException.class, logs.start(ATHENS));
-      assertTrue(e.getMessage().contains("byzantium: no answer; cyrene: no answer"), e.getMessage());
+      assertTrue(
+          e.getMessage().contains("byzantium: no answer; cyrene: no answer"), e.getMessage());
       logs.node(CYRENE).start();
       logs.putAll(logs.lead(ATHENS), "a");
     }
@@ -195,7 +196,10 @@ class QuorumWalTest {
         outcomes.add(put(log, "x".repeat(1000)));
         full = failure(outcomes.getLast());
       }
-      assertEquals(60, outcomes.size(), "59 of them, of 1,100 bytes on the heap, and the one that was refused");
+      assertEquals(
+          60,
+          outcomes.size(),
+          "59 of them, of 1,100 bytes on the heap, and the one that was refused");
       logs.heal();
       outcomes.removeLast();
       outcomes.forEach(logs.cluster::await);

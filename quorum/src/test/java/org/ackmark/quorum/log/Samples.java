@@ -9,14 +9,14 @@ import java.util.List;
 /** Identities for tests that talk to one replica directly. */
 final class Samples {
   static final LogIdentity LOG =
-      new LogIdentity(
-          77, LogIdentity.CREATED, List.of(ATHENS, BYZANTIUM, CYRENE), 2, false, true);
+      new LogIdentity(77, LogIdentity.CREATED, List.of(ATHENS, BYZANTIUM, CYRENE), 2, false, true);
   static final Roster ROSTER =
       Roster.EMPTY
           .with(ATHENS, new Roster.Member(11, 0, new Position(new Term(3, 1), 40)))
           .with(CYRENE, new Roster.Member(-13, 2, Position.NONE))
           .truncatedIn(new Term(2, 0));
-  static final LogRequest.Enrol ENROL = new LogRequest.Enrol(new Term(7, 2), LOG, 2, 2, ROSTER, true);
+  static final LogRequest.Enrol ENROL =
+      new LogRequest.Enrol(new Term(7, 2), LOG, 2, 2, ROSTER, true);
   static final Membership MEMBERSHIP =
       Membership.unbound(-13, LogIdentity.UPGRADED)
           .replacing(CYRENE)

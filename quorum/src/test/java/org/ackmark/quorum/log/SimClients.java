@@ -14,8 +14,8 @@ import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.LogStore;
 
 /**
- * Writes to whoever leads a simulated log or store, or believes so, and checks that each leader that
- * serves holds what was acknowledged before.
+ * Writes to whoever leads a simulated log or store, or believes so, and checks that each leader
+ * that serves holds what was acknowledged before.
  */
 final class SimClients {
   /** {@code store} is null for a plain log. */

@@ -1,25 +1,24 @@
 package org.ackmark.quorum.log;
 
-import java.util.Arrays;
-import java.util.HashSet;
-import java.util.Set;
-import org.ackmark.wal.sim.SimDisk;
-import org.ackmark.wal.store.LogStore;
-import org.ackmark.wal.store.StoreOptions;
-import org.ackmark.quorum.net.Message;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.UnaryOperator;
 import org.ackmark.quorum.Quorum;
+import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.sim.Boot;
 import org.ackmark.quorum.sim.DiskSpeed;
@@ -35,6 +34,9 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.Uninterrupted;
 import org.ackmark.wal.sim.CrashClass;
+import org.ackmark.wal.sim.SimDisk;
+import org.ackmark.wal.store.LogStore;
+import org.ackmark.wal.store.StoreOptions;
 
 /** Replicas of one log on simulated machines, any of which may lead. */
 final class SimLogs implements AutoCloseable {
@@ -194,6 +196,20 @@ final class SimLogs implements AutoCloseable {
       cluster.network().limit(id, other, bytesPerSecond, new LogCodec());
       cluster.network().limit(other, id, bytesPerSecond, new LogCodec());
     }
+  }
+
+  /** Why the leader does not count that replica; empty when it does. */
+  static String problem(QuorumWal log, NodeId id) {
+    return log.replicas().get(id).problem().orElse("");
+  }
+
+  /** Requires a start to fail; returns the message. */
+  String refusal(CompletableFuture<QuorumWal> start) {
+    return awaitFailure(IOException.class, start).getMessage();
+  }
+
+  static void assertSays(String expected, String text) {
+    assertTrue(text.contains(expected), text);
   }
 
   /** Opens the store of a leader. */

@@ -26,7 +26,9 @@ final class SimOperator {
     OTHER_W,
     FEWER_MEMBERS,
     OTHER_SNAPSHOT_SETTING,
-    /** A node gets a copy that the others may not know to be out of date; can't always be detected. */
+    /**
+     * A node gets a copy that the others may not know to be out of date; can't always be detected.
+     */
     RECENT_COPY;
 
     /** Whether the manual promises a refusal also if the node has never joined the log. */
@@ -113,14 +115,18 @@ final class SimOperator {
   private static String describe(Replica replica) {
     Membership membership = replica.describe().membership();
     return "%s node=%s promised=%s lsn=%s"
-        .formatted(membership.log(), membership.node(), replica.promised(), replica.log().appendedLsn());
+        .formatted(
+            membership.log(), membership.node(), replica.promised(), replica.log().appendedLsn());
   }
 
   /** All nodes but one get the other setting. */
   private void reopen(boolean wrongly) {
     for (NodeId id : logs.members) {
       if (!id.equals(node)) {
-        var _ = wrongly ? logs.withOtherSnapshotSetting.add(id) : logs.withOtherSnapshotSetting.remove(id);
+        var _ =
+            wrongly
+                ? logs.withOtherSnapshotSetting.add(id)
+                : logs.withOtherSnapshotSetting.remove(id);
         logs.restart(id, CrashClass.PROCESS);
       }
     }

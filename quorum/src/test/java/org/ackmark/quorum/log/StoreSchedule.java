@@ -21,7 +21,6 @@ import org.ackmark.quorum.sim.MessageHook;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.Entry;
 import org.ackmark.wal.store.LogStore;
-import org.ackmark.wal.store.StoreOptions;
 
 /**
  * A run of a store over a replicated log, that a seed decides: its leaders take snapshots and

@@ -47,7 +47,8 @@ class TermFileTest {
     TermState largest = OLD.withRuns(runs);
     file.store(largest, Samples.MEMBERSHIP);
     runs.add(new TermRun(new Term(100_001, 0), 100_001));
-    IOException e = assertThrows(IOException.class, () -> file.store(OLD.withRuns(runs), Samples.MEMBERSHIP));
+    IOException e =
+        assertThrows(IOException.class, () -> file.store(OLD.withRuns(runs), Samples.MEMBERSHIP));
     assertTrue(e.getMessage().contains("runs=100001"), e.getMessage());
     assertEquals(Optional.of(new TermFile.Content(largest, Samples.MEMBERSHIP)), file.load());
   }
@@ -72,8 +73,10 @@ class TermFileTest {
     for (SimDisk each : crashed) {
       TermState state = new TermFile(each).load().orElseThrow().terms();
       assertTrue(state.equals(OLD) || state.equals(NEW), each + ": " + state);
-      new TermFile(each).store(OLD, Samples.MEMBERSHIP); // whatever was left over is in nobody's way
-      assertEquals(OLD, new TermFile(each.crashLosingAll(CrashClass.POWER)).load().orElseThrow().terms());
+      new TermFile(each)
+          .store(OLD, Samples.MEMBERSHIP); // whatever was left over is in nobody's way
+      assertEquals(
+          OLD, new TermFile(each.crashLosingAll(CrashClass.POWER)).load().orElseThrow().terms());
       found += state.equals(OLD) ? 1 : 0;
     }
     assertTrue(found > 0 && found < crashed.size(), "vacuous: found=" + found);
