@@ -11,8 +11,13 @@ import java.util.Optional;
  *
  * @param evidence the measurements that show it, in whole sentences
  * @param advice what to try, in a sentence; absent if there is nothing to try
+ * @param host the replica whose host has the bottleneck; absent if none stands out. Since 1.4
  */
-public record Limit(Cause cause, String evidence, String advice) {
+public record Limit(Cause cause, String evidence, String advice, String host) {
+  public static final String MORE_WRITERS = "More concurrent writers would amortise this latency.";
+  public static final String WIDER_LINK =
+      "Use a faster link or smaller records; further writers only lengthen the queue.";
+
   /** The bottlenecks that can be distinguished. */
   public enum Cause implements Labelled {
     SYNC_TIME("the device's sync time"),
@@ -25,7 +30,9 @@ public record Limit(Cause cause, String evidence, String advice) {
     PAUSED_MACHINE("a paused machine"),
     JVM_PAUSE("JVM pauses"),
     COMPILER("the JIT compiler"),
+    /** The time of a round trip. */
     NETWORK("the network"),
+    LINK_BANDWIDTH("a link's bandwidth"),
     SENDER("the load generator"),
     QUEUE("the log's queue"),
     /** The log sustained its rate with low latency. */
@@ -49,6 +56,25 @@ public record Limit(Cause cause, String evidence, String advice) {
     Checks.text("evidence", evidence);
   }
 
+  /** Creates a limit that names no host. */
+  public Limit(Cause cause, String evidence, String advice) {
+    this(cause, evidence, advice, null);
+  }
+
+  /** Returns a limit for a wait that makes up much of each commit. */
+  public static Limit ofLatency(Cause cause, String what, double ns, double p50Ns) {
+    return new Limit(
+        cause,
+        "%s %s, and the median commit takes %s."
+            .formatted(what, Quantities.time(ns), Quantities.time(p50Ns)),
+        MORE_WRITERS);
+  }
+
+  /** Returns the cause in words, with its host if it has one. */
+  public String words() {
+    return cause.words + (host == null ? "" : " (" + host + ")");
+  }
+
   /** Returns a limit with the most common cause; empty if no observation has a limit. */
   public static Optional<Limit> mostCommon(List<Observation> observations) {
     List<Limit> all =
@@ -56,12 +82,12 @@ public record Limit(Cause cause, String evidence, String advice) {
     return all.stream()
         .max(
             Comparator.comparingLong(
-                limit -> all.stream().filter(each -> each.cause == limit.cause).count()));
+                limit -> all.stream().filter(each -> each.words().equals(limit.words())).count()));
   }
 
   /** Returns a copy with one more sentence of evidence. */
   public Limit withMoreEvidence(String sentence) {
-    return new Limit(cause, evidence + " " + sentence, advice);
+    return new Limit(cause, evidence + " " + sentence, advice, host);
   }
 
   /** Returns cause, evidence and advice as a paragraph. */
@@ -71,6 +97,6 @@ public record Limit(Cause cause, String evidence, String advice) {
 
   /** Returns the paragraph without its first word. */
   public String details() {
-    return cause.words + ". " + evidence + (advice == null ? "" : " " + advice);
+    return words() + ". " + evidence + (advice == null ? "" : " " + advice);
   }
 }

@@ -3,6 +3,7 @@ package org.ackmark.results;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
  * @param probeAfterP50Ns the median raw disk latency after the round; absent if not measured
  * @param conditions the state of the machine just before, during and just after it
  * @param limit its bottleneck; absent if that was not examined. Since 1.3
+ * @param hosts what each host did, the leader first; absent unless replicas ran on hosts. Since 1.4
  * @param knobs the effective value of every log setting
  * @param metrics further metrics; each name carries its unit, as in {@code responseP99Ns}
  * @param histogram base name of its histogram files; absent if there are none
@@ -48,6 +50,7 @@ public record Observation(
     Long probeAfterP50Ns,
     @JsonUnwrapped Conditions conditions,
     Limit limit,
+    List<HostUse> hosts,
     Parameters knobs,
     SortedMap<String, Double> metrics,
     String histogram) {
@@ -64,6 +67,7 @@ public record Observation(
     cost = cost == null ? Cost.none() : cost;
     latency = latency == null ? Latency.none() : latency;
     conditions = conditions == null ? Conditions.unknown() : conditions;
+    hosts = hosts == null || hosts.isEmpty() ? null : List.copyOf(hosts);
     knobs = knobs == null ? Parameters.none() : knobs;
     metrics = checked(metrics);
     checkReasons(status, reason, skipped);
@@ -105,6 +109,7 @@ public record Observation(
         probeAfterP50Ns,
         conditions,
         limit,
+        hosts,
         knobs,
         metrics,
         histogram);

@@ -1,6 +1,7 @@
 package org.ackmark.results;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -23,6 +24,7 @@ public final class ObservationBuilder {
   private Long probeAfterP50Ns;
   private Conditions conditions = Conditions.unknown();
   private Limit limit;
+  private List<HostUse> hosts = List.of();
   private Parameters knobs = Parameters.none();
   private String histogram;
 
@@ -69,6 +71,11 @@ public final class ObservationBuilder {
   /** Sets the bottleneck; null if it was not examined. */
   public ObservationBuilder limit(Limit limit) {
     this.limit = limit;
+    return this;
+  }
+
+  public ObservationBuilder hosts(List<HostUse> hosts) {
+    this.hosts = hosts;
     return this;
   }
 
@@ -125,6 +132,7 @@ public final class ObservationBuilder {
         probeAfterP50Ns,
         conditions,
         limit,
+        hosts,
         knobs,
         metrics,
         histogram);

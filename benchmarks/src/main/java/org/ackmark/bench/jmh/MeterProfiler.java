@@ -47,7 +47,7 @@ public final class MeterProfiler implements InternalProfiler {
       return List.of();
     }
     if (params.getType() == IterationType.MEASUREMENT) {
-      writeHistograms(measured);
+      writeFiles(measured);
     }
     return new SampleMetrics(measured)
         .metrics().entrySet().stream().map(MeterProfiler::result).toList();
@@ -58,8 +58,11 @@ public final class MeterProfiler implements InternalProfiler {
     return new ScalarResult(metric.label(), entry.getValue(), metric.unit(), AggregationPolicy.AVG);
   }
 
-  private static void writeHistograms(Sample measured) {
+  private static void writeFiles(Sample measured) {
     JvmAssignment.given(Assignment.class)
-        .ifPresent(assignment -> assignment.log().writeHistograms(measured.intervals()));
+        .ifPresent(assignment -> {
+          assignment.log().writeHistograms(measured.intervals());
+          assignment.leaveHosts(measured.hosts());
+        });
   }
 }

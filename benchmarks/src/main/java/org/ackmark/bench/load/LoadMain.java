@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.limit.MachineWatch;
@@ -22,11 +23,13 @@ import org.ackmark.bench.replicas.ReusedNodes;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.bench.subject.OpenedLog;
+import org.ackmark.results.HostUse;
 import org.ackmark.results.Latency;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.Quantile;
 import org.ackmark.results.latency.Timing;
 import org.ackmark.wal.Level;
+import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
@@ -69,9 +72,6 @@ final class LoadMain {
       load.endWarmUp();
       WatchedLoad watched = new WatchedLoad(load);
       Sample sample = trial.measure(watched, request.windowNs, false);
-      if (sample.counters() == null) {
-        return LoadResult.failed(request.assignment.remark());
-      }
       if (request.offer.ratePerSecond() > 0) {
         request.assignment.log().writeHistograms(sample.intervals());
       }
@@ -119,7 +119,12 @@ final class LoadMain {
       calls = disk.calls();
     }
 
-    LoadResult result(Sample sample) {
+    LoadResult result(Sample sample) throws IOException {
+      WalCounters counted = Objects.requireNonNullElse(sample.counters(), WalCounters.NONE);
+      String remark =
+          sample.counters() == null
+              ? request.assignment.remark()
+              : HostUse.problems(sample.hosts()).orElse(null);
       InFlight inFlight = load.inFlight();
       LatencyHistogram service = sample.times(Timing.SERVICE);
       LatencyHistogram response = sample.times(Timing.RESPONSE);
@@ -146,16 +151,18 @@ final class LoadMain {
           sample.work().commits(),
           service.latency(),
           response.latency(),
-          sample.counters().writes(),
-          sample.counters().syncs(),
-          sample.counters().writtenBytes(),
+          counted.writes(),
+          counted.syncs(),
+          counted.writtenBytes(),
           sample.deviceFlushes().isPresent() ? sample.deviceFlushes().getAsLong() : null,
           sample.perSecond().stream()
               .limit(TimeUnit.NANOSECONDS.toSeconds(request.windowNs))
               .toList(),
           counts,
           new LoadEvidence(seen.use(), calls, slow),
-          sample.warmth());
+          sample.warmth(),
+          remark,
+          sample.hosts());
     }
 
     /**

@@ -19,6 +19,7 @@ import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.summary.HostBottleneck;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.io.FileMethod;
 
@@ -90,6 +91,7 @@ record LoadMetrics(
         .latency(result.service())
         .probe(beforeNs, afterNs)
         .conditions(conditions)
+        .hosts(result.hosts())
         .histogram(fileName(plan, subject, ratePerSecond, number));
     addResponse(builder);
     result.counts().forEach((name, count) -> add(builder, name, count));
@@ -109,6 +111,11 @@ record LoadMetrics(
             .limit(cost())
             .filter(_ -> !overloaded)
             .orElseGet(() -> result.warmth().withColdCache(limit(verdict.missed(), beforeNs))));
+    Limit.Cause cause = builder.ok().limit().cause();
+    HostBottleneck.of(builder.ok())
+        .filter(limit ->
+            limit.host() != null ? cause != Limit.Cause.NONE : cause == Limit.Cause.UNKNOWN)
+        .ifPresent(builder::limit);
     long writeBackNs = result.counts().getOrDefault(WRITE_BACK, 0L);
     if (!verdict.missed() && writeBackNs > result.windowNs() + WRITE_BACK_SLACK_NS) {
       String times =
@@ -118,9 +125,13 @@ record LoadMetrics(
           .limit(new Limit(Limit.Cause.BANDWIDTH, "The log never syncs, and " + times + ".", null))
           .missed("missed its rate, because the records accumulated in the page cache: " + times);
     }
+    Optional<String> remark = Optional.ofNullable(result.remark());
     return verdict.missed()
-        ? builder.missed(verdict.reason())
-        : result.warmth().doubt(cost()).map(builder::disturbed).orElseGet(builder::ok);
+        ? builder.missed(verdict.reason() + remark.map(text -> "; " + text).orElse(""))
+        : remark
+            .or(() -> result.warmth().doubt(cost()))
+            .map(builder::disturbed)
+            .orElseGet(builder::ok);
   }
 
   private Limit limit(boolean missed, Long smallSyncNs) {
@@ -186,7 +197,7 @@ record LoadMetrics(
                 flushes,
                 null,
                 null),
-            true,
+            result.remark() == null,
             result.deviceFlushes() == null ? null : result.deviceFlushes() / all);
     return subject.replication().isPresent() ? cost : withUsage(cost);
   }

@@ -3,6 +3,7 @@ package org.ackmark.bench.load;
 import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.measure.WarmUpStats;
+import org.ackmark.results.HostUse;
 import org.ackmark.results.Latency;
 
 /**
@@ -20,6 +21,8 @@ import org.ackmark.results.Latency;
  * @param perSecond acknowledgements per second, one value for each second
  * @param counts additional counters, such as how often the sending thread had to wait
  * @param evidence the measurements used to identify the bottleneck; null if the test failed
+ * @param remark why the counts of writes and syncs are incomplete; null if they are not
+ * @param hosts what each host did; empty on one machine
  */
 record LoadResult(
     String failure,
@@ -37,7 +40,9 @@ record LoadResult(
     List<Double> perSecond,
     Map<String, Long> counts,
     LoadEvidence evidence,
-    WarmUpStats warmth) {
+    WarmUpStats warmth,
+    String remark,
+    List<HostUse> hosts) {
   static LoadResult failed(String why) {
     return new LoadResult(
         why,
@@ -55,7 +60,31 @@ record LoadResult(
         List.of(),
         Map.of(),
         null,
-        null);
+        null,
+        null,
+        List.of());
+  }
+
+  LoadResult with(List<HostUse> rows) {
+    return new LoadResult(
+        failure,
+        startedAtMs,
+        windowNs,
+        offered,
+        acknowledgedInTime,
+        acknowledged,
+        service,
+        response,
+        writes,
+        syncs,
+        writtenBytes,
+        deviceFlushes,
+        perSecond,
+        counts,
+        evidence,
+        warmth,
+        remark,
+        rows);
   }
 
   double achievedPerSecond() {

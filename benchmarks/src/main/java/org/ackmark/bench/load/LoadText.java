@@ -15,6 +15,8 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.summary.HostBottleneck;
+import org.ackmark.results.table.HostTable;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
@@ -104,6 +106,7 @@ final class LoadText {
 
     String render() {
       addTable();
+      addHosts();
       addRemarks();
       addVerdicts();
       addLimits();
@@ -138,6 +141,23 @@ final class LoadText {
               .leastNeeded("syncs/commit", "service p99", "max", "p99.9"));
     }
 
+    /** Shows the hosts at the highest rate. */
+    private void addHosts() {
+      outcome.trials().stream()
+          .filter(trial -> trial.observation().hosts() != null)
+          .max(Comparator.comparingLong(RateTrial::ratePerSecond))
+          .ifPresent(trial -> {
+            Observation at = trial.observation();
+            text.line("");
+            text.paragraph(
+                "hosts at " + Quantities.number(trial.ratePerSecond()) + "/s; lag is in records");
+            text.table(HostTable.of(at.hosts(), at.limit()));
+            Replication.of(at.point())
+                .flatMap(quorum -> new HostBottleneck(at.hosts(), quorum).slowest())
+                .ifPresent(text::paragraph);
+          });
+    }
+
     private static Cost cost(RateTrial trial) {
       return trial.observation().cost();
     }
@@ -155,8 +175,7 @@ final class LoadText {
       if (outcome.subject().replication().isPresent()) {
         add(
             Status.OK,
-            "syncs are counted on all replicas; I/O calls and segment switches are tracked only on"
-                + " the leader");
+            "syncs are counted on all replicas; slow commits are explained only on the leader");
       }
       for (RateTrial trial : outcome.trials()) {
         addPlateaus(trial);

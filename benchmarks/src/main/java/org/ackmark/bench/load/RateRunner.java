@@ -15,6 +15,7 @@ import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.measure.Watchdog;
 import org.ackmark.bench.measure.Worker;
 import org.ackmark.bench.process.DirectoryTrees;
+import org.ackmark.bench.replicas.HostMeter;
 import org.ackmark.bench.replicas.Replicas;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogFiles;
@@ -95,7 +96,10 @@ final class RateRunner implements AutoCloseable {
     Double lostPercent =
         result.failure() == null ? result.evidence().machine().lostCpuPercent() : null;
     recording.settle(List.of(folder));
-    return new Ended(result, prepared, lostPercent);
+    return new Ended(
+        result.with(HostMeter.withLinks(result.hosts(), recording.results())),
+        prepared,
+        lostPercent);
   }
 
   private LoadResult call(LogSpec log, LoadMain.Request request)

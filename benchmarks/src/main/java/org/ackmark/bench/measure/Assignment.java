@@ -1,12 +1,15 @@
 package org.ackmark.bench.measure;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.results.HostUse;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
@@ -40,6 +43,8 @@ public record Assignment(
     long warmUpBytes,
     long bytes,
     String turns) {
+  private static final JsonMapper JSON = new JsonMapper();
+
   /** Returns an assignment of commits without a byte limit. */
   public static Assignment ofCommits(MeasuredLog log, int writers) {
     return new Assignment(
@@ -106,6 +111,31 @@ public record Assignment(
   /** Returns the warning that the benchmark JVM saved; null if there is none. */
   public String remark() throws IOException {
     return Files.exists(remarkFile()) ? Files.readString(remarkFile()) : null;
+  }
+
+  /** Saves the rows of the hosts for the process that records the observation, like a warning. */
+  public void leaveHosts(List<HostUse> hosts) {
+    try {
+      if (!hosts.isEmpty()) {
+        Files.write(hostsFile(), JSON.writeValueAsBytes(hosts));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the rows that the benchmark JVM saved, and removes them; empty if there are none. */
+  public List<HostUse> takeHosts() throws IOException {
+    if (!Files.exists(hostsFile())) {
+      return List.of();
+    }
+    HostUse[] hosts = JSON.readValue(Files.readAllBytes(hostsFile()), HostUse[].class);
+    Files.delete(hostsFile());
+    return List.of(hosts);
+  }
+
+  private Path hostsFile() {
+    return Path.of(log.directory()).resolve("hosts.json");
   }
 
   private Path remarkFile() {

@@ -4,6 +4,7 @@ import com.sun.management.ThreadMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.machine.CompilerTime;
@@ -14,7 +15,9 @@ import org.ackmark.bench.machine.SyncCounter;
 import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.machine.UsageCounter;
 import org.ackmark.bench.replicas.Forecast;
+import org.ackmark.bench.replicas.HostMeter;
 import org.ackmark.bench.replicas.Outage;
+import org.ackmark.bench.replicas.Replicas;
 import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.subject.MeasuredLog;
@@ -58,6 +61,8 @@ final class Meter {
     next.series = new TimeSeries(group, log.runDirectory() != null, durationNs, fault);
     next.watch = new IterationWatch(target, group, usage, limit, next.series);
     next.client = client ? ClientShare.fromNow(UsageCounter.of(directory).withoutDevice()) : null;
+    next.hosts =
+        Optional.ofNullable(target.opened().replicas()).flatMap(Replicas::hostMeter).orElse(null);
     next.cpuBefore = lostCpu.read();
     next.throttledBeforeNs = lostCpu.withheldNs();
     next.countersBefore = target.counters();
@@ -78,6 +83,9 @@ final class Meter {
     now.addReadBytes(-1);
     usage.resume();
     now.compilerBefore = compilerTime();
+    if (now.hosts != null) {
+      now.hosts.resume();
+    }
     now.watch.resume();
     now.allocatedBytes -= THREADS.getTotalThreadAllocatedBytes();
     now.working = true;
@@ -96,13 +104,17 @@ final class Meter {
     }
     now.working = false;
     now.allocatedBytes += THREADS.getTotalThreadAllocatedBytes();
+    long stoppedNs = System.nanoTime();
+    if (now.hosts != null) {
+      now.hosts.pause();
+    }
     Optional<CompilerTime> compiler = compilerTime();
     usage.pause();
     now.addReadBytes(1);
     now.compiler =
         now.compiler.flatMap(
             sum -> compiler.flatMap(after -> now.compilerBefore.map(after::since)).map(sum::plus));
-    WorkInterval work = WorkInterval.of(group.writers(), System.nanoTime());
+    WorkInterval work = WorkInterval.of(group.writers(), stoppedNs);
     now.work = now.work.plus(syncedAtNs.isPresent() ? work.until(syncedAtNs.getAsLong()) : work);
     syncs.ifPresent(disk -> now.syncs += disk.read());
     OptionalLong flushes = flushes();
@@ -164,7 +176,8 @@ final class Meter {
         throttledNs,
         forecast,
         outage,
-        ended.client == null ? null : ended.client.percent());
+        ended.client == null ? null : ended.client.percent(),
+        ended.hosts == null ? List.of() : ended.hosts.finish(ended.work.activeNs(), forecast));
   }
 
   /** Ends an iteration that has failed, if there is one. */
@@ -193,6 +206,7 @@ final class Meter {
     TimeSeries series;
     IterationWatch watch;
     ClientShare client; // null unless this process is only a client
+    HostMeter hosts; // null on one machine
     Optional<LostCpu.Reading> cpuBefore;
     long throttledBeforeNs;
     WalCounters countersBefore; // null if a replica did not report them

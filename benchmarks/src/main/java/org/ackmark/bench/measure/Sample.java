@@ -5,6 +5,7 @@ import java.util.OptionalLong;
 import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.replicas.Forecast;
 import org.ackmark.bench.replicas.Outage;
+import org.ackmark.results.HostUse;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
@@ -27,6 +28,7 @@ import org.ackmark.wal.WalCounters;
  * @param outage the fault that was injected into a replica; null if there was none
  * @param clientCpuPercent this process's share of the total CPU time, if it is only the client of
  *     separate servers; null otherwise
+ * @param hosts what each host did, the leader first; empty on one machine
  */
 public record Sample(
     WorkInterval work,
@@ -46,7 +48,8 @@ public record Sample(
     long throttledNs,
     Forecast forecast,
     Outage outage,
-    Double clientCpuPercent) {
+    Double clientCpuPercent,
+    List<HostUse> hosts) {
 
   /** Returns the times of all intervals. */
   public LatencyHistogram times(Timing timing) {

@@ -40,7 +40,8 @@ final class Forecaster {
 
   private static final long TIMEOUT_S = 10;
 
-  private final Nodes nodes;
+  private final NodeId self;
+  private final List<NodeId> followers;
   private final Network network;
   private final SyncProbe here; // null if nothing is synced
   private final RandomBytes payloads;
@@ -53,12 +54,14 @@ final class Forecaster {
    * Creates a forecaster for commits of one size. Without {@code here}, which syncs for the replica
    * in this process, nothing is synced.
    */
-  Forecaster(Nodes nodes, Network network, SyncProbe here, int payloadBytes) {
-    this.nodes = nodes;
+  Forecaster(RemoteNodes nodes, Network network, SyncProbe here, int payloadBytes) {
+    this.self = nodes.here();
+    this.followers = nodes.remaining();
     this.network = network;
     this.here = here;
     this.payloads = new RandomBytes(payloadBytes);
-    nodes.all().forEach(node -> answers.put(node, new ArrayList<>()));
+    answers.put(self, new ArrayList<>());
+    followers.forEach(node -> answers.put(node, new ArrayList<>()));
   }
 
   /** Measures for up to two seconds, and returns the prediction for W replicas. */
@@ -68,11 +71,15 @@ final class Forecaster {
     answers.values().forEach(List::clear);
     rounds(MIN_ROUNDS, MAX_ROUNDS / share, TIME_NS / share);
     OrderStatistic whole = statistic(w, Answer::wholeNs);
+    Map<NodeId, Long> each = new TreeMap<>();
+    answers.forEach((node, own) ->
+        each.put(node, own.stream().mapToLong(Answer::wholeNs).sorted().toArray()[own.size() / 2]));
     return new Forecast(
         whole.percentileNs(50),
         whole.percentileNs(99),
         statistic(w, answer -> answer.wholeNs - answer.syncNs).percentileNs(50),
-        statistic(w, Answer::syncNs).percentileNs(50));
+        statistic(w, Answer::syncNs).percentileNs(50),
+        each);
   }
 
   private OrderStatistic statistic(int w, ToLongFunction<Answer> time) {
@@ -93,17 +100,17 @@ final class Forecaster {
 
   private void round() throws IOException, InterruptedException {
     Map<NodeId, CompletableFuture<Answer>> asked = new TreeMap<>();
-    nodes.elsewhere().forEach(node -> asked.put(node, new CompletableFuture<>()));
+    followers.forEach(node -> asked.put(node, new CompletableFuture<>()));
     var probe = new ControlMessage.Probe(payloads.next().slice(), here != null);
     long startNs = System.nanoTime();
     asked.forEach((node, answer) ->
         network.send(
-            nodes.here(),
+            self,
             node,
             probe,
             (_, reply) -> replied(node, answer, reply, System.nanoTime() - startNs)));
     long hereNs = here == null ? 0 : here.syncNs();
-    answers.get(nodes.here()).add(new Answer(hereNs, hereNs));
+    answers.get(self).add(new Answer(hereNs, hereNs));
     try {
       CompletableFuture<?>[] all = asked.values().toArray(CompletableFuture[]::new);
       CompletableFuture.allOf(all).get(TIMEOUT_S, TimeUnit.SECONDS);

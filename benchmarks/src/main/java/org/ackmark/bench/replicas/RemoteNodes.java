@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +42,11 @@ final class RemoteNodes implements Nodes {
 
   private static final long POLL_INTERVAL_MS = 5;
 
+  /** Timeout for a node that an earlier measurement of this JVM has lost; it may have returned. */
+  private static final Duration RETURN_TIMEOUT = Duration.ofSeconds(1);
+
+  private static final Set<InetSocketAddress> LOST_BEFORE = ConcurrentHashMap.newKeySet();
+
   private final List<NodeId> all;
   private final SortedMap<NodeId, InetSocketAddress> addresses;
   private final TcpOptions options;
@@ -48,6 +55,10 @@ final class RemoteNodes implements Nodes {
   private final Duration connect;
   private final TcpNetwork network;
   private final List<NodeId> opened = new ArrayList<>();
+  private final Map<NodeId, WalCounters> counted = new TreeMap<>(); // the last answers
+  private final Map<NodeId, CompilerTime> compiled = new TreeMap<>();
+  private final Map<NodeId, NodeException> lost = new ConcurrentHashMap<>();
+  private boolean outlivesNodes;
 
   /**
    * Starts to connect to the nodes.
@@ -103,30 +114,72 @@ final class RemoteNodes implements Nodes {
   @Override
   public void open(NodeId node, ReplicaConfig part) throws IOException, InterruptedException {
     opened.add(node);
-    ask(node, new ControlMessage.Open(part));
+    var _ = askTolerantly(node, new ControlMessage.Open(part));
+  }
+
+  /** From now on, a node that fails is left out, and {@link #problem} says so. */
+  void outliveNodes() {
+    outlivesNodes = true;
+  }
+
+  /** The other nodes that have not failed. */
+  List<NodeId> remaining() {
+    return elsewhere().stream().filter(node -> !lost.containsKey(node)).toList();
+  }
+
+  /**
+   * Throws the failure of a lost node unless this many remain, the one in this process included.
+   */
+  void requireRemaining(int count) throws NodeException {
+    if (1 + remaining().size() < count) {
+      throw lost.values().iterator().next();
+    }
+  }
+
+  /** What became of a lost node, to follow its name in a stored result, which names no address. */
+  Optional<String> problem(NodeId node) {
+    return Optional.ofNullable(lost.get(node))
+        .map(failure ->
+            failure.reported().map(reason -> "failed: " + reason).orElse("stopped answering"));
+  }
+
+  /** Like {@link #ask}, but returns empty for a node that fails, now or earlier. */
+  Optional<ControlMessage> askUnlessLost(NodeId node, ControlMessage request)
+      throws InterruptedException {
+    try {
+      return lost.containsKey(node) ? Optional.empty() : Optional.of(ask(node, request));
+    } catch (NodeException e) {
+      lost.put(node, e);
+      LOST_BEFORE.add(addresses.get(node));
+      return Optional.empty();
+    }
+  }
+
+  private ControlMessage askTolerantly(NodeId node, ControlMessage request)
+      throws NodeException, InterruptedException {
+    return outlivesNodes ? askUnlessLost(node, request).orElse(null) : ask(node, request);
   }
 
   @Override
   public WalCounters counters() throws IOException, InterruptedException {
-    WalCounters sum = WalCounters.NONE;
-    for (NodeId node : opened) {
-      if (ask(node, new ControlMessage.Count()) instanceof ControlMessage.Counted counted) {
-        sum = sum.plus(counted.counters());
+    for (NodeId node : opened) { // a lost node keeps its last counts, so that the sum never falls
+      if (askTolerantly(node, new ControlMessage.Count())
+          instanceof ControlMessage.Counted answer) {
+        counted.put(node, answer.counters());
       }
     }
-    return sum;
+    return counted.values().stream().reduce(WalCounters.NONE, WalCounters::plus);
   }
 
   /** Returns the sum of the time of the nodes' JIT compilers. */
   CompilerTime compilerTime() throws IOException, InterruptedException {
-    CompilerTime sum = CompilerTime.NONE;
     for (NodeId node : opened) {
-      if (ask(node, new ControlMessage.TimeCompiler())
-          instanceof ControlMessage.Compiled compiled) {
-        sum = sum.plus(compiled.time());
+      if (askTolerantly(node, new ControlMessage.TimeCompiler())
+          instanceof ControlMessage.Compiled answer) {
+        compiled.put(node, answer.time());
       }
     }
-    return sum;
+    return compiled.values().stream().reduce(CompilerTime.NONE, CompilerTime::plus);
   }
 
   /** Returns the bytes that this process has exchanged with the nodes. */
@@ -157,7 +210,8 @@ final class RemoteNodes implements Nodes {
    *
    * @throws NodeException if it can't be reached, does not answer in time, or could not do it
    */
-  ControlMessage ask(NodeId node, ControlMessage request) throws IOException, InterruptedException {
+  ControlMessage ask(NodeId node, ControlMessage request)
+      throws NodeException, InterruptedException {
     long endNs = System.nanoTime() + ANSWER_TIMEOUT.toNanos();
     CompletableFuture<ControlMessage> answer = new CompletableFuture<>();
     while (!answer.isDone()) {
@@ -167,8 +221,10 @@ final class RemoteNodes implements Nodes {
     }
     ControlMessage reply = answer.join();
     if (reply instanceof ControlMessage.Failed failed) {
-      throw new NodeException("%s reported an error: %s".formatted(place(node), failed.reason()));
+      throw new NodeException(
+          "%s reported an error: %s".formatted(place(node), failed.reason()), failed.reason());
     }
+    LOST_BEFORE.remove(addresses.get(node));
     return reply;
   }
 
@@ -189,7 +245,9 @@ final class RemoteNodes implements Nodes {
   }
 
   private void awaitConnection(NodeId node) throws NodeException, InterruptedException {
-    long endNs = System.nanoTime() + connect.toNanos();
+    boolean known = outlivesNodes && LOST_BEFORE.contains(addresses.get(node));
+    Duration patience = known && RETURN_TIMEOUT.compareTo(connect) < 0 ? RETURN_TIMEOUT : connect;
+    long endNs = System.nanoTime() + patience.toNanos();
     while (!reachable(node)) {
       OptionalInt exitCode = own == null ? OptionalInt.empty() : own.exitCode(node);
       if (exitCode.isPresent()) { // it is not restarted during a request
@@ -197,7 +255,7 @@ final class RemoteNodes implements Nodes {
             "the process of %s exited with code %s".formatted(place(node), exitCode.getAsInt()));
       }
       if (System.nanoTime() - endNs > 0) {
-        throw noAnswer(node, connect);
+        throw noAnswer(node, patience);
       }
       Thread.sleep(POLL_INTERVAL_MS);
     }
@@ -224,7 +282,7 @@ final class RemoteNodes implements Nodes {
   public void close() throws IOException {
     List<AutoCloseable> endings = new ArrayList<>();
     if (own == null) {
-      opened.forEach(node -> endings.add(() -> ask(node, new ControlMessage.End())));
+      opened.forEach(node -> endings.add(() -> askTolerantly(node, new ControlMessage.End())));
     } else if (own.kept) {
       opened.forEach(node -> endings.add(() -> ask(node, new ControlMessage.Release())));
     }

@@ -25,6 +25,7 @@ import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Layout;
 import org.ackmark.bench.replicas.spec.Link;
+import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.quorum.Quorum;
@@ -86,6 +87,7 @@ public final class Replicas implements AutoCloseable {
   private final LocalTimer timer = new LocalTimer();
   private final Nodes nodes;
   private final ZonedNetwork zoned; // null without zones
+  private final WatchedHosts hosts; // null on one machine
   private final Network network;
   private final List<Wal> logs = new ArrayList<>(); // of the leader in this process
   private final LongAdder requests = new LongAdder(); // sent by registers
@@ -122,7 +124,12 @@ public final class Replicas implements AutoCloseable {
     DelayLine delays = new DelayLine();
     this.zoned =
         layout == null ? null : new ZonedNetwork(nodes.network(), layout, delays, LOSS_SEED);
-    this.network = emulated(replication.link(), zoned == null ? nodes.network() : zoned, timer);
+    Network links = emulated(replication.link(), zoned == null ? nodes.network() : zoned, timer);
+    this.hosts =
+        replication.placement() == Placement.HOSTS && nodes instanceof RemoteNodes remote
+            ? new WatchedHosts(remote, links)
+            : null;
+    this.network = hosts == null ? links : hosts.network();
     opened.push(timer);
     opened.push(nodes);
     opened.push(delays);
@@ -241,12 +248,23 @@ public final class Replicas implements AutoCloseable {
     Quorum quorum = replication.quorum();
     boolean synced = quorum.level() == Level.SYNCED;
     boolean zoneIsDown = zoned != null && replication.link().layout().down() != null;
-    if (!(nodes instanceof RemoteNodes) || zoneIsDown || (quorum.w() == 1 && !synced)) {
+    if (!(nodes instanceof RemoteNodes remote) || zoneIsDown || (quorum.w() == 1 && !synced)) {
       return Optional.empty();
     }
+    remote.requireRemaining(quorum.w());
     try (SyncProbe probe = synced ? new SyncProbe(beside(), payloadBytes) : null) {
-      return Optional.of(new Forecaster(nodes, network, probe, payloadBytes).forecast(quorum.w()));
+      return Optional.of(new Forecaster(remote, network, probe, payloadBytes).forecast(quorum.w()));
+    } catch (NodeException e) {
+      if (hosts == null) {
+        throw e;
+      }
+      return Optional.empty(); // the next request shows whether the host is lost
     }
+  }
+
+  /** Returns a meter for one iteration on an open log or store; empty on one machine. */
+  public Optional<HostMeter> hostMeter() {
+    return Optional.ofNullable(hosts).map(WatchedHosts::meter);
   }
 
   /** Returns a meter for the minimum cost of groups of this size; empty if there is no network. */
@@ -333,7 +351,8 @@ public final class Replicas implements AutoCloseable {
             nodes.workers(),
             LogOptions.DEFAULTS.withTimes(timeout(), retry()));
     LogOpener counted = ReplicaConfig.counting(LogOpener.of(options), logs);
-    return QuorumWal.opener(cluster, counted, snapshots, nodes::serve);
+    return QuorumWal.opener(
+        cluster, counted, snapshots, nodes::serve, hosts == null ? _ -> {} : hosts::started);
   }
 
   /** A replica that is far away must not count as silent. */
@@ -355,6 +374,9 @@ public final class Replicas implements AutoCloseable {
   private void openElsewhere(ReplicaConfig part) throws IOException, InterruptedException {
     for (NodeId node : nodes.elsewhere()) {
       nodes.open(node, part);
+    }
+    if (nodes instanceof RemoteNodes remote) {
+      remote.requireRemaining(Math.max(replication.quorum().r(), replication.quorum().w()));
     }
   }
 
@@ -392,7 +414,8 @@ public final class Replicas implements AutoCloseable {
   }
 
   private Disk disk() throws IOException {
-    return disks.in(folder(directory, nodes.here()));
+    Disk disk = disks.in(folder(directory, nodes.here()));
+    return hosts == null ? disk : hosts.timed(disk);
   }
 
   @Override

@@ -87,6 +87,11 @@ final class ZonedNetwork implements Network {
     return lastDueNs.merge(to, sentNs + route.roundTripNs() + jitterNs, Math::max);
   }
 
+  /** Returns the size of a request on the wire, without the headers of TCP and IP. */
+  static int frameBytes(Message request) {
+    return HEADER_BYTES + payloadBytes(request);
+  }
+
   private static int payloadBytes(Message request) {
     for (Codec codec : NodeServer.CODECS) {
       if (codec.covers(request)) {

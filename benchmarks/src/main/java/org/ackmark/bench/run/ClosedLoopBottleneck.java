@@ -75,7 +75,7 @@ record ClosedLoopBottleneck(
                 mapped,
                 syncNs != null));
     return log.replication()
-        .filter(_ -> seen.cause() == Limit.Cause.UNKNOWN)
+        .filter(_ -> seen.cause() == Limit.Cause.UNKNOWN && result.hosts().isEmpty())
         .flatMap(on -> ReplicaBottleneck.of(on, result.metrics(), smallSyncNs, remoteHosts))
         .orElse(seen);
   }

@@ -1,11 +1,13 @@
 package org.ackmark.bench.run;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.measure.WarmUpStats;
+import org.ackmark.results.HostUse;
 import org.ackmark.results.Quantities;
 
 /**
@@ -17,10 +19,25 @@ import org.ackmark.results.Quantities;
  * @param failure the reason why the run failed; null if it succeeded
  * @param remark a description of a problem inside the JVM that disturbed the measurement; null if
  *     there was none
+ * @param hosts what each host did; empty on one machine
  */
-record ForkResult(Map<ForkMetric, Double> metrics, double score, String failure, String remark) {
+record ForkResult(
+    Map<ForkMetric, Double> metrics,
+    double score,
+    String failure,
+    String remark,
+    List<HostUse> hosts) {
   /** A shorter window sees a burst, not the device. */
   private static final long MIN_WINDOW_NS = 200_000_000;
+
+  ForkResult(Map<ForkMetric, Double> metrics, double score, String failure, String remark) {
+    this(metrics, score, failure, remark, List.of());
+  }
+
+  /** Returns a copy with these rows, which is disturbed if a host was lost. */
+  ForkResult with(List<HostUse> rows) {
+    return new ForkResult(metrics, score, failure, HostUse.problems(rows).orElse(remark), rows);
+  }
 
   static ForkResult failed(String why) {
     return new ForkResult(Map.of(), 0, why, null);
@@ -28,7 +45,7 @@ record ForkResult(Map<ForkMetric, Double> metrics, double score, String failure,
 
   /** Returns a copy with this warning about a disturbance, unless it already has one. */
   ForkResult disturbedBy(String what) {
-    return new ForkResult(metrics, score, failure, remark == null ? what : remark);
+    return new ForkResult(metrics, score, failure, remark == null ? what : remark, hosts);
   }
 
   /** Returns a copy that is disturbed if the byte limit left little of the planned window. */
@@ -46,7 +63,7 @@ record ForkResult(Map<ForkMetric, Double> metrics, double score, String failure,
   ForkResult withoutDeviceSyncs() {
     Map<ForkMetric, Double> rest = new HashMap<>(metrics);
     rest.keySet().removeAll(Set.of(ForkMetric.DEVICE_SYNCS, ForkMetric.LONE_SYNCED_SHARE));
-    return new ForkResult(rest, score, failure, remark);
+    return new ForkResult(rest, score, failure, remark, hosts);
   }
 
   /** Returns the evidence about the JIT compiler; empty for a single shot, or an older build. */

@@ -18,9 +18,11 @@ import org.ackmark.results.Conditions;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
+import org.ackmark.results.Limit;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.summary.HostBottleneck;
 import org.ackmark.results.verdict.CountedSyncs;
 
 /**
@@ -102,7 +104,7 @@ record ObservationAttempt(
     }
     Long beforeNs = before.referenceP50Ns();
     Long afterNs = after == null ? null : after.referenceP50Ns();
-    builder.probe(beforeNs, afterNs).latency(latency).conditions(conditions);
+    builder.probe(beforeNs, afterNs).latency(latency).conditions(conditions).hosts(result.hosts());
     addMetrics(builder, before, after);
     Optional<String> violation = CountedSyncs.violation(builder.ok());
     if (violation.isPresent()) {
@@ -114,7 +116,10 @@ record ObservationAttempt(
     Optional.ofNullable(builder.ok().limit())
         .flatMap(limit -> warmth.map(it -> it.withColdCache(limit)))
         .ifPresent(builder::limit);
-    warmth.flatMap(it -> it.limit(cost)).ifPresent(builder::limit);
+    if (builder.ok().limit() == null
+        || builder.ok().limit().host() == null) { // else it is the slower
+      warmth.flatMap(it -> it.limit(cost)).ifPresent(builder::limit);
+    }
     if (result.remark() != null) {
       return builder.disturbed(result.remark());
     }
@@ -146,8 +151,9 @@ record ObservationAttempt(
       Cost cost = cost(activeNs, before, after);
       builder.cost(cost);
       addDeviceSyncs(builder, cost.commits());
-      builder.limit(
-          limit.of(subject.log(), cost, result, syncNs(cost, before), before.referenceP50Ns()));
+      Limit here =
+          limit.of(subject.log(), cost, result, syncNs(cost, before), before.referenceP50Ns());
+      builder.limit(HostBottleneck.of(builder.ok()).orElse(here));
     }
     if (result.count(ForkMetric.OPERATIONS) > 0) {
       double perSecond = result.count(ForkMetric.OPERATIONS) * NS_PER_SECOND / activeNs;

@@ -23,6 +23,7 @@ import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
+import org.ackmark.bench.replicas.HostMeter;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.Recording;
@@ -185,13 +186,15 @@ record ObservationRunner(
     WarmUp warmUp = arms.reuse().warmUp(subject.point(), profile.limits(), host.isFresh());
     long warmUpNs =
         arms.compatible() ? warmUp.expectedNs(subject.log(), true) : warmUp.lastIterationNs();
+    Assignment assignment = assignment(subject, files, table, host.isFresh());
     ForkResult result =
         new JmhFork(host, resultFile, outputFile, files.logBytes)
             .run(
                 subject.point(),
-                assignment(subject, files, table, host.isFresh()),
+                assignment,
                 rules(subject, warmUp),
-                new JmhFork.Iterations(warmUpNs, iterationNs, takers));
+                new JmhFork.Iterations(warmUpNs, iterationNs, takers))
+            .with(HostMeter.withLinks(assignment.takeHosts(), recording.results()));
     if (profile.showsResults()) {
       result = result.markedIfShort(profile.limits().timeNs());
     }

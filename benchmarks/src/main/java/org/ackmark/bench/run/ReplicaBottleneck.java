@@ -13,12 +13,15 @@ import org.ackmark.wal.Level;
 
 /**
  * Identifies the bottleneck of a replicated log that saturates neither the CPU nor the disk. The
- * writers wait for each commit, so commit latency limits the throughput. The bottleneck is either
- * the network round trip or the sync, whichever contributes more to that latency.
+ * writers wait for each commit, so commit latency limits the throughput. The bottleneck is either a
+ * full link, or else the network round trip or the sync, whichever contributes more to that
+ * latency.
  */
 final class ReplicaBottleneck {
   /** A commit may wait for the step of the group before it, for its own, and for the processors. */
   private static final double MIN_SHARE = 0.25;
+
+  private static final double FULL_SHARE = 0.75;
 
   private ReplicaBottleneck() {}
 
@@ -34,6 +37,10 @@ final class ReplicaBottleneck {
     if (p50Ns == null) {
       return Optional.empty();
     }
+    Optional<Limit> full = fullLink(on, metrics);
+    if (full.isPresent()) {
+      return full;
+    }
     boolean synced = on.quorum().level() == Level.SYNCED;
     double networkNs = networkNs(on, metrics, remoteHosts);
     // Replicas in one process are not probed. Their syncs queue at one device.
@@ -42,8 +49,8 @@ final class ReplicaBottleneck {
     if (Math.max(networkNs, syncNs) >= MIN_SHARE * p50Ns) {
       return Optional.of(
           networkNs > syncNs
-              ? waited(Cause.NETWORK, "A round trip takes", networkNs, p50Ns)
-              : waited(Cause.SYNC_TIME, "The syncs take about", syncNs, p50Ns));
+              ? Limit.ofLatency(Cause.NETWORK, "A round trip takes", networkNs, p50Ns)
+              : Limit.ofLatency(Cause.SYNC_TIME, "The syncs take about", syncNs, p50Ns));
     }
     return Optional.empty();
   }
@@ -63,11 +70,27 @@ final class ReplicaBottleneck {
     return on.zoning().map(Zoning::roundTripNs).map(Long::doubleValue).orElse(delayedNs);
   }
 
-  private static Limit waited(Cause cause, String what, double ns, double p50Ns) {
-    return new Limit(
-        cause,
-        "%s %s, and the median commit takes %s."
-            .formatted(what, Quantities.time(ns), Quantities.time(p50Ns)),
-        "More concurrent writers would amortise this latency.");
+  /**
+   * The probe sends all records in flight, so on a full link it would take their transfer for
+   * latency.
+   */
+  private static Optional<Limit> fullLink(Replication on, Map<ForkMetric, Double> metrics) {
+    double seconds = metrics.getOrDefault(ForkMetric.ACTIVE_NS, 0.0) / 1e9;
+    double bytes =
+        metrics.getOrDefault(ForkMetric.WIRE_BYTES_PER_COMMIT, 0.0)
+            * metrics.getOrDefault(ForkMetric.COMMITS, 0.0);
+    long capacity = on.link().bandwidthBytesPerSecond();
+    double each = bytes / seconds / (on.quorum().n() - 1);
+    return capacity > 0 && each >= FULL_SHARE * capacity
+        ? Optional.of(
+            new Limit(
+                Cause.LINK_BANDWIDTH,
+                "Each link carried %s/s, %s of its %s/s."
+                    .formatted(
+                        Quantities.size(Math.round(each)),
+                        Quantities.percent(100 * each / capacity),
+                        Quantities.size(capacity)),
+                Limit.WIDER_LINK))
+        : Optional.empty();
   }
 }

@@ -96,7 +96,9 @@ class LoadTextTest {
             perSecond,
             counts,
             evidence(response),
-            warmth);
+            warmth,
+            null,
+            List.of());
     LogSpec group = plan.subjects().getFirst();
     LoadMetrics metrics =
         new LoadMetrics(plan, group, rate, 0, 0, Instant.ofEpochMilli(0), result, null);

@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.ackmark.results.HostUse;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.crash.ReplicaLoss;
 import org.ackmark.results.crash.ReplicaLosses;
+import org.ackmark.results.summary.HostBottleneck;
 import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.verdict.Gap;
@@ -27,7 +29,8 @@ record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses, AnswerJ
       "If the leader's machine fails, writes wait until you start another leader.";
 
   Answers answers() {
-    Optional<QuorumSetting> forMachine = choice(it -> it.machinesSurvived() > 0);
+    Predicate<QuorumSetting> survivesMachine = it -> it.machinesSurvived() > 0;
+    Optional<QuorumSetting> forMachine = choice(survivesMachine);
     Optional<QuorumSetting> forPower = choice(QuorumSetting::survivesPowerLoss);
     String machine = "To survive one machine failing";
     String power = "To survive power loss on all replicas";
@@ -35,11 +38,25 @@ record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses, AnswerJ
         List.of(
             forMachine
                 .map(taken ->
-                    answer(machine, taken, NEW_LEADER, lost(taken), unsynced(taken), safer(taken)))
-                .orElseGet(() -> none(machine, "try 3/2/2 SYNCED")),
+                    answer(
+                        machine,
+                        taken,
+                        slowest(taken),
+                        NEW_LEADER,
+                        lost(taken),
+                        unsynced(taken),
+                        safer(taken)))
+                .orElseGet(() -> none(machine, survivesMachine, "try 3/2/2 SYNCED")),
             forPower
-                .map(taken -> answer(power, taken, lost(taken), fewerCopies(taken)))
-                .orElseGet(() -> none(power, "level SYNCED is required"))),
+                .map(taken ->
+                    answer(
+                        power,
+                        taken,
+                        forMachine.isEmpty() ? slowest(taken) : "",
+                        lost(taken),
+                        fewerCopies(taken)))
+                .orElseGet(() ->
+                    none(power, QuorumSetting::survivesPowerLoss, "level SYNCED is required"))),
         notes());
   }
 
@@ -64,8 +81,24 @@ record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses, AnswerJ
         Gap.unless(cut, "the replicas had no simulated power cuts", "add -p powerCuts=12s"));
   }
 
-  private static Answer none(String need, String hint) {
-    return new Answer(need, "no suitable setting has reliable results; " + hint + ".");
+  /** Does not advise a setting that was measured already, without a reliable result. */
+  private Answer none(String need, Predicate<QuorumSetting> suitable, String hint) {
+    boolean hostWasLost = lostHosts(settings.stream().filter(suitable).toList()).isPresent();
+    return new Answer(
+        need,
+        "no suitable setting has reliable results; %s."
+            .formatted(hostWasLost ? "repeat the run when all hosts answer" : hint));
+  }
+
+  private static Optional<String> lostHosts(List<QuorumSetting> some) {
+    return HostUse.problems(
+        HostUse.medians(some.stream().flatMap(it -> it.measured().all().stream()).toList()));
+  }
+
+  private static String slowest(QuorumSetting taken) {
+    return Optional.ofNullable(taken.measured().summary().hosts())
+        .flatMap(hosts -> new HostBottleneck(hosts, taken.quorum()).slowest())
+        .orElse("");
   }
 
   private String lost(QuorumSetting setting) {
@@ -149,6 +182,9 @@ record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses, AnswerJ
 
   private List<String> notes() {
     List<String> notes = new ArrayList<>();
+    lostHosts(settings)
+        .ifPresent(which ->
+            notes.add("A host was lost: %s. Measurements without it are marked.".formatted(which)));
     named(this::broken)
         .ifPresent(names ->
             notes.add(
@@ -159,10 +195,11 @@ record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses, AnswerJ
             notes.add(
                 "Settings excluded because their measurements failed or were unreliable: "
                     + names));
-    int blocks = settings.stream().mapToInt(it -> it.measured().all().size()).max().orElseThrow();
+    int blocks =
+        settings.stream().mapToInt(it -> it.measured().summary().used()).max().orElseThrow();
     if (blocks < QuorumSetting.MIN_BLOCKS) {
       notes.add(
-          "The run has only %s, so differences may be noise."
+          "The answer rests on only %s, so differences may be noise."
               .formatted(Quantities.count(blocks, "measurement block")));
     }
     notes.add(conditions());

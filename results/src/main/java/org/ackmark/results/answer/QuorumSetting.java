@@ -180,7 +180,7 @@ public record QuorumSetting(CandidateLog measured) {
             rounded(perSecond()) + " commits/s" + (measured.once() ? "" : range),
             p50Ns == null ? null : "p50 " + Quantities.time(p50Ns),
             p99Ns == null ? null : "p99 " + Quantities.time(p99Ns))
-        + (limit == null ? "" : "; bottleneck: " + limit.cause().words());
+        + (limit == null ? "" : "; bottleneck: " + limit.words());
   }
 
   private static String rounded(double perSecond) {

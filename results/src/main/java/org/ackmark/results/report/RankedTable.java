@@ -124,8 +124,7 @@ final class RankedTable {
     Limit limit = measured.summary().limit();
     if (limit != null) {
       name.add(
-          Html.text("span", "note", "bottleneck: " + limit.cause().words())
-              .with("title", limit.details()));
+          Html.text("span", "note", "bottleneck: " + limit.words()).with("title", limit.details()));
     }
     Element row = struck ? Element.of("tr", "struck") : Element.of("tr");
     row.add(name);

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.results.Cost;
+import org.ackmark.results.HostUse;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Observation;
@@ -33,6 +34,7 @@ import org.ackmark.results.Status;
  * @param latency the median of each percentile; {@code maxNs} is the overall maximum
  * @param metrics medians of the further metrics that every used observation has
  * @param limit the most common bottleneck of the used observations; null if none has one
+ * @param hosts the medians of each host over the used observations; absent without hosts
  * @param reasons the distinct reasons why some observations are not valid, in order
  */
 public record Summary(
@@ -47,6 +49,7 @@ public record Summary(
     Latency latency,
     SortedMap<String, Double> metrics,
     Limit limit,
+    List<HostUse> hosts,
     List<String> reasons) {
 
   /**
@@ -69,6 +72,7 @@ public record Summary(
 
   public Summary {
     metrics = Collections.unmodifiableSortedMap(new TreeMap<>(metrics));
+    hosts = hosts == null || hosts.isEmpty() ? null : List.copyOf(hosts);
     reasons = List.copyOf(reasons);
   }
 
@@ -122,6 +126,7 @@ public record Summary(
         latency(used),
         metrics(used),
         Limit.mostCommon(used).orElse(null),
+        HostUse.medians(used),
         all.stream().map(Observation::why).filter(Objects::nonNull).distinct().toList());
   }
 

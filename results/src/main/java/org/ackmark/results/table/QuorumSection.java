@@ -140,8 +140,21 @@ final class QuorumSection {
             levels,
             (row, level) -> rows.get(row).get(level),
             style));
+    HostTable.mostDemandingFirst(summaries).stream()
+        .limit(brief ? 1 : summaries.size())
+        .forEach(
+            row -> lines.addAll(HostTable.lines(setting(row), row.hosts(), row.limit(), style)));
     lines.addAll(TableNotes.below(summaries, style, brief));
     return lines;
+  }
+
+  private String setting(Summary row) {
+    return Phrases.joined(
+        ", ",
+        replication(row).label(),
+        shared(Row::variant).isEmpty() ? row.point().variant() : "",
+        shared(Row::load).isEmpty() ? "writers " + row.point().writersLabel() : "",
+        row.arm());
   }
 
   private record Part(List<String> levels, Grid grid) {}

@@ -21,6 +21,8 @@ import org.ackmark.wal.WalCounters;
   @JsonSubTypes.Type(value = ControlMessage.Counted.class, name = "counted"),
   @JsonSubTypes.Type(value = ControlMessage.TimeCompiler.class, name = "timeCompiler"),
   @JsonSubTypes.Type(value = ControlMessage.Compiled.class, name = "compiled"),
+  @JsonSubTypes.Type(value = ControlMessage.ReadUse.class, name = "readUse"),
+  @JsonSubTypes.Type(value = ControlMessage.Used.class, name = "used"),
   @JsonSubTypes.Type(value = ControlMessage.SyncAll.class, name = "syncAll"),
   @JsonSubTypes.Type(value = ControlMessage.Probed.class, name = "probed"),
   @JsonSubTypes.Type(value = ControlMessage.Slow.class, name = "slow"),
@@ -66,6 +68,11 @@ public sealed interface ControlMessage extends Message {
   record TimeCompiler() implements ControlMessage {}
 
   record Compiled(CompilerTime time) implements ControlMessage {}
+
+  /** Asks how much the node has used its disk and its CPUs. Answered by {@link Used}. */
+  record ReadUse() implements ControlMessage {}
+
+  record Used(HostReading reading) implements ControlMessage {}
 
   /**
    * Writes these bytes beside the log and syncs them, which shows the cost of a record of this size

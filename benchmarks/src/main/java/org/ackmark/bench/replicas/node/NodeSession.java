@@ -50,6 +50,7 @@ final class NodeSession implements Service, AutoCloseable {
   private volatile RunningReplica part; // null if none is open
   private volatile long holdNs; // delay of each answer
   private SlowableDisk disk; // of the part; used only by the session's thread
+  private TimedDisk timed; // over that disk; used only by the session's thread
   private ReplicaConfig opened; // description of the part; used only by the session's thread
   private String
       failure; // why the files could not be opened again; used only by the session's thread
@@ -105,6 +106,9 @@ final class NodeSession implements Service, AutoCloseable {
         case ControlMessage.Open open -> open(open.part());
         case ControlMessage.Count _ -> new ControlMessage.Counted(counters());
         case ControlMessage.TimeCompiler _ -> new ControlMessage.Compiled(CompilerTime.ofThisJvm());
+        case ControlMessage.ReadUse _ ->
+            new ControlMessage.Used(
+                HostReading.now(timed == null ? TimedDisk.Times.NONE : timed.times()));
         case ControlMessage.Probe asked ->
             new ControlMessage.Probed(
                 asked.synced() ? probe(asked.payload().remaining()).syncNs() : 0);
@@ -132,7 +136,8 @@ final class NodeSession implements Service, AutoCloseable {
     opened = asked;
     released = false;
     holdNs = 0;
-    part = asked.open(node, folder, disk);
+    timed = new TimedDisk(disk);
+    part = asked.open(node, folder, timed);
     failure = null;
     Files.write(folder.resolve(PART), JSON.writeValueAsBytes(asked));
     return new ControlMessage.Done();

@@ -17,6 +17,7 @@ public final class Charts {
           new LossChart(),
           new SurvivalChart(),
           new QuorumChart(),
+          new HostsChart(),
           new ForecastChart(),
           new FaultChart(),
           new ParetoChart(),
@@ -32,7 +33,7 @@ public final class Charts {
    * The charts for a tuning run. Tuning tests each setting at one rate, so the load charts would
    * show single points.
    */
-  private static final Set<String> OF_A_SEARCH = Set.of("knobs", "tune", "loss");
+  private static final Set<String> OF_A_SEARCH = Set.of("knobs", "tune", "loss", "hosts");
 
   private Charts() {}
 

@@ -1,0 +1,80 @@
+package org.ackmark.results.table;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.ackmark.results.HostUse;
+import org.ackmark.results.Limit;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Replication;
+import org.ackmark.results.Status;
+import org.ackmark.results.summary.Summary;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.TableStyle;
+
+/** The table with a row for each host of a replicated log. */
+public final class HostTable {
+  private HostTable() {}
+
+  /**
+   * Returns the columns. The row of the host with the bottleneck is marked; the limit may be null.
+   */
+  public static Columns<HostUse> of(List<HostUse> hosts, Limit limit) {
+    return Columns.of(hosts)
+        .marked(
+            host -> host.problem() != null ? Status.FAILED.sign() : isNamed(host, limit) ? ">" : "")
+        .text("host", host -> host.host() + (host.equals(hosts.getFirst()) ? " (leader)" : ""))
+        .number("sync", cell(HostUse::syncNs, Quantities::time))
+        .number("reply", cell(HostUse::replyNs, Quantities::time))
+        .number("lag", cell(HostUse::lagRecords, lag -> Quantities.number(Math.round(lag))))
+        .number("disk", cell(HostUse::diskBusyPercent, HostTable::percent))
+        .number(
+            "link/s",
+            cell(HostUse::linkBytesPerSecond, bytes -> Quantities.size(Math.round(bytes))))
+        .number("link", cell(HostUse::linkPercent, HostTable::percent))
+        .number("CPU", cell(HostUse::cpuPercent, HostTable::percent))
+        .leastNeeded("link/s", "reply");
+  }
+
+  public static boolean isNamed(HostUse host, Limit limit) {
+    return limit != null && host.host().equals(limit.host());
+  }
+
+  public static String percent(double percent) {
+    return Math.round(percent) + " %";
+  }
+
+  private static Function<HostUse, String> cell(
+      Function<HostUse, Double> field, Function<Double, String> words) {
+    return host -> Optional.ofNullable(field.apply(host)).map(words).orElse("");
+  }
+
+  /** Returns the table of one measurement for a terminal, after a blank line and a title. */
+  public static List<String> lines(
+      String what, List<HostUse> hosts, Limit limit, TableStyle style) {
+    List<String> lines = new ArrayList<>(List.of(""));
+    lines.addAll(style.wrapped("hosts at " + what + "; lag is in records", 2));
+    lines.addAll(of(hosts, limit).lines(style));
+    if (limit != null && limit.host() != null) {
+      lines.addAll(style.wrapped("> bottleneck: " + limit.details(), 4));
+    }
+    return lines;
+  }
+
+  /** Returns the rows that have hosts, those that wait for the most first. */
+  public static List<Summary> mostDemandingFirst(List<Summary> summaries) {
+    Comparator<Replication> byDemand =
+        Comparator.comparingInt((Replication it) -> Replication.LEVELS.indexOf(it.level()))
+            .thenComparingInt(Replication::replicas)
+            .thenComparingInt(Replication::writeQuorum);
+    return summaries.stream()
+        .filter(summary -> summary.hosts() != null && Replication.of(summary.point()).isPresent())
+        .sorted(
+            Comparator.comparing((Summary it) -> Replication.of(it.point()).orElseThrow(), byDemand)
+                .thenComparingInt(it -> it.point().writers())
+                .reversed())
+        .toList();
+  }
+}
