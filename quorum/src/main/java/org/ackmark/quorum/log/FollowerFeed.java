@@ -279,7 +279,7 @@ final class FollowerFeed {
   }
 
   /** Gives up the snapshot and the records that are kept for the follower. */
-  void release() {
+  private void release() {
     shipping.end();
     retention.end();
     live = false;

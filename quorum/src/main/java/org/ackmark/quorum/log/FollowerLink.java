@@ -32,6 +32,8 @@ final class FollowerLink {
   private ReplicaStatus standing = ReplicaStatus.UNKNOWN;
   private boolean answered;
   private long heardNs;
+  private long reachedLsn; // at the quorum's level, at the last tick
+  private long keptUpNs; // when that LSN last rose, or was all that is wanted
   private String trouble = "";
   private int outrankedTicks = -1; // since it was found to have promised a higher term
   private Exception fatal; // ends the term, outside this monitor
@@ -43,6 +45,7 @@ final class FollowerLink {
     this.lead = lead;
     this.node = node;
     this.heardNs = cluster.timer().nowNs();
+    this.keptUpNs = heardNs;
   }
 
   /** Begins with the description in the follower's promise, if there is one. */
@@ -198,9 +201,10 @@ final class FollowerLink {
 
   /** Called once in each retry interval. */
   synchronized void tick() {
-    if (session != null && !session.isCurrent()) {
-      fail("");
+    if (session != null && (!session.isCurrent() || silenceNs() >= timeoutNs())) {
+      fail(""); // which also gives up what is kept for the follower
     }
+    noteLag();
     if (lead.isStopped()) {
       return;
     }
@@ -209,14 +213,25 @@ final class FollowerLink {
       describe();
       return;
     }
-    if (silenceNs() >= cluster.options().timeout().toNanos()) {
-      feed.release();
-    }
     if (session.isEnrolled()) {
       feed.tick(heardNs);
     }
     share();
     pump();
+  }
+
+  /** A follower whose disk is stuck still answers. */
+  private void noteLag() {
+    Level level = cluster.quorum().level();
+    long lsn = standing.lsnAt(level);
+    if (session == null || lsn != reachedLsn || lsn >= lead.wanted.lsnFrom(level)) {
+      reachedLsn = lsn;
+      keptUpNs = cluster.timer().nowNs();
+    }
+  }
+
+  private long timeoutNs() {
+    return cluster.options().timeout().toNanos();
   }
 
   /** Tells the follower of the members' progress. */
@@ -273,7 +288,14 @@ final class FollowerLink {
     if (session != null && !session.counts()) {
       return session.trouble();
     }
-    return session == null || feed.adopted() == null ? "the replica is catching up" : "";
+    if (session == null || feed.adopted() == null) {
+      return "the replica is catching up";
+    }
+    long stuckNs = cluster.timer().nowNs() - keptUpNs;
+    return stuckNs < timeoutNs()
+        ? ""
+        : "it answers, but no record after lsn=%s has reached %s for %s ms"
+            .formatted(reachedLsn, cluster.quorum().level(), stuckNs / 1_000_000);
   }
 
   synchronized ReplicaState state() {

@@ -52,10 +52,9 @@ final class FollowerSession {
     if (counts) {
       return "";
     }
-    return admission.finding().reason()
-        + (keeper.isConfirmed(admission)
-            ? ""
-            : ", and too few other replicas answer to readmit it");
+    return keeper.isConfirmed(admission)
+        ? admission.finding().reason()
+        : "it has lost data, and too few other replicas answer to readmit it";
   }
 
   /**

@@ -38,6 +38,7 @@ final class HistoryFetch {
 
   private LogRequest question; // sent to the holder; null when none is open
   private long askedNs;
+  private boolean installing;
 
   HistoryFetch(LogCluster cluster, Start start, History history, NodeId holder, Promise promise) {
     this.cluster = cluster;
@@ -78,11 +79,18 @@ final class HistoryFetch {
     }
   }
 
+  /** Whether the own replica is working on a snapshot; checking a large one takes long. */
+  boolean isInstalling() {
+    return installing;
+  }
+
   private void askOwn(LogRequest request) {
+    installing = request instanceof LogRequest.Install;
     start.ask(
         cluster.self(),
         request,
         reply -> {
+          installing = false;
           switch (reply) {
             case Stands stands -> continueFrom(request, stands.standing());
             case Wants wants -> {

@@ -83,7 +83,7 @@ record IdentityCheck(LogIdentity log, Roster roster, Rules rules) {
     if (stored.id() != 0 && !stored.hasQuorumOf(log)) {
       return mismatch(
           Guard.OTHER_QUORUM,
-          "the directory was written with %s, which can't be changed to %s"
+          "the directory was written with %s, which can't be changed to %s; restore a backup as a new log for that"
               .formatted(stored.quorum(), log.quorum()));
     }
     if (snapshots != log.snapshots()) {
@@ -118,7 +118,9 @@ record IdentityCheck(LogIdentity log, Roster roster, Rules rules) {
     if (known.isEmpty() && log.origin() != LogIdentity.CREATED && its.origin() != log.origin()) {
       return Optional.of(
           new Objection(
-              Guard.EMPTY_DIRECTORY, Role.NEWCOMER, "the directory was empty, unlike the others"));
+              Guard.EMPTY_DIRECTORY,
+              Role.NEWCOMER,
+              "the directory was empty, unlike the others; it counts once a leader has filled it"));
     }
     return Optional.empty();
   }

@@ -2,9 +2,13 @@ package org.ackmark.quorum.log;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.WalClosedException;
@@ -257,6 +261,18 @@ final class Leader implements Acknowledgements.Source {
       throw new WalFailedException(how.getMessage(), how);
     }
     return leadership;
+  }
+
+  /** A leader that has ended asks nobody, so it can't tell how the others are. */
+  Map<NodeId, ReplicaState> states() {
+    Map<NodeId, ReplicaState> states = new LinkedHashMap<>(leadership.states());
+    IOException how = ended;
+    if (how != null) {
+      states.replaceAll((node, state) ->
+          state.with(
+              node.equals(cluster.self()) ? how.getMessage() : "not known: this leader has ended"));
+    }
+    return Collections.unmodifiableMap(states);
   }
 
   /** The current term; null before the first one serves. */

@@ -39,6 +39,8 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
 
   private volatile Leadership leadership; // null until the local copy has adopted the term
   private volatile long progressNs;
+  private volatile Pending nextTick = () -> {};
+  private volatile Pending deadline = () -> {};
 
   // used within steps, like all fields below
   private Optional<Cut> cut;
@@ -53,8 +55,6 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
   private long patienceNs;
   private long furthestLsn = -1;
   private long furthestSnapshotBytes;
-  private Pending nextTick = () -> {};
-  private Pending deadline = () -> {};
 
   /** {@code cut}, if present, makes this the next term of a leader that has been serving. */
   LeaderStart(
@@ -112,6 +112,9 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
   }
 
   private void giveUpIfStalled() {
+    if (fetch != null && fetch.isInstalling()) {
+      progressed();
+    }
     long leftNs = progressNs + cluster.options().timeout().toNanos() - cluster.timer().nowNs();
     if (leftNs > 0) {
       deadline = cluster.timer().schedule(leftNs, () -> steps.take(this::giveUpIfStalled));
@@ -283,7 +286,7 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
     }
     Roster roster = promises.survey.roster();
     if (cut.isPresent() && cut.get().removesCommitted()) {
-      roster = roster.truncatedIn(cut.get().term());
+      roster = roster.truncatedAt(new Position(cut.get().term(), cut.get().lsn()));
     }
     return new LogRequest.Enrol(term, log, cluster.self().number(), 0, roster, true);
   }
@@ -316,7 +319,11 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
             outranked -> outranked(present, outranked),
             this::over);
     leadership = new Leadership(cluster, own, enrolment, known, rules, during);
-    leadership.begin(promises.followers());
+    if (steps.isOver()) { // another thread has abandoned the start during this step
+      leadership.stop();
+    } else {
+      leadership.begin(promises.followers());
+    }
   }
 
   private void outranked(int present, Leadership outranked) {

@@ -2,7 +2,6 @@ package org.ackmark.quorum.log;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -436,7 +435,7 @@ final class Leadership {
     Map<NodeId, ReplicaState> states = new LinkedHashMap<>();
     cluster.members().forEach(node -> states.put(node, own.state()));
     links.forEach(link -> states.put(link.node(), link.state()));
-    return Collections.unmodifiableMap(states);
+    return states;
   }
 
   String troubles() {

@@ -74,7 +74,7 @@ final class MembershipCodec {
           out.i64(member.generation());
           write(member.reached(), out);
         });
-    write(roster.truncatedIn(), out);
+    write(roster.truncated(), out);
   }
 
   static Roster roster(WireIn in) throws BadMessageException {
@@ -82,7 +82,7 @@ final class MembershipCodec {
     for (int left = memberCount(in); left > 0; left--) {
       members.put(in.i32(), new Roster.Member(in.i64(), ordinal(in), position(in)));
     }
-    return new Roster(members, term(in));
+    return new Roster(members, position(in));
   }
 
   private static int memberCount(WireIn in) throws BadMessageException {

@@ -126,8 +126,15 @@ final class Promises {
     if (over || waitsForAll && !survey.isComplete()) {
       return;
     }
-    if (term == null) {
-      survey.add(cluster.self(), own.describe()); // later than what the others remember of it
+    Description self = own.describe(); // later than what the others remember of it
+    if (!self.failure().isEmpty()) {
+      stopByOwn(new LogReply.Failed(self.failure()));
+      return;
+    } else if (term == null) {
+      survey.add(cluster.self(), self);
+    } else if (!self.standing().promised().equals(term)) { // another leader has reached it
+      stopByOwn(new Refused(self.standing().promised()));
+      return;
     }
     Optional<String> refusal = refusal();
     if (refusal.isPresent()) {
@@ -140,6 +147,11 @@ final class Promises {
     }
   }
 
+  private void stopByOwn(LogReply reply) {
+    over = true;
+    start.stoppedBy(cluster.self(), reply);
+  }
+
   private Optional<String> refusal() {
     NodeId self = cluster.self();
     IdentityCheck.Finding own = survey.check().of(self, survey.description(self));
@@ -148,7 +160,7 @@ final class Promises {
           self + " can't lead until it has caught up as a follower: " + own.reason());
     }
     if (own.role() == IdentityCheck.Role.MISMATCH) {
-      return Optional.of(self + " can't lead: " + own.reason());
+      return Optional.of(self + " can't lead: " + own.reason() + survey.objectors());
     }
     return cluster.quorum().n() - survey.mismatches() < rules.promisesNeeded(cluster.quorum())
         ? Optional.of("too few replicas match the leader's log: " + survey.troubles())

@@ -138,7 +138,7 @@ public final class QuorumWal implements Wal, Backup.Identified {
    * works, because the log then survives one failure less.
    */
   public Map<NodeId, ReplicaState> replicas() {
-    return leader.leadership().states();
+    return leader.states();
   }
 
   private void requireOpen() throws WalClosedException {
@@ -239,6 +239,12 @@ public final class QuorumWal implements Wal, Backup.Identified {
   @Override
   public UUID logId() {
     return new UUID(0, leader.leadership().logId);
+  }
+
+  /** {@inheritDoc} A leader that is cut off from the others does not know that it was deposed. */
+  @Override
+  public void requireCurrent() throws IOException {
+    var _ = leader.requireWorking();
   }
 
   Term term() {

@@ -31,4 +31,9 @@ public record ReplicaState(
         sinceAnswer,
         Optional.of(problem).filter(text -> !text.isEmpty()));
   }
+
+  ReplicaState with(String other) {
+    return new ReplicaState(
+        receivedLsn, writtenLsn, durableLsn, snapshotLsn, sinceAnswer, Optional.of(other));
+  }
 }

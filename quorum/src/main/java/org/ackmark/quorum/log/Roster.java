@@ -11,11 +11,12 @@ import org.ackmark.quorum.net.NodeId;
  * and pass the result on, so a directory that was emptied or restored is found out by the others.
  *
  * @param members by node number; a node that has never joined is missing
- * @param truncatedIn the latest term whose leader removed committed records with {@code
- *     truncateAfter}. The LSNs that are remembered from this term and earlier ones prove nothing
+ * @param truncated the latest term whose leader removed committed records with {@code
+ *     truncateAfter}, and the lowest LSN after which any leader did. What is remembered from this
+ *     term and earlier ones proves nothing above that LSN
  */
-record Roster(Map<Integer, Member> members, Term truncatedIn) {
-  static final Roster EMPTY = new Roster(Map.of(), Term.NONE);
+record Roster(Map<Integer, Member> members, Position truncated) {
+  static final Roster EMPTY = new Roster(Map.of(), Position.NONE);
 
   /**
    * The directory that serves a member.
@@ -45,22 +46,30 @@ record Roster(Map<Integer, Member> members, Term truncatedIn) {
 
   /** Keeps the later entry for the node. */
   Roster with(NodeId node, Member member) {
-    return merged(new Roster(Map.of(node.number(), member), Term.NONE));
+    return merged(new Roster(Map.of(node.number(), member), Position.NONE));
   }
 
-  Roster truncatedIn(Term term) {
-    return merged(new Roster(Map.of(), term));
+  Roster truncatedAt(Position cut) {
+    return merged(new Roster(Map.of(), cut));
   }
 
   Roster merged(Roster other) {
     Map<Integer, Member> all = new HashMap<>(members);
     other.members.forEach((node, member) -> all.merge(node, member, Member::laterOf));
-    return new Roster(
-        all, truncatedIn.isAbove(other.truncatedIn) ? truncatedIn : other.truncatedIn);
+    return new Roster(all, both(truncated, other.truncated));
+  }
+
+  private static Position both(Position one, Position other) {
+    Position later = one.laterOf(other);
+    return one.equals(Position.NONE) || other.equals(Position.NONE)
+        ? later
+        : new Position(later.term(), Math.min(one.lsn(), other.lsn()));
   }
 
   /** Returns the part of a remembered position that no truncation may have undone. */
   Position surviving(Position position) {
-    return position.term().isAbove(truncatedIn) ? position : new Position(position.term(), 0);
+    return position.term().isAbove(truncated.term())
+        ? position
+        : new Position(position.term(), Math.min(position.lsn(), truncated.lsn()));
   }
 }

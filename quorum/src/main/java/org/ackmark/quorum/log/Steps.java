@@ -2,7 +2,7 @@ package org.ackmark.quorum.log;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Serialises the steps of an asynchronous operation that produces one result. Steps run one at a
@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class Steps<T> {
   private final CompletableFuture<T> outcome = new CompletableFuture<>();
-  private Runnable ending; // completes the outcome; null until the last step; guarded by this
+  private final AtomicReference<Runnable> ending = new AtomicReference<>(); // completes the outcome
 
   CompletableFuture<T> outcome() {
     return outcome;
@@ -20,45 +20,45 @@ final class Steps<T> {
 
   /** Runs a step, possibly within another one, unless the process is over. */
   void take(Runnable step) {
-    Runnable publishing;
     synchronized (this) {
-      if (ending == null) {
+      if (!isOver()) {
         run(step);
       }
-      publishing = ending;
     }
-    if (publishing != null && !Thread.holdsLock(this)) {
-      publishing.run();
-    }
+    publish();
   }
 
-  /** An error ends the process, because later steps can't rely on one that is half done. */
+  /** An exception ends the process, because later steps can't rely on one that is half done. */
   private void run(Runnable step) {
     try {
       step.run();
-    } catch (Error e) {
-      ending = ending != null ? ending : () -> outcome.completeExceptionally(new IOException(e));
+    } catch (RuntimeException | Error e) {
+      fail(new IOException(e));
     }
   }
 
-  synchronized boolean isOver() {
-    return ending != null;
+  private void publish() {
+    if (isOver() && !Thread.holdsLock(this)) {
+      ending.get().run();
+    }
+  }
+
+  boolean isOver() {
+    return ending.get() != null;
   }
 
   boolean succeed(T value) {
     return end(() -> outcome.complete(value));
   }
 
+  /** Does not wait for a step in progress, which a frozen disk may hold up. */
   boolean fail(Exception failure) {
     return end(() -> outcome.completeExceptionally(failure));
   }
 
   private boolean end(Runnable publishing) {
-    AtomicBoolean ends = new AtomicBoolean();
-    take(() -> {
-      ending = publishing;
-      ends.set(true);
-    });
-    return ends.get();
+    boolean ends = ending.compareAndSet(null, publishing);
+    publish();
+    return ends;
   }
 }

@@ -150,6 +150,19 @@ final class Survey {
     return roster;
   }
 
+  /** If the leader has not joined the log, it may be the others that have the wrong directories. */
+  String objectors() {
+    IdentityCheck check = check();
+    List<NodeId> joined =
+        found.keySet().stream()
+            .filter(node -> check.includes(found.get(node).membership()))
+            .toList();
+    return joined.isEmpty() || joined.contains(cluster.self())
+        ? ""
+        : ". That is known from %s, of %s; if that is not the log that you mean, stop them"
+            .formatted(joined, check.log());
+  }
+
   /** Names each replica that does not count, with the reason. */
   String troubles() {
     IdentityCheck check = check();

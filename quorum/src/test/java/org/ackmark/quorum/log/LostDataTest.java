@@ -69,8 +69,9 @@ class LostDataTest {
   }
 
   /** Nobody who takes part knows of the lost start, so both starts have the same number. */
-  @Test
-  void shouldKeepCommittedRecordsThatALeaderHasLostUnnoticed() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldKeepCommittedRecordsThatALeaderHasLostUnnoticed(boolean laterCut) throws IOException {
     logs.putAll(logs.lead(ATHENS), "a");
     logs.settle();
     logs.stop(CYRENE);
@@ -87,6 +88,10 @@ class LostDataTest {
     assertNotEquals(lost.term(), restored.term());
 
     QuorumWal log = logs.lead(CYRENE);
+    if (laterCut) {
+      logs.putAll(log, "cut");
+      logs.cluster.await(log.cutAfter(2));
+    }
     logs.node(BYZANTIUM).start();
     logs.settle();
     assertEquals("a old", logs.text(BYZANTIUM));
@@ -184,6 +189,24 @@ class LostDataTest {
     logs.mount(CYRENE, oldCyrene);
     logs.settle();
     assertSays("belongs to log=", problem(log, CYRENE));
+  }
+
+  @Test
+  void shouldNameTheReplicaThatStillHasAnEarlierRestore() throws IOException {
+    QuorumWal old = logs.lead(ATHENS);
+    logs.putAll(old, "a");
+    logs.settle();
+    SimDisk backup = new SimDisk("backup");
+    Backup.update(old, backup);
+    for (NodeId id : logs.members) {
+      logs.mount(id, restored(backup));
+    }
+    logs.putAll(logs.lead(ATHENS), "b");
+    logs.settle();
+    logs.mount(ATHENS, restored(backup));
+    logs.mount(BYZANTIUM, restored(backup));
+
+    assertSays("known from [cyrene]", logs.refusal(logs.start(ATHENS)));
   }
 
   @Test

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.net.NodeId;
@@ -122,6 +124,53 @@ class NarrowLinkTest {
       keepSnapshotting(logs, store, 100, 24);
       assertEquals(log.durableLsn(), logs.replica(CYRENE).log().durableLsn());
       assertEquals(log.durableLsn() + 1, log.firstLsn(), "nothing is kept for it any more");
+    }
+  }
+
+  @Test
+  void shouldNeitherKeepNorSendAnythingForAFollowerThatStaysDown() throws Exception {
+    try (SimLogs logs = open()) {
+      QuorumWal log = logs.lead(ATHENS);
+      LogStore store = fillWithoutCyrene(logs, log);
+      keepSnapshotting(logs, store, 100, 8);
+      Set<Class<?>> sent = new HashSet<>();
+      logs.cluster
+          .network()
+          .hook(envelope -> {
+            if (envelope.to().equals(CYRENE)) {
+              sent.add(envelope.message().getClass());
+            }
+            return MessageHook.Fate.TRAVELS;
+          });
+
+      keepSnapshotting(logs, store, 100, 8);
+
+      assertEquals(Set.of(LogRequest.Describe.class), sent);
+      assertEquals(log.durableLsn() + 1, log.firstLsn());
+    }
+  }
+
+  @Test
+  void shouldReportAFollowerThatAnswersButGetsNoFurther() {
+    try (SimLogs logs = SimLogs.of(3)) {
+      QuorumWal log = logs.lead(ATHENS);
+      logs.putAll(log, "a");
+      logs.cluster.runFor(SimLogs.TIMEOUT.multipliedBy(2));
+      assertEquals("", SimLogs.problem(log, CYRENE), "an idle follower is sound");
+      logs.cluster
+          .network()
+          .hook(envelope ->
+              envelope.to().equals(CYRENE)
+                      && envelope.message() instanceof LogRequest.Addressed addressed
+                      && addressed.request() instanceof LogRequest.Append append
+                      && !append.records().payloads().isEmpty()
+                  ? MessageHook.Fate.VANISHES
+                  : MessageHook.Fate.TRAVELS);
+
+      logs.putAll(log, "b");
+      logs.cluster.runFor(SimLogs.TIMEOUT.multipliedBy(2));
+
+      SimLogs.assertSays("no record after lsn=1 has reached SYNCED", SimLogs.problem(log, CYRENE));
     }
   }
 

@@ -14,7 +14,7 @@ final class Samples {
       Roster.EMPTY
           .with(ATHENS, new Roster.Member(11, 0, new Position(new Term(3, 1), 40)))
           .with(CYRENE, new Roster.Member(-13, 2, Position.NONE))
-          .truncatedIn(new Term(2, 0));
+          .truncatedAt(new Position(new Term(2, 0), 3));
   static final LogRequest.Enrol ENROL =
       new LogRequest.Enrol(new Term(7, 2), LOG, 2, 2, ROSTER, true);
   static final Membership MEMBERSHIP =

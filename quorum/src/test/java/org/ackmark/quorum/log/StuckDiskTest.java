@@ -6,6 +6,7 @@ import static org.ackmark.quorum.log.SimLogs.CYRENE;
 import static org.ackmark.quorum.log.SimLogs.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -78,6 +79,23 @@ class StuckDiskTest {
       assertThrows(TooFewReplicasException.class, log::close);
       thaw();
     }
+  }
+
+  @Test
+  void shouldAbandonAStartWhoseStepWaitsForTheDisk() throws Exception {
+    Steps<String> steps = new Steps<>();
+    CountDownLatch begun = new CountDownLatch(1);
+    Thread.ofPlatform()
+        .daemon()
+        .start(() ->
+            steps.take(() -> {
+              begun.countDown();
+              Uninterrupted.run(thaw::await);
+            }));
+    begun.await();
+
+    assertTrue(steps.fail(new IOException("closed")));
+    assertTrue(steps.outcome().isCompletedExceptionally());
   }
 
   /** On a busy machine the start may need longer than the short timeout. */

@@ -75,6 +75,11 @@ public final class Backup {
   public interface Identified {
     /** Returns an ID that no other log has, and that a restore does not keep. */
     UUID logId();
+
+    /**
+     * Throws if records may have been acknowledged elsewhere that this log lacks. Does not block.
+     */
+    void requireCurrent() throws IOException;
   }
 
   /**

@@ -67,7 +67,9 @@ final class BackupUpdate implements Closeable {
           CopyTarget.isOfLogOrStore(name)
               || List.of(BackupLabel.NAME, BackupLabel.TEMPORARY, UnfinishedCopy.BACKUP)
                   .contains(name);
-      if (!ours && (!finished || name.equals(ReplicaDirectory.TERMS))) {
+      if (name.startsWith(ReplicaDirectory.TERMS)) {
+        throw mismatch(disk, "it is a replica's directory");
+      } else if (!ours && !finished) {
         throw mismatch(disk, "file=" + name + " is no part of a backup");
       }
     }
@@ -78,10 +80,17 @@ final class BackupUpdate implements Closeable {
     if (old != null && old.snapshotLsn() > 0) {
       throw mismatch("it holds a store, and the source is a log");
     }
+    requireCurrent(source);
     sync(source);
     long lastLsn = despiteCleaning(source, firstLsn -> compareAndCopy(source, firstLsn));
     finish(1, new BackupLabel(false, lastLsn, 0, BackupLabel.NO_ID));
     return lastLsn;
+  }
+
+  private static void requireCurrent(Wal source) throws IOException {
+    if (source instanceof Backup.Identified identified) {
+      identified.requireCurrent();
+    }
   }
 
   private static void sync(Wal source) throws IOException {
@@ -134,6 +143,7 @@ final class BackupUpdate implements Closeable {
    */
   void fromStore(Wal source, SnapshotFiles files, long snapshotLsn, long lastLsn)
       throws IOException {
+    requireCurrent(source);
     UUID id =
         source instanceof Backup.Identified identified
             ? identified.logId()

@@ -139,9 +139,11 @@ class StoreBackupTest {
                     Wal.class.getClassLoader(),
                     new Class<?>[] {Wal.class, Backup.Identified.class},
                     (_, method, arguments) ->
-                        method.getName().equals("logId")
-                            ? new UUID(1, 2)
-                            : method.invoke(log, arguments));
+                        switch (method.getName()) {
+                          case "logId" -> new UUID(1, 2);
+                          case "requireCurrent" -> null;
+                          default -> method.invoke(log, arguments);
+                        });
           };
       try (LogStore source = new Machine(new SimDisk("leader"), replicated).open()) {
         put(source, keys);
