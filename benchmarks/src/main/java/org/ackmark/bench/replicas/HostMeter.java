@@ -111,7 +111,7 @@ public final class HostMeter {
       rows.add(
           problem
               .map(text -> HostUse.lost(node.name(), text))
-              .orElseGet(() -> row(node, of, Math.max(1, activeNs), probedNs)));
+              .orElseGet(() -> row(node, of, (double) Math.max(1, activeNs), probedNs)));
     });
     return rows;
   }
@@ -155,7 +155,7 @@ public final class HostMeter {
             routes.stream()
                 .filter(to -> to.node().equals(host.host()))
                 .findFirst()
-                .map(to -> host.withLink(to.route().bytesPerSecond(), to.route().roundTripNs()))
+                .map(to -> host.withLink((double) to.route().bytesPerSecond(), (double) to.route().roundTripNs()))
                 .orElse(host))
         .toList();
   }

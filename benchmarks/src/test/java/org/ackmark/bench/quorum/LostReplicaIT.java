@@ -107,7 +107,7 @@ class LostReplicaIT {
       Observation observation = observation(2);
       assertEquals(Status.DISTURBED, observation.status(), observation::toString);
       assertTrue(observation.cost().commits() > 0, observation::toString);
-      assertTrue(observation.reason().startsWith("node cyrene at "), observation.reason());
+      assertTrue(observation.reason().startsWith("cyrene failed: "), observation.reason());
       assertTrue(observation.reason().contains("No space left"), observation.reason());
     } finally {
       assertEquals(0, new ProcessBuilder("umount", small.toString()).start().waitFor());

@@ -73,7 +73,7 @@ public final class HostBottleneck {
     return value == null ? 0 : value;
   }
 
-  private Optional<Limit> limit(double p50Ns) {
+  Optional<Limit> limit(double p50Ns) {
     if (fastestFirst.size() < w) {
       return Optional.empty();
     }

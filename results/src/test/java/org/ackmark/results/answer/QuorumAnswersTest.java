@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.HostUse;
 import org.ackmark.results.Observation;
+import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
@@ -171,6 +173,38 @@ class QuorumAnswersTest {
     assertEquals(List.of(), picks());
     assertSays(
         "Settings excluded because they lost more data than their guarantee allows: 3/2/2 SYNCED.");
+  }
+
+  @Test
+  void shouldNameTheSlowFollowerThatWHides() {
+    for (int block = 0; block < 3; block++) {
+      observations.add(onHosts(block, Samples.hosts(50e6)).ok());
+    }
+
+    assertSays("The slowest follower is cyrene");
+    assertSays("then a commit takes at least 50.2 ms instead of 1.20 ms");
+    String table = ResultTable.of(observations).render(TableStyle.plain());
+    assertTrue(table.lines().anyMatch(line -> line.matches(" *cyrene +50.0 ms .* 12 .*")), table);
+  }
+
+  @Test
+  void shouldSayThatAHostWasLostAndCountOnlyTheBlocksUsed() {
+    List<HostUse> left = new ArrayList<>(Samples.hosts(1e6));
+    left.set(2, HostUse.lost("cyrene", "stopped answering"));
+    observations.add(onHosts(0, Samples.hosts(1e6)).ok());
+    for (int block = 1; block < 4; block++) {
+      observations.add(onHosts(block, left).disturbed("cyrene stopped answering"));
+    }
+
+    assertSays("A host was lost: cyrene stopped answering.");
+    assertFalse(text().contains("4 blocks"), text());
+  }
+
+  private static ObservationBuilder onHosts(int block, List<HostUse> hosts) {
+    return Samples.observation(point(3, 2, SYNCED, Map.of()), block)
+        .cost(Samples.cost(10_000, 1))
+        .latency(Samples.latency(1_500_000))
+        .hosts(hosts);
   }
 
   private void lost(String level, long byOne, long byAll) {

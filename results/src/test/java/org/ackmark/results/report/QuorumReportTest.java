@@ -198,6 +198,27 @@ class QuorumReportTest {
     says(section(run.written(), "faults"), "No time series was recorded for 1 point.");
   }
 
+  @Test
+  void shouldMarkTheHostWithTheBottleneck() {
+    Element section = section(run().onHosts(3, 50e6).written(), "hosts");
+
+    says(section, "is the device's sync time (cyrene)");
+    assertTrue(ParsedPage.cells(section).containsAll(List.of("athens (leader)", "50.0 ms")));
+    assertEquals(2, tinted(section), "one box, in two widths");
+  }
+
+  @Test
+  void shouldMarkNoHostIfAllAreAlike() {
+    Element section = section(run().onHosts(3, 1e6).written(), "hosts");
+
+    says(section, "No single host was found to limit");
+    assertEquals(0, tinted(section));
+  }
+
+  private static long tinted(Element section) {
+    return ParsedPage.within(section, "rect").filter(box -> box.getAttribute("class").equals("tinted")).count();
+  }
+
   private static List<String> classes(Element section) {
     return ParsedPage.within(section, "path").map(path -> path.getAttribute("class")).toList();
   }

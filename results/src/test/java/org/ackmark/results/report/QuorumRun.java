@@ -20,6 +20,7 @@ import org.ackmark.results.Samples;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
+import org.ackmark.results.summary.HostBottleneck;
 
 /** Writes replicated runs with predictions and with faults. */
 public final class QuorumRun {
@@ -57,7 +58,16 @@ public final class QuorumRun {
         run.fault(fault, 3, w, 20_000, left, 2);
       }
     }
-    return run.written();
+    return run.onHosts(3, 50e6).written();
+  }
+
+  /** Adds a setting on three hosts, of which the last has this sync time. */
+  QuorumRun onHosts(int w, double lastSyncNs) {
+    ObservationBuilder measured =
+        measured(point("hosts", 3, w, "SYNCED", null), (long) (1.1 * lastSyncNs), 2_000)
+            .hosts(Samples.hosts(lastSyncNs));
+    HostBottleneck.of(measured.ok()).ifPresent(measured::limit);
+    return add(measured);
   }
 
   private void usual(String placement, int n, int w, String level) {
