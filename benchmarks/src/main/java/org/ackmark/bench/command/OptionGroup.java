@@ -42,7 +42,8 @@ public record OptionGroup(String heading, List<OptionSpec> options) {
           new Topic("Your own log or setting", "--log --log-path --tuned"),
           new Topic("Replication", "--quorum --survive --level --protocol --fault --hedging"),
           new Topic(
-              "Replica placement", "--hosts --processes --namespaces --zones --leader --failures"),
+              "Replica placement",
+              "--ssh --hosts --processes --namespaces --zones --leader --failures"),
           new Topic("Network emulation", "--delay --loss --bandwidth"),
           new Topic("Apache Ratis", "--engine --sync --reads"),
           new Topic(

@@ -1,25 +1,24 @@
 package org.ackmark.bench.command;
 
-import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.replicas.HostSource;
 import org.ackmark.bench.replicas.ReplicaHosts;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Link;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.quorum.Quorum;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Command-line options that select where replicas run and how they are connected. */
 public final class PlacementOptions {
   private static final String PROCESSES = "--processes";
   private static final String NAMESPACES = "--namespaces";
-  private static final String HOSTS = "--hosts";
 
   private final int here;
 
@@ -36,12 +35,7 @@ public final class PlacementOptions {
               + " iproute2.")
   private Integer namespaces;
 
-  @Option(
-      names = HOSTS,
-      description =
-          "Run the replicas on the hosts in this YAML file. Start ackmark quorum node on each of"
-              + " them first.")
-  Path hostsFile;
+  @Mixin HostOptions hosts = new HostOptions();
 
   @Option(
       names = "--bandwidth",
@@ -57,8 +51,6 @@ public final class PlacementOptions {
       description = "Delay each message between replicas by this time, such as 1ms.")
   String delay;
 
-  private Hosts hosts; // null until they are read
-
   /**
    * Creates the options.
    *
@@ -68,18 +60,21 @@ public final class PlacementOptions {
     this.here = here;
   }
 
+  public HostSource source() {
+    return hosts.source();
+  }
+
   public Optional<Hosts> hosts() {
-    if (hosts == null && hostsFile != null) {
-      hosts = Hosts.read(hostsFile);
-    }
-    return Optional.ofNullable(hosts);
+    return source().hosts();
   }
 
   /** Returns where the replicas run; in this process if no option says otherwise. */
   Placement placement() {
-    if (Stream.of(processes, namespaces, hostsFile).filter(Objects::nonNull).count() > 1) {
+    if (Stream.of(processes != null, namespaces != null, hosts.given()).filter(it -> it).count()
+        > 1) {
       throw new UsageException(
-          "--processes, --namespaces and --hosts are mutually exclusive; specify only one");
+          "--processes, --namespaces and %s are mutually exclusive; specify only one"
+              .formatted(hosts.name()));
     }
     if (processes != null) {
       return Placement.PROCESSES;
@@ -87,7 +82,7 @@ public final class PlacementOptions {
     if (namespaces != null) {
       return Placement.NAMESPACES;
     }
-    return hostsFile == null ? Placement.ONE_PROCESS : Placement.HOSTS;
+    return hosts.given() ? Placement.HOSTS : Placement.ONE_PROCESS;
   }
 
   /** Returns the number of replicas; empty if no option sets it. */
@@ -113,7 +108,7 @@ public final class PlacementOptions {
   void require(int n, String words) {
     OptionValues.within(words + ": N", n, 1, most());
     int named = replicas().orElse(n);
-    if (hostsFile == null && n != named) {
+    if (!hosts.given() && n != named) {
       String option = processes == null ? NAMESPACES : PROCESSES;
       throw new UsageException(
           "%s has %s replicas, but %s is %s; the two numbers must be equal"
@@ -121,8 +116,7 @@ public final class PlacementOptions {
     }
     if (n > named) {
       throw new UsageException(
-          "%s has %s replicas, but --hosts %s allows only %s"
-              .formatted(words, n, hostsFile, named));
+          "%s has %s replicas, but %s allows only %s".formatted(words, n, hosts.words(), named));
     }
   }
 
@@ -146,8 +140,8 @@ public final class PlacementOptions {
     Placement placement = placement() == Placement.ONE_PROCESS ? asked.placement() : placement();
     if (asked.placement() != Placement.ONE_PROCESS && asked.placement() != placement) {
       throw new UsageException(
-          "%s and --%s specify conflicting replica placements; use only one of them"
-              .formatted(words, placement.label()));
+          "%s and %s specify conflicting replica placements; use only one of them"
+              .formatted(words, hosts.given() ? hosts.name() : "--" + placement.label()));
     }
     if (placement == Placement.ONE_PROCESS && link().emulated()) {
       throw new UsageException(

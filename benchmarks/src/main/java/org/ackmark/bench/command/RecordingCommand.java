@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.replicas.HostSource;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ResultsException;
@@ -46,8 +46,8 @@ public abstract class RecordingCommand extends ResultCommand {
       names = "--resume",
       paramLabel = "RUN",
       description =
-          "Resume an interrupted run with its original options. Only --dir and a profile file must"
-              + " be specified again.")
+          "Resume an interrupted run with its original options. Only --dir, --ssh and a profile"
+              + " file must be specified again.")
   private Path resume;
 
   @Option(names = "--seed", description = "Seed for all random choices.")
@@ -65,7 +65,7 @@ public abstract class RecordingCommand extends ResultCommand {
     return OptionValues.optional(seed);
   }
 
-  protected final SessionOptions session(Optional<Hosts> hosts, DoctorStrictness doctor) {
+  protected final SessionOptions session(HostSource hosts, DoctorStrictness doctor) {
     return session(hosts, doctor, List.of());
   }
 
@@ -75,7 +75,7 @@ public abstract class RecordingCommand extends ResultCommand {
    * @param implied options with values from a file, which {@code --resume} then does not need
    */
   protected final SessionOptions session(
-      Optional<Hosts> hosts, DoctorStrictness doctor, List<String> implied) {
+      HostSource hosts, DoctorStrictness doctor, List<String> implied) {
     List<String> words = new ArrayList<>(terminal.words());
     words.addAll(words.indexOf(spec.name()) + 1, implied);
     return new SessionOptions(
@@ -165,8 +165,24 @@ public abstract class RecordingCommand extends ResultCommand {
       String place = directory.given() ? " --dir " + directory.path() : "";
       notes()
           .println(
-              "To continue: ackmark " + command + " --resume " + results + place + logs.repeated());
+              "To continue: ackmark "
+                  + command
+                  + " --resume "
+                  + results
+                  + place
+                  + logins()
+                  + logs.repeated());
     }
+  }
+
+  /** Returns {@code --ssh} as it must be typed again, because a run does not store host names. */
+  private String logins() {
+    String logins = spec.commandLine().getParseResult().matchedOptionValue(HostOptions.SSH, null);
+    if (logins == null) {
+      return "";
+    }
+    boolean plain = logins.matches("[\\w@:,./-]+");
+    return " --ssh " + (plain ? logins : "'" + logins.replace("'", "'\\''") + "'");
   }
 
   /**

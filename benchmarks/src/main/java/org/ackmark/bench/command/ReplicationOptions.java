@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.replicas.HostSource;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
@@ -121,6 +122,10 @@ public final class ReplicationOptions {
     }
   }
 
+  public HostSource source() {
+    return places.source();
+  }
+
   public Optional<Hosts> hosts() {
     return places.hosts();
   }
@@ -146,14 +151,14 @@ public final class ReplicationOptions {
   private List<String> overrides() {
     List<String> overrides = new ArrayList<>();
     OptionalInt replicas = places.replicas();
-    Optional<Zones> zoned = zones.zones(places.hostsFile);
+    Optional<Zones> zoned = zones.zones(places.hosts);
     if (replicas.isPresent()) {
       maxReplicas().ifPresent(n -> places.require(n, "--quorum " + String.join(",", quorums)));
 
       add(overrides, "placement", List.of(places.placement().label()));
     }
     add(overrides, "quorum", quorums.isEmpty() ? impliedQuorums(replicas, zoned) : quorums);
-    add(overrides, "zones", zones.source(places.hostsFile).stream().toList());
+    add(overrides, "zones", zones.source(places.hosts).stream().toList());
     add(overrides, "leader", zoned.map(zones::leader).orElseGet(zones::leader).stream().toList());
     add(overrides, "failures", given(failures));
     add(overrides, "fault", faults);
@@ -170,7 +175,7 @@ public final class ReplicationOptions {
   }
 
   private boolean hasZones() {
-    return zones.source(places.hostsFile).isPresent();
+    return zones.source(places.hosts).isPresent();
   }
 
   /** Returns whether an engine was named. */

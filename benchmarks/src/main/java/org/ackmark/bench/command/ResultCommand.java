@@ -48,6 +48,9 @@ public abstract class ResultCommand extends AckmarkCommand {
     if (diagnosis.refused()) {
       terminal.err().print(diagnosis.text());
     }
+    if (!options.source().logins().isEmpty()) {
+      notes().println("A dry run does not log in, so the hosts of --ssh were not checked.");
+    }
     return diagnosis.refused() ? ExitCode.REFUSED : ExitCode.OK;
   }
 }

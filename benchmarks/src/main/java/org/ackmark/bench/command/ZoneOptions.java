@@ -24,12 +24,14 @@ public final class ZoneOptions {
       description = "Put the leader into this zone (default: try each).")
   private String leader;
 
-  /**
-   * Returns the name or the path of the zones; empty if the replicas have none.
-   *
-   * @param hostsFile the file of {@code --hosts}; null if there is none
-   */
-  Optional<String> source(Path hostsFile) {
+  /** Returns the name or the path of the zones; empty if the replicas have none. */
+  Optional<String> source(HostOptions hosts) {
+    Path hostsFile = hosts.file();
+    if (source != null && hosts.bySsh()) {
+      throw new UsageException(
+          "--zones emulates a network and can't be combined with --ssh; give each host a 'zone' in"
+              + " a file for --hosts");
+    }
     if (source != null && hostsFile != null) {
       throw new UsageException(
           "--zones emulates a network and can't be combined with --hosts; give each host a 'zone'"
@@ -41,13 +43,9 @@ public final class ZoneOptions {
         : Hosts.read(hostsFile).zones().map(_ -> hostsFile.toAbsolutePath().toString());
   }
 
-  /**
-   * Reads the zones of {@code --zones} or of the hosts; empty if the replicas have none.
-   *
-   * @param hostsFile the file of {@code --hosts}; null if there is none
-   */
-  public Optional<Zones> zones(Path hostsFile) {
-    Optional<Zones> zones = source(hostsFile).map(Zones::read);
+  /** Reads the zones of {@code --zones} or of the hosts; empty if the replicas have none. */
+  public Optional<Zones> zones(HostOptions hosts) {
+    Optional<Zones> zones = source(hosts).map(Zones::read);
     if (source != null && !zones.orElseThrow().emulated()) {
       throw new UsageException(
           "--zones %s lists real hosts; use --hosts instead".formatted(source));

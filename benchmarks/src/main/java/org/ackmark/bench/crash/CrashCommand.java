@@ -20,6 +20,7 @@ import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.process.Interruption;
+import org.ackmark.bench.replicas.HostSource;
 import org.ackmark.bench.session.Experiment;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.crash.CrashAnswer;
@@ -218,7 +219,7 @@ public final class CrashCommand extends RecordingCommand {
     }
     Optional<Driver> driver = program.driver();
     return new CrashOptions(
-        session(Optional.empty(), program.doctor()),
+        session(HostSource.listed(Optional.empty()), program.doctor()),
         driver.isPresent() ? none() : subjects(),
         driver,
         driver.flatMap(program::cost),

@@ -170,7 +170,7 @@ public final class LoadCommand extends RecordingCommand {
     List<String> own = logs.named(given);
     boolean beside = given.isEmpty() && own.isEmpty() && replicated.isEmpty();
     return new LoadPlan(
-        session(replication.hosts(), doctor, taken.options()),
+        session(replication.source(), doctor, taken.options()),
         LoadPlan.subjects(
             given.isEmpty() ? List.of("group") : given,
             settings,

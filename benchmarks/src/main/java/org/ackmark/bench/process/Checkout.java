@@ -52,12 +52,17 @@ public final class Checkout {
         .findFirst();
   }
 
+  /** Returns the jar of this program; empty if it runs from a directory of classes. */
+  public static Optional<Path> jar() {
+    return Optional.ofNullable(location(Checkout.class)).filter(Files::isRegularFile);
+  }
+
   /** Returns the directory of the jars that this program uses, among them that of the SPI. */
   public static Path libraries() {
     return location(LogProvider.class).getParent();
   }
 
-  private static Path location(Class<?> type) {
+  static Path location(Class<?> type) {
     try {
       return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {

@@ -76,8 +76,8 @@ final class CheckCommand extends AckmarkCommand {
       description =
           "Replication to test, as PROTOCOL-N-R-W-LEVEL (default: abd-3-2-2-synced). PROTOCOL is"
               + " abd, lww, log, ratis or etcd, and LEVEL is the acknowledgement level. If this"
-              + " option is omitted, --engine sets the protocol, --processes, --namespaces or"
-              + " --hosts sets N, and R and W are majorities.")
+              + " option is omitted, --engine sets the protocol, --processes, --namespaces, --ssh"
+              + " or --hosts sets N, and R and W are majorities.")
   private String replication;
 
   @Option(
@@ -149,6 +149,7 @@ final class CheckCommand extends AckmarkCommand {
     WalOptions options = WalOptions.of(variant);
     RecordedClients workload = workload();
     try (WorkDirectory work = WorkDirectory.claim(directory.path());
+        var _ = places.source().start(terminal.err());
         ReplicaHosts hosts = ReplicaHosts.of(places.hosts(), work.path())) {
       terminal.err().print(hosts.text());
       History history = history(asked, options, workload, work.folder("check"));

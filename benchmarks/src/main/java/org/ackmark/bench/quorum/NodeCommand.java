@@ -1,18 +1,24 @@
 package org.ackmark.bench.quorum;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.ackmark.bench.command.AckmarkCommand;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.process.Build;
+import org.ackmark.bench.replicas.node.Lease;
+import org.ackmark.bench.replicas.node.NodeProcess;
 import org.ackmark.bench.replicas.node.NodeServer;
+import org.ackmark.bench.replicas.node.RunFolder;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.wal.io.LogLockedException;
 import picocli.CommandLine.Command;
@@ -35,6 +41,7 @@ import picocli.CommandLine.Option;
     })
 final class NodeCommand extends AckmarkCommand {
   private static final int MAX_PORT = 65_535;
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
   @Mixin private KeyOptions keys;
 
@@ -68,26 +75,77 @@ final class NodeCommand extends AckmarkCommand {
           "Exit when standard input is closed, so that the node stops with its parent process.")
   private boolean endsWithInput;
 
+  @Option(
+      names = "--for-one-run",
+      hidden = true,
+      description =
+          "Create --dir, and delete it and exit when standard input is closed or silent. If the"
+              + " address of --listen is not one of this host, listen on all addresses.")
+  private boolean forOneRun;
+
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
     requireValidId();
     InetSocketAddress address = address();
-    try (NodeServer server = start(address)) {
-      String host = server.address().getAddress().getHostAddress();
-      terminal
-          .out()
-          .println(server.id() + " listens on " + host + ":" + server.address().getPort());
+    if (forOneRun) {
+      serveOneRun(address);
+      return ExitCode.OK;
+    }
+    try (NodeServer _ = start(address)) {
       awaitEnd();
     }
     return ExitCode.OK;
   }
 
+  private void serveOneRun(InetSocketAddress called) throws IOException, InterruptedException {
+    Lease lease = new Lease(System.in);
+    try (RunFolder _ = newFolder()) {
+      NodeServer server = start(reachableAt(called));
+      lease.awaitEnd(Lease.TERM);
+      // A session may be busy with a long probe, whose result nobody waits for any more.
+      Thread.ofPlatform().daemon().start(() -> close(server)).join(CLOSE_TIMEOUT);
+    }
+  }
+
+  private RunFolder newFolder() throws IOException {
+    try {
+      return new RunFolder(directory);
+    } catch (FileSystemException e) {
+      throw new UsageException("--dir: %s can't be created: %s".formatted(directory, reason(e)), e);
+    }
+  }
+
+  private void close(NodeServer server) {
+    try {
+      server.close();
+    } catch (IOException e) {
+      terminal.error("the node could not be closed: " + e.getMessage());
+    }
+  }
+
+  /** Behind address translation, the address that the leader calls is not one of this host. */
+  private static InetSocketAddress reachableAt(InetSocketAddress called) throws IOException {
+    InetAddress address = called.getAddress();
+    boolean own =
+        address.isLoopbackAddress()
+            || (!address.isLinkLocalAddress()
+                && NetworkInterface.getByInetAddress(address) != null);
+    return own ? called : new InetSocketAddress(called.getPort());
+  }
+
+  /** Starts the server, and says where it listens. */
   private NodeServer start(InetSocketAddress address) throws IOException, InterruptedException {
     NodeServer.Options options =
-        new NodeServer.Options(id, directory, address, keys.tcp(), Checkout.version());
+        new NodeServer.Options(id, directory, address, keys.tcp(), Build.own().toString());
     try {
-      return NodeServer.start(
-          options, (remote, reason) -> terminal.err().println(remote + ": " + reason));
+      NodeServer server =
+          NodeServer.start(
+              options, (remote, reason) -> terminal.err().println(remote + ": " + reason));
+      String host = server.address().getAddress().getHostAddress();
+      terminal
+          .out()
+          .println(server.id() + NodeProcess.LISTENS + host + ":" + server.address().getPort());
+      return server;
     } catch (IllegalArgumentException | LogLockedException e) {
       throw new UsageException(e.getMessage(), e);
     } catch (FileAlreadyExistsException | NotDirectoryException e) {
@@ -98,7 +156,11 @@ final class NodeCommand extends AckmarkCommand {
   }
 
   private static String reason(FileSystemException e) {
-    return e instanceof AccessDeniedException ? "permission denied" : e.getReason();
+    return switch (e) {
+      case AccessDeniedException _ -> "permission denied";
+      case FileAlreadyExistsException _ -> e.getFile() + " exists";
+      default -> e.getReason();
+    };
   }
 
   /** Blocks for a lookup if the address contains a name. */

@@ -18,6 +18,7 @@ import picocli.CommandLine.Command;
     footer = {
       "",
       "Example: ackmark quorum run",
+      "         ackmark quorum run --ssh db2:/mnt/a,db3:/mnt/a",
       "         ackmark quorum run --quorum 3/2/2 --level synced --variant group",
       "         ackmark quorum run quorum-full --level synced --dry-run",
       "         ackmark quorum run --zones three-zones --failures zone",

@@ -67,7 +67,7 @@ final class StaleCommand extends ResultCommand {
       paramLabel = "N/R/W",
       description =
           "Number of replicas, read quorum and write quorum (default: N/1/1). By default, N is 3"
-              + " unless --processes, --namespaces or --hosts sets it.")
+              + " unless --processes, --namespaces, --ssh or --hosts sets it.")
   private String quorum;
 
   @Option(
@@ -132,7 +132,8 @@ final class StaleCommand extends ResultCommand {
 
   private StaleReport measure(StaleReport.Setting setting, WorkDirectory work)
       throws IOException, InterruptedException {
-    try (ReplicaHosts hosts = ReplicaHosts.of(places.hosts(), null)) {
+    try (var _ = places.source().start(terminal.err());
+        ReplicaHosts hosts = ReplicaHosts.of(places.hosts(), null)) {
       terminal.err().print(hosts.text());
       List<Long> aftersNs = afters.stream().distinct().sorted().toList();
       return StaleReport.measure(

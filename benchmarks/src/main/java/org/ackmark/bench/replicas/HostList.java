@@ -2,7 +2,6 @@ package org.ackmark.bench.replicas;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,15 +11,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.process.DirectoryTrees;
-import org.ackmark.bench.replicas.node.Closing;
 import org.ackmark.bench.replicas.node.ControlMessage;
 import org.ackmark.bench.replicas.node.Names;
 import org.ackmark.bench.replicas.node.NodeException;
-import org.ackmark.bench.replicas.node.NodeProcess;
 import org.ackmark.bench.replicas.node.NodeServer;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Hosts.Host;
+import org.ackmark.bench.replicas.ssh.Ssh;
+import org.ackmark.bench.replicas.ssh.SshNode;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.tcp.Secret;
 import org.ackmark.quorum.tcp.TcpOptions;
@@ -29,15 +27,10 @@ import org.ackmark.quorum.tcp.Tls;
 /**
  * Manages the replica servers that are listed in a hosts file. It starts a server over ssh if the
  * file requests this, and fetches each server's description of itself. Closing this object stops
- * the servers that it started. Not thread-safe.
+ * the servers that it started, which delete their files. Not thread-safe.
  */
 final class HostList implements AutoCloseable {
-  /** Never asks for a password, and gives up on unreachable hosts. */
-  private static final List<String> SSH =
-      List.of("ssh", "-o", "BatchMode=yes", "-o", "ConnectTimeout=20");
-
-  private final List<NodeProcess> started = new ArrayList<>();
-  private Path errors; // null until ssh is used
+  private final List<SshNode> started = new ArrayList<>();
 
   private HostList() {}
 
@@ -51,36 +44,33 @@ final class HostList implements AutoCloseable {
       NodeId node, ControlMessage.Description description, long clockAheadNs, long roundTripNs) {}
 
   /** Starts the nodes that have to be started by ssh. */
-  static HostList start(Hosts hosts) throws IOException {
-    return start(hosts, SSH);
+  static HostList start(Hosts hosts) throws IOException, InterruptedException {
+    return start(hosts, Ssh.SYSTEM);
   }
 
   /** Starts them with another command in place of ssh. */
-  static HostList start(Hosts hosts, List<String> ssh) throws IOException {
+  static HostList start(Hosts hosts, Ssh ssh) throws IOException, InterruptedException {
     HostList list = new HostList();
     try {
       for (Host host : hosts.hosts()) {
         list.start(host, hosts.secretFile(), ssh);
       }
       return list;
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | InterruptedException | RuntimeException e) {
       try (list) {
         throw e;
       }
     }
   }
 
-  private void start(Host host, String secretFile, List<String> ssh) throws IOException {
+  private void start(Host host, String secretFile, Ssh ssh)
+      throws IOException, InterruptedException {
     if (host.ssh() != null) {
       if (secretFile == null) {
         throw new NodeException(
             "starting host %s by ssh requires 'secretFile' in the hosts file".formatted(host.id()));
       }
-      if (errors == null) {
-        errors = Files.createTempDirectory("ackmark-hosts-");
-      }
-      Path errorFile = errors.resolve(Names.node(host.id()) + ".txt");
-      started.add(NodeProcess.there(ssh, host, secretFile, errorFile));
+      started.add(SshNode.listed(ssh, host, secretFile));
     }
   }
 
@@ -162,10 +152,7 @@ final class HostList implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
-    Closing.all(started);
-    if (errors != null) {
-      DirectoryTrees.delete(errors);
-    }
+  public void close() {
+    SshNode.closeAll(started);
   }
 }

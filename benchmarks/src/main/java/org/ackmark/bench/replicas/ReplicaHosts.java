@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.MeasuredDirectory;
-import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.process.Build;
 import org.ackmark.bench.replicas.HostList.Described;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Placement;
@@ -70,7 +70,7 @@ public record ReplicaHosts(
     HostList list = HostList.start(hosts.get());
     try {
       List<Described> nodes = HostList.describe(hosts.get());
-      requireAlike(nodes, Checkout.version());
+      requireAlike(nodes, Build.own().toString());
       return new ReplicaHosts(
           list,
           nodes,
@@ -113,7 +113,7 @@ public record ReplicaHosts(
   }
 
   /**
-   * Checks that the nodes are distinct and run the same version.
+   * Checks that the nodes are distinct and run the same build.
    *
    * @throws UsageException if they do not
    */
@@ -126,9 +126,9 @@ public record ReplicaHosts(
             "%s and %s use the same data directory, or copies of it: give each node its own directory"
                 .formatted(same.node(), each.node()));
       }
-      if (!each.description().version().equals(version)) {
+      if (!Build.parse(each.description().version()).matches(Build.parse(version))) {
         throw new UsageException(
-            "%s runs ackmark %s, but this machine runs %s: all replicas must run the same version"
+            "%s runs ackmark %s, but this machine runs %s: install the same build on all hosts, or use --ssh"
                 .formatted(each.node(), each.description().version(), version));
       }
     }

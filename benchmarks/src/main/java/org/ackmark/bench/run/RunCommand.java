@@ -326,7 +326,7 @@ public class RunCommand extends RecordingCommand {
       String name, List<String> variants, List<String> foreignLogs, Optional<LogBuilds> builds) {
     Optional<String> ackmark = Optional.ofNullable(against).filter(_ -> builds.isEmpty());
     return RunPlan.of(
-        session(replication.hosts(), doctor),
+        session(replication.source(), doctor),
         name,
         variants,
         Stream.concat(

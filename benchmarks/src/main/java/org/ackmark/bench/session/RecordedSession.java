@@ -108,7 +108,8 @@ public final class RecordedSession {
       if (diagnosis.refused()) {
         return Optional.empty();
       }
-      try (ReplicaHosts hosts = ReplicaHosts.of(options.hosts(), work.path())) {
+      try (var _ = options.source().start(console.notes());
+          ReplicaHosts hosts = ReplicaHosts.of(options.hosts(), work.path())) {
         console.notes().print(hosts.text());
         return Optional.of(record(work, diagnosis, hosts));
       }

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import org.ackmark.bench.replicas.HostSource;
 import org.ackmark.bench.replicas.spec.Hosts;
 
 /**
@@ -12,7 +13,7 @@ import org.ackmark.bench.replicas.spec.Hosts;
  *
  * @param out directory for the results; empty for a new directory in the default place
  * @param resume directory of a stopped run to continue; empty for a new run
- * @param hosts the nodes of replicas on other machines
+ * @param source the nodes of replicas on other machines
  * @param strict whether warnings from the environment checks prevent the run
  * @param allowBusy whether a busy disk only causes a warning
  */
@@ -20,12 +21,29 @@ public record SessionOptions(
     Path directory,
     Optional<Path> out,
     Optional<Path> resume,
-    Optional<Hosts> hosts,
+    HostSource source,
     boolean strict,
     boolean allowBusy,
     List<String> command) {
   public SessionOptions {
     command = List.copyOf(command);
+  }
+
+  /** Creates the options of a run with the hosts of a file, or none. */
+  public SessionOptions(
+      Path directory,
+      Optional<Path> out,
+      Optional<Path> resume,
+      Optional<Hosts> hosts,
+      boolean strict,
+      boolean allowBusy,
+      List<String> command) {
+    this(directory, out, resume, HostSource.listed(hosts), strict, allowBusy, command);
+  }
+
+  /** Returns the other hosts. Those of {@code --ssh} have addresses only during the run. */
+  public Optional<Hosts> hosts() {
+    return source.hosts();
   }
 
   /** Returns options for a new run in a directory, with the results in the default place. */

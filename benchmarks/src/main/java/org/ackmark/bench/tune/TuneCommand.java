@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Formerly;
+import org.ackmark.bench.command.HostOptions;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.command.Within;
@@ -181,14 +182,7 @@ public final class TuneCommand extends RecordingCommand {
               + " worst single-zone outage, and the failed zone may lose its unsynced records.")
   private Failures failures;
 
-  @Option(
-      names = "--hosts",
-      description =
-          "Measure with replicas on the hosts in this YAML file, each running ackmark quorum node"
-              + " (default: all replicas share this disk, so the results rank the settings but do"
-              + " not predict performance).")
-  private Path hostsFile;
-
+  @Mixin private HostOptions others = new HostOptions();
   @Mixin private ZoneOptions zones = new ZoneOptions();
 
   @Option(names = "--dry-run", description = "Only show what would be tried, and for how long.")
@@ -222,10 +216,10 @@ public final class TuneCommand extends RecordingCommand {
   }
 
   private TunePlan plan(WorkloadOption.Taken taken) {
-    Optional<Hosts> hosts = Optional.ofNullable(hostsFile).map(Hosts::read);
+    Optional<Hosts> hosts = others.source().hosts();
     Requirement requirement = requirement(hosts, taken.rate().orElse(rate));
     return new TunePlan(
-        session(hosts, doctor, taken.options()),
+        session(others.source(), doctor, taken.options()),
         requirement,
         budget,
         Math.toIntExact(taken.recordBytes().orElse(recordBytes)),
@@ -254,7 +248,9 @@ public final class TuneCommand extends RecordingCommand {
     String asked =
         replicas != null
             ? replicas
-            : zoned.map(it -> Integer.toString(it.zones().replicas())).orElse(null);
+            : zoned
+                .map(it -> Integer.toString(it.zones().replicas()))
+                .orElse(others.bySsh() ? Integer.toString(machines) : null);
     if (asked == null) {
       String alone = failures != null ? "--failures" : hosts.isPresent() ? "--hosts" : null;
       if (alone != null) {
@@ -269,8 +265,9 @@ public final class TuneCommand extends RecordingCommand {
         OptionValues.read(QUORUM, asked, text -> ReplicaTerms.parse(text, together, placement));
     if (hosts.isPresent() && terms.n() > machines) {
       throw new UsageException(
-          "%s is %s, but there are too few machines: --hosts lists %s, and this machine makes %s; did you mean %s %s?"
-              .formatted(QUORUM, terms.n(), machines - 1, machines, QUORUM, machines));
+          "%s is %s, but there are too few machines: %s lists %s, and this machine makes %s; did you mean %s %s?"
+              .formatted(
+                  QUORUM, terms.n(), others.name(), machines - 1, machines, QUORUM, machines));
     }
     try {
       return Optional.of(zoned.map(terms::in).orElse(terms));
@@ -280,7 +277,7 @@ public final class TuneCommand extends RecordingCommand {
   }
 
   private Optional<ZoneTerms> zoneTerms() {
-    Optional<Zones> known = zones.zones(hostsFile);
+    Optional<Zones> known = zones.zones(others);
     if (known.isEmpty() && (failures == Failures.ZONE || zones.leader().isPresent())) {
       throw new UsageException(
           "%s needs zones: add --zones three-zones, or give each of the --hosts a 'zone'"

@@ -68,6 +68,7 @@ public class ArchitectureTest {
           "measure.Worker",
           "replicas.etcd.EtcdMember",
           "replicas.node.NodeProcess",
+          "replicas.ssh.RemoteShell",
           "watch.SuspendedCommand");
 
   private static final ArchRule NO_CYCLE =

@@ -1,6 +1,7 @@
 package org.ackmark.bench.replicas;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -8,10 +9,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -22,12 +22,12 @@ import org.ackmark.bench.replicas.node.ReplicaConfig;
 import org.ackmark.bench.replicas.node.ReservedPort;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Hosts.Host;
+import org.ackmark.bench.replicas.ssh.Ssh;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.tcp.TcpOptions;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
-import org.ackmark.wal.io.PosixDisk;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,26 +51,25 @@ class HostListIT {
       Host host =
           new Host(1, "127.0.0.1", port.number(), "me@there", program(odd), directory.toString());
       Hosts hosts = new Hosts(List.of(host), secret.toString(), null, TimeUnit.SECONDS.toNanos(60));
-      try (HostList _ = HostList.start(hosts, List.of(remoteShell()))) {
+      try (HostList _ = HostList.start(hosts, ssh(remoteShell()))) {
         List<HostList.Described> nodes = HostList.describe(hosts);
         assertEquals(Names.node(1), nodes.getFirst().node());
-        assertTrue(Files.exists(directory.resolve("node-identity")));
+        assertTrue(Files.exists(directory));
       }
     }
-    awaitUnlocked(directory.resolve(PosixDisk.LOCK_NAME));
+    assertFalse(Files.exists(directory), "the node has left what it created");
   }
 
   @Test
-  void shouldTakeATildeForTheHomeOnThatHost() throws IOException {
+  void shouldTakeATildeForTheHomeOnThatHost() throws Exception {
     script("node", "printf '%s\\n' \"$@\" >\"$HOME/words\"; echo 'it listens on a port'");
     Path ssh = script("ssh", "shift 2; HOME='%s' sh -c \"$*\"".formatted(folder));
     Host host = new Host(1, "127.0.0.1", 7400, "me@there", "~/node", "~/it's $my/~/data");
     Hosts hosts = new Hosts(List.of(host), "~/secret", null, TIMEOUT_NS);
-    HostList.start(hosts, List.of(ssh.toString())).close();
+    HostList.start(hosts, ssh(ssh.toString())).close();
     List<String> words = Files.readAllLines(folder.resolve("words"));
-    assertEquals(
-        List.of("--dir", folder + "/it's $my/~/data", "--secret-file", folder + "/secret"),
-        words.subList(words.indexOf("--dir"), words.size()));
+    assertEquals(folder + "/secret", words.get(words.indexOf("--secret-file") + 1));
+    assertTrue(words.getLast().startsWith(folder + "/it's $my/~/data/"), words.toString());
     assertTrue(HostList.here("~/secret").isAbsolute());
     assertEquals(Path.of("my/~/secret"), HostList.here("my/~/secret"));
   }
@@ -81,9 +80,10 @@ class HostListIT {
     Host host = new Host(1, "127.0.0.1", 7400, "nowhere", "ackmark", "data");
     Hosts hosts = new Hosts(List.of(host), "secret", null, TIMEOUT_NS);
     NodeException failed =
-        assertThrows(NodeException.class, () -> HostList.start(hosts, List.of(ssh.toString())));
+        assertThrows(NodeException.class, () -> HostList.start(hosts, ssh(ssh.toString())));
     assertEquals(
-        "node byzantium did not start: ssh: could not resolve hostname nowhere",
+        "can't log in to nowhere (ssh: could not resolve hostname nowhere); make 'ssh nowhere true'"
+            + " work without a prompt",
         failed.getMessage());
   }
 
@@ -137,6 +137,10 @@ class HostListIT {
     }
   }
 
+  private static Ssh ssh(String program) {
+    return new Ssh(List.of(program), Duration.ofMinutes(1));
+  }
+
   private static Host host(String name, int port) {
     return new Host(1, name, port, null, "ackmark", "data");
   }
@@ -168,20 +172,5 @@ class HostListIT {
     Path file = Files.writeString(folder.resolve(name), "#!/bin/sh\n" + text + "\n");
     assertTrue(file.toFile().setExecutable(true));
     return file;
-  }
-
-  /** The node's lock is released when its process ends. */
-  private static void awaitUnlocked(Path lock) throws Exception {
-    assertTrue(Files.exists(lock), "the node never locked " + lock);
-    long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    while (System.nanoTime() - endNs < 0) {
-      try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.WRITE)) {
-        if (channel.tryLock() != null) {
-          return;
-        }
-      }
-      Thread.sleep(20);
-    }
-    throw new AssertionError("the node outlives its coordinator");
   }
 }

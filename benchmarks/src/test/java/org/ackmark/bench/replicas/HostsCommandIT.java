@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.cli.Invocation;
-import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.process.Build;
 import org.ackmark.bench.replicas.node.NodeServer;
 import org.ackmark.bench.replicas.node.ReservedPort;
 import org.ackmark.bench.run.DiskFolder;
@@ -121,7 +121,7 @@ class HostsCommandIT {
 
   @Test
   void shouldRejectANodeOfAnotherVersion() throws Exception {
-    try (NodeServer one = TwoNodes.node(1, path("one"), null, Checkout.version());
+    try (NodeServer one = TwoNodes.node(1, path("one"), null, Build.own().toString());
         NodeServer two = TwoNodes.node(2, path("two"), null, "0.0.1")) {
       int[] ports = {one.address().getPort(), two.address().getPort()};
       Path hosts = withLongTimeout(TwoNodes.hosts(path("hosts.yaml"), null, ports));

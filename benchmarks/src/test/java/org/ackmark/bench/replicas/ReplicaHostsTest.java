@@ -14,6 +14,8 @@ import org.ackmark.results.Finding;
 import org.junit.jupiter.api.Test;
 
 class ReplicaHostsTest {
+  private static final String BUILD = "1 (commit abc, content 123)";
+
   private static Described node(int id, String identity, String version, long aheadMs) {
     return new Described(
         Names.node(id),
@@ -24,32 +26,43 @@ class ReplicaHostsTest {
 
   @Test
   void shouldAcceptDistinctNodes() {
-    List<Described> nodes = List.of(node(1, "a", "1", 0), node(2, "b", "1", -400));
-    ReplicaHosts.requireAlike(nodes, "1");
+    List<Described> nodes = List.of(node(1, "a", BUILD, 0), node(2, "b", BUILD, -400));
+    ReplicaHosts.requireAlike(nodes, BUILD);
     assertEquals(List.of(), ReplicaHosts.findings(nodes, "disk-here"));
   }
 
   @Test
   void shouldRefuseTwoNodesWithOneIdentity() {
-    List<Described> nodes = List.of(node(1, "a", "1", 0), node(2, "a", "1", 0));
+    List<Described> nodes = List.of(node(1, "a", BUILD, 0), node(2, "a", BUILD, 0));
     String sentence =
-        assertThrows(UsageException.class, () -> ReplicaHosts.requireAlike(nodes, "1"))
+        assertThrows(UsageException.class, () -> ReplicaHosts.requireAlike(nodes, BUILD))
             .getMessage();
     assertTrue(sentence.contains("use the same data directory, or copies of it"), sentence);
   }
 
   @Test
   void shouldRefuseVersionsThatDiffer() {
-    List<Described> nodes = List.of(node(1, "a", "1", 0), node(2, "b", "2", 0));
+    List<Described> nodes = List.of(node(1, "a", BUILD, 0), node(2, "b", "2", 0));
     String sentence =
-        assertThrows(UsageException.class, () -> ReplicaHosts.requireAlike(nodes, "1"))
+        assertThrows(UsageException.class, () -> ReplicaHosts.requireAlike(nodes, BUILD))
             .getMessage();
     assertTrue(sentence.contains("runs ackmark 2, but this machine runs 1"), sentence);
   }
 
   @Test
+  void shouldRefuseAnotherBuildOfTheSameVersion() {
+    for (String other :
+        List.of(
+            "1", "1 (commit abd, content 123)", "1 (commit abc, content 124)", "1 (content 124)")) {
+      List<Described> nodes = List.of(node(1, "a", other, 0));
+      assertThrows(UsageException.class, () -> ReplicaHosts.requireAlike(nodes, BUILD), other);
+    }
+    ReplicaHosts.requireAlike(List.of(node(1, "a", "1 (content 123)", 0)), BUILD);
+  }
+
+  @Test
   void shouldWarnOfAClockThatIsFiveSecondsOff() {
-    List<Described> nodes = List.of(node(1, "a", "1", 5_000), node(2, "b", "1", -5_000));
+    List<Described> nodes = List.of(node(1, "a", BUILD, 5_000), node(2, "b", BUILD, -5_000));
     List<Finding> findings = ReplicaHosts.findings(nodes, "disk-here");
     assertEquals(List.of("H01", "H01"), findings.stream().map(Finding::id).toList());
     assertTrue(findings.get(0).evidence().contains("5.0 s ahead of"), findings.toString());
@@ -58,7 +71,7 @@ class ReplicaHostsTest {
 
   @Test
   void shouldWarnOfReplicasThatShareADisk() {
-    List<Described> nodes = List.of(node(1, "a", "1", 0), node(2, "b", "1", 0));
+    List<Described> nodes = List.of(node(1, "a", BUILD, 0), node(2, "b", BUILD, 0));
     List<Finding> findings = ReplicaHosts.findings(nodes, "disk-b");
     assertEquals(List.of("H02"), findings.stream().map(Finding::id).toList());
   }

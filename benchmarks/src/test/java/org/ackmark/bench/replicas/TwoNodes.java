@@ -6,7 +6,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.process.Build;
 import org.ackmark.bench.replicas.node.Closing;
 import org.ackmark.bench.replicas.node.NodeServer;
 import org.ackmark.quorum.tcp.Secret;
@@ -22,9 +22,9 @@ public record TwoNodes(NodeServer first, NodeServer second) implements AutoClose
    */
   public static TwoNodes start(Path directory, Path otherDirectory, String secret)
       throws Exception {
-    NodeServer first = node(1, directory, secret, Checkout.version());
+    NodeServer first = node(1, directory, secret, Build.own().toString());
     try {
-      return new TwoNodes(first, node(2, otherDirectory, secret, Checkout.version()));
+      return new TwoNodes(first, node(2, otherDirectory, secret, Build.own().toString()));
     } catch (IOException | RuntimeException e) {
       try (first) {
         throw e;

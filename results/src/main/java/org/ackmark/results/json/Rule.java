@@ -44,6 +44,8 @@ record Rule(Pattern pattern, String replacement, int length) {
           of("(/dev/disk/by-[a-z]+/)\\S+", "$1<serial>"),
           of("(?i)\\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\\b", "<uuid>"),
           of("\\b\\d{1,3}(?:\\.\\d{1,3}){3}(?=:\\d)", "<host>"),
+          of("(?i)\\b[0-9a-f]{1,4}(?::[0-9a-f]{1,4}){7}(?:%[\\w.-]+)?(?=:\\d)", "<host>"),
+          of("(--ssh=).+", "$1<hosts>"),
           of("(--dir[= ])\\S+", "$1<target>"),
           of("/[^\\s\"':=,;<>]*/bin/java\\b", "<jdk>/bin/java"),
           of("/usr/lib/jvm/[^/\\s\"':=,;<>]+", "<jdk>"));
@@ -114,6 +116,9 @@ record Rule(Pattern pattern, String replacement, int length) {
   static String labelOfValueAfter(String option) {
     if (option.equals("--dir")) {
       return "target";
+    }
+    if (option.equals("--ssh")) {
+      return "hosts";
     }
     return SECRET_OPTION.matcher(option).matches() ? "secret" : null;
   }

@@ -9,10 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.ackmark.bench.process.JavaCommand;
-import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.quorum.net.NodeId;
 
 /**
@@ -21,8 +18,9 @@ import org.ackmark.quorum.net.NodeId;
  */
 public final class NodeProcess implements AutoCloseable {
   private static final String PROGRAM = "org.ackmark.bench.cli.Ackmark";
-  private static final String LISTENS = " listens on ";
-  private static final Pattern HOME = Pattern.compile("~([A-Za-z_][\\w.-]*)?(/|\\z)");
+
+  /** Part of the line that a node prints when it is ready. */
+  public static final String LISTENS = " listens on ";
 
   /** Free, because nothing else listens in a new namespace. */
   private static final int PORT_IN_NAMESPACE = 7400;
@@ -47,12 +45,12 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   private void awaitListening() throws IOException {
-    String line = process.inputReader(StandardCharsets.UTF_8).readLine();
-    if (line == null || !line.contains(LISTENS)) {
+    // The JVM may print warnings first.
+    if (process.inputReader(StandardCharsets.UTF_8).lines().noneMatch(it -> it.contains(LISTENS))) {
       Path errors = launch.redirectError().file().toPath();
       String errorText = Files.readString(errors, StandardCharsets.UTF_8).strip();
       throw new NodeException(
-          "node " + node + " did not start: " + (errorText.isEmpty() ? line : errorText));
+          "node " + node + " did not start: " + (errorText.isEmpty() ? "no message" : errorText));
     }
   }
 
@@ -79,59 +77,15 @@ public final class NodeProcess implements AutoCloseable {
   private static NodeProcess java(
       NodeId node, List<String> prefix, InetSocketAddress address, Path directory, String secret)
       throws IOException {
-    List<String> before = new ArrayList<>(prefix);
-    before.addAll(JavaCommand.of(JavaCommand.inherited(), PROGRAM, List.of()));
-    String listen = address.getHostString() + ":" + address.getPort();
+    List<String> words = new ArrayList<>(prefix);
+    words.addAll(JavaCommand.of(JavaCommand.inherited(), PROGRAM, List.of()));
+    words.addAll(List.of("quorum", "node", "--id", Integer.toString(node.number())));
+    words.addAll(List.of("--listen", address.getHostString() + ":" + address.getPort()));
+    words.addAll(List.of("--end-with-input", "--dir", directory.toString()));
     Path errors = Files.createDirectories(directory).resolve("errors.txt");
-    ProcessBuilder launch =
-        launch(before, node, listen, List.of("--dir", directory.toString()), errors);
+    ProcessBuilder launch = new ProcessBuilder(words).redirectError(errors.toFile());
     launch.environment().put(NodeServer.SECRET_VARIABLE, secret);
     return new NodeProcess(node, address, launch);
-  }
-
-  /**
-   * Starts a node on another host by ssh. Blocks until it listens. The node reads its secret from a
-   * file on that host.
-   */
-  public static NodeProcess there(List<String> ssh, Hosts.Host host, String secretFile, Path errors)
-      throws IOException {
-    List<String> before = new ArrayList<>(ssh);
-    before.addAll(List.of("--", host.ssh(), path(host.command())));
-    List<String> after =
-        List.of("--dir", path(host.directory()), "--secret-file", path(secretFile));
-    NodeId node = Names.node(host.id());
-    String listen = quoted(written(host.host()) + ":" + host.port());
-    return new NodeProcess(
-        node,
-        InetSocketAddress.createUnresolved(host.host(), host.port()),
-        launch(before, node, listen, after, errors));
-  }
-
-  /** Returns the command that starts a node, whose standard error goes to a file. */
-  private static ProcessBuilder launch(
-      List<String> before, NodeId node, String listen, List<String> after, Path errors) {
-    List<String> words = new ArrayList<>(before);
-    words.addAll(List.of("quorum", "node", "--id", Integer.toString(node.number())));
-    words.addAll(List.of("--listen", listen, "--end-with-input"));
-    words.addAll(after);
-    return new ProcessBuilder(words).redirectError(errors.toFile());
-  }
-
-  /** Quotes a path, but leaves {@code ~} or {@code ~user} for the shell of the other host. */
-  private static String path(String path) {
-    Matcher home = HOME.matcher(path);
-    return home.lookingAt()
-        ? home.group() + (home.end() == path.length() ? "" : quoted(path.substring(home.end())))
-        : quoted(path);
-  }
-
-  /** Quotes an argument, because ssh joins its arguments with spaces and passes them to a shell. */
-  private static String quoted(String word) {
-    return "'" + word.replace("'", "'\\''") + "'";
-  }
-
-  private static String written(String host) {
-    return host.contains(":") ? "[" + host + "]" : host;
   }
 
   /** Starts the node again at the same address, with its existing files. It must be closed. */

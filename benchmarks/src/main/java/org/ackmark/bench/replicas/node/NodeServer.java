@@ -83,7 +83,7 @@ public final class NodeServer implements AutoCloseable {
    *
    * @param number number of its replica
    * @param directory created if it is missing
-   * @param version version of this program, which all nodes of a run must share
+   * @param version the {@link org.ackmark.bench.process.Build} of this program, as text
    */
   public record Options(
       int number, Path directory, InetSocketAddress listen, TcpOptions tcp, String version) {}

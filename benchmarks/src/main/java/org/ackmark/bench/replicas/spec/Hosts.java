@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,8 +23,10 @@ import java.util.stream.Stream;
  *     used
  */
 public record Hosts(List<Host> hosts, String secretFile, Keys tls, long patienceNs, String zone) {
+  public static final long DEFAULT_PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
+
   private static final Pattern LOOPBACK =
-      Pattern.compile("(?i)localhost|127(?:\\.[0-9]+){3}|\\[?::1]?");
+      Pattern.compile("(?i)localhost|127(?:\\.[0-9]+){3}|\\[?(?::|(?:0:){6}0):1]?");
 
   /** PEM files on the measuring machine: see {@link org.ackmark.quorum.tcp.Tls}. */
   public record Keys(String certificate, String key, String authority) {}

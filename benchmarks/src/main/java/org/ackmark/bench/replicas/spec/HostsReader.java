@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Rule;
@@ -25,7 +24,6 @@ final class HostsReader {
   private static final List<String> HOST_KEYS =
       List.of("id", "address", "ssh", "command", "directory", "zone");
   private static final List<String> TLS_KEYS = List.of("certificate", "key", "authority");
-  private static final long DEFAULT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
   private static final Rule<Long> TIMEOUT_NS = Rule.between("100ms", "1h");
   private static final int MAX_PORT = 65_535;
   private static final Rule<Integer> ID = Rule.count(1, Quorum.MOST_REPLICAS - 1);
@@ -64,7 +62,7 @@ final class HostsReader {
         hosts,
         fields.one("secretFile", Rule.text(), null),
         keys(fields),
-        fields.one("patience", TIMEOUT_NS, DEFAULT_TIMEOUT_NS),
+        fields.one("patience", TIMEOUT_NS, Hosts.DEFAULT_PATIENCE_NS),
         zone);
   }
 

@@ -1,0 +1,57 @@
+package org.ackmark.bench.replicas;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.replicas.spec.Login;
+import org.ackmark.bench.replicas.ssh.SshHosts;
+
+/**
+ * The other hosts of a command: none, those of a hosts file, or the logins of {@code --ssh}. A run
+ * is planned before any host is contacted, so the nodes of logins have addresses and a secret only
+ * while they are {@linkplain #start started}. Any thread may read the hosts.
+ */
+public final class HostSource {
+  private final List<Login> logins;
+  private volatile Hosts hosts; // null if there are none
+
+  private HostSource(List<Login> logins, Hosts hosts) {
+    this.logins = List.copyOf(logins);
+    this.hosts = hosts;
+  }
+
+  /** Returns the hosts of a file, or none. */
+  public static HostSource listed(Optional<Hosts> hosts) {
+    return new HostSource(List.of(), hosts.orElse(null));
+  }
+
+  public static HostSource of(List<Login> logins) {
+    return new HostSource(logins, SshHosts.planned(logins));
+  }
+
+  public Optional<Hosts> hosts() {
+    return Optional.ofNullable(hosts);
+  }
+
+  /** Returns the logins of {@code --ssh}, in the order of their replicas; empty without it. */
+  public List<Login> logins() {
+    return logins;
+  }
+
+  /**
+   * Starts the nodes of the logins, if there are any. Blocks and fails like {@link SshHosts#start}.
+   *
+   * @return what ends the nodes, and removes their data
+   */
+  public Closeable start(PrintStream notes) throws IOException, InterruptedException {
+    if (logins.isEmpty()) {
+      return () -> {};
+    }
+    SshHosts started = SshHosts.start(logins, notes::println);
+    hosts = started.hosts();
+    return started::close;
+  }
+}
