@@ -9,8 +9,14 @@ package org.ackmark.results;
  * @param title the finding in one line
  * @param evidence what was read, and where
  * @param fix what to do about it; absent if there is nothing to do
+ * @param node the follower whose host was checked, with which the title then begins; absent for the
+ *     machine that measures. Since 1.4
  */
-public record Finding(String id, Severity severity, String title, String evidence, String fix) {
+public record Finding(
+    String id, Severity severity, String title, String evidence, String fix, String node) {
+  /** The id of the warning that stands in for the findings of a follower's host. */
+  public static final String NOT_EXAMINED = "H03";
+
 
   public enum Severity {
     /** No problem was found. */
@@ -26,5 +32,21 @@ public record Finding(String id, Severity severity, String title, String evidenc
     Checks.present("severity", severity);
     Checks.text("title", title);
     Checks.text("evidence", evidence);
+  }
+
+  /** Creates a finding about the machine that measures. */
+  public Finding(String id, Severity severity, String title, String evidence, String fix) {
+    this(id, severity, title, evidence, fix, null);
+  }
+
+  /** Returns the warning that the doctor has not seen a follower's host. */
+  public static Finding notExamined(String node, String why, String fix) {
+    return new Finding(NOT_EXAMINED, Severity.WARNING, "the host was not examined", why, fix)
+        .on(node);
+  }
+
+  /** Returns this finding of a follower's own doctor as the leader shows and stores it. */
+  public Finding on(String follower) {
+    return new Finding(id, severity, follower + ": " + title, evidence, fix, follower);
   }
 }

@@ -18,68 +18,93 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * The round-trip time, jitter and bandwidth measured from this machine to each replica host. These
- * values are measured only if the hosts file assigns the hosts to availability zones. They are
- * saved in the run's {@code routes.json}. Immutable.
+ * The round-trip time, jitter and bandwidth measured from this machine to each replica host. They
+ * are saved in the run's {@code routes.json} before anything else is measured. Immutable.
  *
- * @param routes one entry for each host, ordered by replica number; empty if the hosts are not
- *     assigned to zones
+ * @param routes one entry for each host, ordered by replica number; empty without hosts
  */
 public record MeasuredRoutes(List<ToHost> routes) {
   static final MeasuredRoutes NONE = new MeasuredRoutes(List.of());
 
   private static final String FILE = "routes.json";
-  private static final long MIN_WINDOW_NS = 500_000_000;
-  private static final int MIN_ROUND_TRIPS = 30;
 
   /**
    * The route to one host.
    *
+   * @param zone absent if the hosts have no zones
    * @param route the measured values. Jitter is the 99th percentile (with few samples, the maximum)
-   *     minus the median. Bandwidth is the throughput of one connection, so the link may support
-   *     more
+   *     minus the median. Bandwidth is the payload that one connection carries towards the host
+   * @param atLeast whether the link may carry more: the probe was limited by a CPU, or its rate did
+   *     not settle. Earlier releases did not find that out, so it is true for their runs
    */
-  public record ToHost(String node, String zone, Route route) {}
+  public record ToHost(String node, String zone, Route route, Boolean atLeast) {
+    public ToHost {
+      atLeast = atLeast == null || atLeast;
+    }
+
+    /** Creates a route whose bandwidth is that of the link. */
+    public ToHost(String node, String zone, Route route) {
+      this(node, zone, route, false);
+    }
+  }
 
   public MeasuredRoutes {
     routes = List.copyOf(routes);
   }
 
-  /** Measures the route to each host. Blocks for a second or more for each. */
+  /**
+   * Measures the route to each host, one after another. Blocks for two to four seconds for each,
+   * and a few more on a very long or narrow link.
+   *
+   * @throws IOException if a node does not answer
+   */
   static MeasuredRoutes measure(Hosts hosts, List<HostList.Described> described)
       throws IOException, InterruptedException {
-    if (hosts.zones().isEmpty()) {
-      return NONE;
+    // Links may share a queue, so all round trips are timed before any stream fills it.
+    Map<NodeId, LinkProbe.RoundTrip> idle = new HashMap<>();
+    for (HostList.Described each : described) {
+      try (RemoteNodes nodes = connected(hosts, each.node())) {
+        idle.put(each.node(), nodes.probe().link().roundTrip());
+      }
     }
     List<ToHost> routes = new ArrayList<>();
-    try (RemoteNodes nodes = HostList.connect(hosts, hosts.hosts(), ReplicaStarter.newSession())) {
-      for (HostList.Described each : described) {
-        NodeId node = each.node();
-        nodes.ask(node, new ControlMessage.Count()); // waits until it answers
-        long windowNs = Math.max(MIN_WINDOW_NS, MIN_ROUND_TRIPS * each.roundTripNs());
-        String zone = hosts.hosts().get(node.number() - 1).zone();
-        routes.add(new ToHost(node.name(), zone, route(nodes.probe(node), windowNs)));
+    for (HostList.Described each : described) {
+      NodeId node = each.node();
+      LinkProbe.RoundTrip trip = idle.get(node);
+      try (RemoteNodes nodes = connected(hosts, node)) { // closing drops what was not sent
+        LinkProbe.Bandwidth bandwidth = nodes.probe().link().bandwidth(trip.medianNs());
+        Route route = new Route(trip.medianNs(), trip.jitterNs(), bandwidth.bytesPerSecond());
+        routes.add(new ToHost(node.name(), host(hosts, node).zone(), route, bandwidth.atLeast()));
       }
     }
     return new MeasuredRoutes(routes);
   }
 
-  private static Route route(NicProbe probe, long windowNs)
-      throws IOException, InterruptedException {
-    ProbePoint stream = probe.point(NicProbe.STREAM_BYTES, NicProbe.STREAM_DEPTH, windowNs);
-    Latency times = probe.point(NicProbe.SMALL_BYTES, 1, windowNs).latency();
-    long medianNs = times.p50Ns() == null ? times.maxNs() : times.p50Ns();
-    long slowNs = times.p99Ns() == null ? times.maxNs() : times.p99Ns();
-    return new Route(
-        medianNs, slowNs - medianNs, Math.round(stream.opsPerSecond() * NicProbe.STREAM_BYTES));
+  private static Hosts.Host host(Hosts hosts, NodeId node) {
+    return hosts.hosts().get(node.number() - 1);
   }
 
-  /** Returns the routes that a run has stored; none if its replicas were not hosts in zones. */
+  private static RemoteNodes connected(Hosts hosts, NodeId node)
+      throws IOException, InterruptedException {
+    RemoteNodes nodes =
+        HostList.connect(hosts, List.of(host(hosts, node)), ReplicaStarter.newSession());
+    try {
+      nodes.ask(node, new ControlMessage.TimeNetwork()); // waits until it answers
+      return nodes;
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      try (nodes) {
+        throw e;
+      }
+    }
+  }
+
+  /** Returns the routes that a run has stored; none if it has no hosts. */
   public static MeasuredRoutes read(RunDirectory run) {
     return run.exists(FILE) ? run.object(FILE, MeasuredRoutes.class) : NONE;
   }
 
-  void write(RunDirectory run) {
+  /** Stores the routes, if there are any. They are on disk when this returns. */
+  public void write(RunDirectory run) {
     if (!routes.isEmpty()) {
       run.write(FILE, this);
     }
@@ -88,7 +113,7 @@ public record MeasuredRoutes(List<ToHost> routes) {
   /** Returns the zones with these routes. Of several hosts in a zone, the farthest counts. */
   public Zones addedTo(Zones zones) {
     Map<Set<String>, Route> all = new HashMap<>(zones.routes());
-    for (ToHost host : routes) {
+    for (ToHost host : routes.stream().filter(each -> each.zone != null).toList()) {
       all.merge(
           Zones.ends(zones.ofReplicas().getFirst(), host.zone),
           host.route,
@@ -101,12 +126,13 @@ public record MeasuredRoutes(List<ToHost> routes) {
   String text() {
     return routes.stream()
         .map(host ->
-            "to %s in %s: round trip %s, jitter %s, at least %s/s%n"
+            "to %s%s: round trip %s, jitter %s, %s%s/s%n"
                 .formatted(
                     host.node,
-                    host.zone,
+                    host.zone == null ? "" : " in " + host.zone,
                     Quantities.time(host.route.roundTripNs()),
                     Quantities.time(host.route.jitterNs()),
+ host.atLeast ? "at least " : "",
                     Quantities.size(host.route.bytesPerSecond())))
         .collect(Collectors.joining());
   }

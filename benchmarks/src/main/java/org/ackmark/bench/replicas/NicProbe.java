@@ -63,6 +63,11 @@ public final class NicProbe {
     this.timeout = timeout;
   }
 
+  /** Returns the probe of the link itself, which suits links of any speed and length. */
+  LinkProbe link() {
+    return new LinkProbe(network, self, node, timeout);
+  }
+
   /** Starts a node on this machine, and measures each point for {@code windowNs}. */
   public static List<ProbePoint> overLoopback(Path directory, long windowNs)
       throws IOException, InterruptedException {
@@ -86,6 +91,11 @@ public final class NicProbe {
     points.add(point(STREAM_BYTES, STREAM_DEPTH, windowNs));
     points.add(point(SMALL_BYTES, SMALL_DEPTH, windowNs));
     return points;
+  }
+
+  /** Exchanges many small messages for this long, and waits for the last. */
+  void warmUp(long durationNs) throws IOException, InterruptedException {
+    exchange(SMALL_BYTES, SMALL_DEPTH, durationNs);
   }
 
   /** Measures requests of one size, with a fixed number in flight. */

@@ -1,5 +1,11 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.process.TerminalWidth;
+import java.nio.charset.StandardCharsets;
+import org.ackmark.results.SchemaVersion;
+import org.ackmark.results.environment.Environment;
+import org.ackmark.results.json.JsonReader;
+import org.ackmark.results.text.Wrapping;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,8 +34,7 @@ import org.ackmark.results.files.RunDirectory;
  *
  * @param list the nodes from the hosts file; null if all replicas run on this machine
  * @param findings warnings about the nodes, for example that two nodes share a disk
- * @param routes the measured network latency and bandwidth to the nodes, if they are assigned to
- *     availability zones
+ * @param routes the measured network latency and bandwidth to the nodes
  */
 public record ReplicaHosts(
     HostList list, List<Described> nodes, List<Finding> findings, MeasuredRoutes routes)
@@ -87,22 +92,35 @@ public record ReplicaHosts(
     }
   }
 
+  /** Returns a line for each link, and a paragraph for each warning. */
   public String text() {
     return routes.text()
         + findings.stream()
-            .map(finding ->
-                "warning  %s %s (%s). Fix: %s.%n"
-                    .formatted(finding.id(), finding.title(), finding.evidence(), finding.fix()))
+            .flatMap(finding ->
+                Wrapping.beside(
+                    "warning  " + finding.id() + " ",
+                    "%s (%s). Fix: %s."
+                        .formatted(finding.title(), finding.evidence(), finding.fix()),
+                    TerminalWidth.columns())
+                    .stream())
+            .map(line -> line + System.lineSeparator())
             .collect(Collectors.joining());
   }
 
-  public void writeEnvironments(RunDirectory results) throws IOException {
-    routes.write(results);
+  /**
+   * Returns the machine of each node, by the node's name.
+   *
+   * @throws org.ackmark.results.ResultsException if a node has sent an invalid description
+   */
+  public Map<String, Environment> environments() {
+    Map<String, Environment> environments = new HashMap<>();
+    JsonReader reader = new JsonReader(SchemaVersion.CURRENT);
     for (Described each : nodes) {
-      Path folder = Files.createDirectories(results.file("nodes"));
-      Files.writeString(
-          folder.resolve(each.node() + "-environment.json"), each.description().environment());
+      String node = each.node().name();
+      byte[] json = each.description().environment().getBytes(StandardCharsets.UTF_8);
+      environments.put(node, reader.object(Path.of(node), json, Environment.class));
     }
+    return environments;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package org.ackmark.bench.session;
 
+import org.ackmark.bench.replicas.HostDiagnoses;
+import org.ackmark.results.compare.SetupChange;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
@@ -104,12 +106,19 @@ public final class RecordedSession {
     try (WorkDirectory work = WorkDirectory.claim(options.directory())) {
       work.requireFree(experiment.neededBytes());
       experiment.announcement().forEach(console.notes()::println);
-      Diagnosis diagnosis = experiment.isTimed() ? diagnose() : new Diagnosis(List.of(), false);
-      if (diagnosis.refused()) {
+      Diagnosis own = experiment.isTimed() ? diagnose() : new Diagnosis(List.of(), false);
+      if (own.refused()) {
+        show(own);
         return Optional.empty();
       }
       try (ReplicaHosts hosts = ReplicaHosts.of(options.hosts(), work.path())) {
-        console.notes().print(hosts.text());
+        HostDiagnoses followers = diagnoseFollowers();
+        Diagnosis diagnosis = own.with(followers.findings());
+        show(diagnosis);
+        if (diagnosis.refused()) {
+          return Optional.empty();
+        }
+        console.notes().print(followers.text() + hosts.text());
         return Optional.of(record(work, diagnosis, hosts));
       }
     }
@@ -121,15 +130,26 @@ public final class RecordedSession {
     if (interruption.requested()) {
       throw new InterruptedException("the environment checks were interrupted");
     }
-    console.notes().print(experiment.describe(diagnosis));
     return diagnosis;
+  }
+
+  private HostDiagnoses diagnoseFollowers() throws IOException, InterruptedException {
+    return experiment.isTimed() && options.hosts().isPresent()
+        ? HostDiagnoses.of(options.hosts().get(), experiment.neededBytes(), options.allowBusy())
+        : HostDiagnoses.NONE;
+  }
+
+  private void show(Diagnosis diagnosis) {
+    if (experiment.isTimed()) {
+      console.notes().print(experiment.describe(diagnosis));
+    }
   }
 
   private Recorded record(WorkDirectory work, Diagnosis diagnosis, ReplicaHosts hosts)
       throws IOException, InterruptedException {
     List<Arm> arms = experiment.arms(console); // before creating the directory: a build may fail
     Instant now = Instant.now();
-    Environment environment = EnvironmentReader.read(KernelFiles.live(), List.of(work.path()), now);
+    Environment environment = EnvironmentReader.read(KernelFiles.live(), List.of(work.path()), now).with(hosts.environments());
     Redactor redactor = redactor(work);
     RunDirectory results = results(now, redactor);
     Run begun = begun(results.id(), now).withArms(arms);
@@ -143,7 +163,7 @@ public final class RecordedSession {
             Stream.concat(diagnosis.findings().stream(), hosts.findings().stream()).toList());
       }
       results.write(environment);
-      hosts.writeEnvironments(results);
+      hosts.routes().write(results);
     }
     recording = new Recording(work, results, run, environment, console, interruption);
     Run ended = measured(run);
@@ -236,7 +256,16 @@ public final class RecordedSession {
     same(run, "by the build", commit(run), commit(now));
     same(run, "with the log's commit", logCommit(run), logCommit(now));
     same(run, "with the compared builds", arms(run), arms(now));
-    same(run, "on the machine", directory.environment().fingerprint(), environment.fingerprint());
+    Environment was = directory.environment();
+    if (!was.fingerprint().equals(environment.fingerprint())) {
+      throw new UsageException(
+          "run %s was started on the machine %s, not %s, so it can't be resumed%s"
+              .formatted(
+                  run.id(),
+                  was.fingerprint(),
+                  environment.fingerprint(),
+                  SetupChange.sentence("then", was, environment).map("; "::concat).orElse("")));
+    }
     return run;
   }
 

@@ -91,7 +91,7 @@ record LocalCosts(Path runs, Environment here) {
   }
 
   private boolean isHere(Environment there) {
-    return EnvironmentDifference.between(there, here).stream()
+    return EnvironmentDifference.between(there.with(Map.of()), here).stream()
         .filter(EnvironmentDifference::stable)
         .allMatch(difference -> CHANGING.stream().anyMatch(difference.fact()::startsWith));
   }

@@ -8,12 +8,21 @@ import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.verdict.SyncDoubts;
 import org.ackmark.results.verdict.Verdict;
 
-/** Decides whether the evidence of a run is enough to recommend its fastest logs. Immutable. */
-record AnswerJudge(RunStatus status, SyncDoubts syncs) {
+/**
+ * Decides whether the evidence of a run is enough to recommend its fastest logs. Immutable.
+ *
+ * @param onHosts whether the logs have followers on other hosts, whose syncs count too
+ */
+record AnswerJudge(RunStatus status, SyncDoubts syncs, boolean onHosts) {
   private enum Needed implements Evidence {
     DURABLE_SYNCS,
     FINISHED_RUN,
     TEST
+  }
+
+  /** Creates the judge of logs on the machine that measures. */
+  AnswerJudge(RunStatus status, SyncDoubts syncs) {
+    this(status, syncs, false);
   }
 
   /**
@@ -42,14 +51,22 @@ record AnswerJudge(RunStatus status, SyncDoubts syncs) {
                   case TEST -> untested;
                 },
             "the logs were measured and tested");
-    return needsSyncs && syncs.dropped().isPresent()
-        ? new Answer(
-            need,
-            List.of(),
-            "no log can guarantee that in this directory.",
-            new Verdict.Failed(
-                "When the power fails, every log loses acknowledged writes here: "
-                    + verdict.sentence()))
-        : new Answer(need, picks, remark, verdict);
+    return syncs
+        .dropped()
+        .filter(_ -> needsSyncs)
+        .map(dropped -> unmet(need, dropped))
+        .orElseGet(() -> new Answer(need, picks, remark, verdict));
+  }
+
+  private Answer unmet(String need, Gap dropped) {
+    String remark =
+        onHosts
+            ? "no setting can guarantee that on these hosts."
+            : "no log can guarantee that in this directory.";
+    String loss =
+        onHosts
+            ? "When the power fails, a replica loses writes that it has acknowledged: "
+            : "When the power fails, every log loses acknowledged writes here: ";
+    return new Answer(need, List.of(), remark, new Verdict.Failed(loss + dropped.text()));
   }
 }

@@ -68,7 +68,7 @@ public record Answers(List<Answer> all, List<String> notes) {
             observations.stream().map(o -> standsIn.test(o) ? o.unmarked() : o).toList(),
             losses,
             ofReplicas,
-            new AnswerJudge(run.status(), SyncDoubts.of(findings)));
+            findings);
     String cold =
         observations.stream()
             .filter(standsIn)
@@ -90,8 +90,12 @@ public record Answers(List<Answer> all, List<String> notes) {
       List<Observation> observations,
       Losses losses,
       ReplicaLosses ofReplicas,
-      AnswerJudge judge) {
-    Answers ofSingleLogs = ofSingleLogs(run, observations, losses, judge);
+      List<Finding> findings) {
+    List<Finding> own = findings.stream().filter(finding -> finding.node() == null).toList();
+    Answers ofSingleLogs =
+        ofSingleLogs(run, observations, losses, new AnswerJudge(run.status(), SyncDoubts.of(own)));
+    AnswerJudge judge =
+        new AnswerJudge(run.status(), SyncDoubts.of(findings), own.size() < findings.size());
     List<QuorumSetting> settings = QuorumChoice.candidates(observations);
     Answers ofLogs =
         settings.isEmpty() || !ofSingleLogs.all.isEmpty()

@@ -25,6 +25,7 @@ record Succession(StoredRun run, Baseline baseline, Set<Part> changed) {
           .thenComparing(each -> each.changed.contains(Part.CPU))
           .thenComparing(each -> each.changed.contains(Part.DISK))
           .thenComparing(each -> each.changed.contains(Part.PROFILE))
+          .thenComparing(each -> each.changed.contains(Part.FOLLOWERS))
           .thenComparing(each -> each.changed.contains(Part.SETTINGS))
           .thenComparing(Succession::otherMethod)
           .thenComparing(each -> each.changed.contains(Part.JDK))

@@ -1,5 +1,6 @@
 package org.ackmark.results.compare;
 
+import java.util.Comparator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,13 +27,37 @@ import org.ackmark.results.environment.Fingerprint;
  * @param stable whether it stays the same unless somebody changes the machine
  */
 public record EnvironmentDifference(String fact, String base, String candidate, boolean stable) {
+  /** The fact that lists the followers. The names of their own facts begin with it. */
+  public static final String FOLLOWERS = "followers";
+
   private static final String ABSENT = "absent";
   private static final Pattern PLACEHOLDER = Pattern.compile("<[a-z]+>");
 
   /**
-   * Returns the differences from base to candidate: stable facts first, each group sorted by name.
+   * Returns the differences from base to candidate: stable facts first, and in each group those of
+   * the measuring machine before those of its followers.
    */
   public static List<EnvironmentDifference> between(Environment base, Environment candidate) {
+    List<EnvironmentDifference> all = new ArrayList<>(ofMachine(base, candidate));
+    add(all, followers(base), followers(candidate), true);
+    base.followers()
+        .forEach((node, before) ->
+            ofMachine(before, candidate.followers().getOrDefault(node, before))
+                .forEach(each -> all.add(each.on(node))));
+    all.sort(Comparator.comparing(each -> !each.stable));
+    return List.copyOf(all);
+  }
+
+  private static Map<String, String> followers(Environment environment) {
+    Set<String> nodes = environment.followers().keySet();
+    return nodes.isEmpty() ? Map.of() : Map.of(FOLLOWERS, nodes.toString());
+  }
+
+  private EnvironmentDifference on(String node) {
+    return new EnvironmentDifference(FOLLOWERS + "." + node + "." + fact, base, candidate, stable);
+  }
+
+  private static List<EnvironmentDifference> ofMachine(Environment base, Environment candidate) {
     List<EnvironmentDifference> all = new ArrayList<>();
     add(all, Fingerprint.facts(base), Fingerprint.facts(candidate), true);
     add(all, MinorFacts.exact(base), MinorFacts.exact(candidate), false);

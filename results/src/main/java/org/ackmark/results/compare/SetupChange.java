@@ -1,5 +1,6 @@
 package org.ackmark.results.compare;
 
+import org.ackmark.results.environment.Environment;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -24,23 +25,36 @@ public record SetupChange(String fact, String before, String after) {
     CPU,
     DISK,
     PROFILE,
+    FOLLOWERS,
     SETTINGS,
     JDK,
     KERNEL
   }
 
   public static List<SetupChange> between(StoredRun before, StoredRun after) {
-    List<SetupChange> changes = new ArrayList<>();
-    EnvironmentDifference.between(before.environment(), after.environment()).stream()
-        .filter(EnvironmentDifference::stable)
-        .forEach(each -> changes.add(new SetupChange(each.fact(), each.base(), each.candidate())));
+    List<SetupChange> changes = new ArrayList<>(between(before.environment(), after.environment()));
     add(changes, "profile", hashed(before), hashed(after));
     return changes;
   }
 
+  private static List<SetupChange> between(Environment before, Environment after) {
+    return EnvironmentDifference.between(before, after).stream()
+        .filter(EnvironmentDifference::stable)
+        .map(each -> new SetupChange(each.fact(), each.base(), each.candidate()))
+        .toList();
+  }
+
   /** Returns a sentence that names each change with its old and new value; empty if none. */
   public static Optional<String> sentence(String since, StoredRun before, StoredRun after) {
-    List<SetupChange> changes = between(before, after);
+    return sentence(since, between(before, after));
+  }
+
+  /** Returns the same sentence for the machines alone. */
+  public static Optional<String> sentence(String since, Environment before, Environment after) {
+    return sentence(since, between(before, after));
+  }
+
+  private static Optional<String> sentence(String since, List<SetupChange> changes) {
     if (changes.isEmpty()) {
       return Optional.empty();
     }
@@ -52,6 +66,9 @@ public record SetupChange(String fact, String before, String after) {
   public Part part() {
     if (fact.startsWith("profile")) {
       return Part.PROFILE;
+    }
+    if (fact.startsWith(EnvironmentDifference.FOLLOWERS)) {
+      return Part.FOLLOWERS;
     }
     if (fact.startsWith("cpu.") && !fact.equals("cpu.governor")) {
       return Part.CPU;

@@ -1,5 +1,9 @@
 package org.ackmark.results.environment;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
 import java.time.Instant;
 import java.util.List;
 import org.ackmark.results.Checks;
@@ -20,6 +24,8 @@ import org.ackmark.results.Parameters;
  * @param targets the directories that were measured
  * @param networkInterfaces the network interfaces; empty if no network was used
  * @param facts all other facts that were read; never part of the fingerprint
+ * @param followers the hosts of the other replicas, by the names of their nodes; absent if all
+ *     replicas ran on this machine. Since 1.4
  */
 public record Environment(
     String fingerprint,
@@ -32,7 +38,8 @@ public record Environment(
     Cgroup cgroup,
     List<Target> targets,
     List<NetworkInterface> networkInterfaces,
-    Parameters facts) {
+    Parameters facts,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Environment> followers) {
 
   public Environment {
     Checks.present("takenAt", takenAt);
@@ -44,10 +51,33 @@ public record Environment(
     targets = List.copyOf(targets);
     networkInterfaces = networkInterfaces == null ? List.of() : List.copyOf(networkInterfaces);
     facts = facts == null ? Parameters.none() : facts;
+    followers = followers == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(followers));
+    followers.forEach(Checks::present);
     fingerprint =
         fingerprint == null
             ? Fingerprint.of(
-                Fingerprint.facts(cpu, kernel, jdk, cgroup, targets, networkInterfaces))
+                Fingerprint.facts(cpu, kernel, jdk, cgroup, targets, networkInterfaces), followers)
             : fingerprint;
+  }
+
+  /** Creates the environment of one machine. */
+  public Environment(
+      String fingerprint,
+      Instant takenAt,
+      String hostName,
+      Cpu cpu,
+      Kernel kernel,
+      Jdk jdk,
+      Memory memory,
+      Cgroup cgroup,
+      List<Target> targets,
+      List<NetworkInterface> networkInterfaces,
+      Parameters facts) {
+    this(fingerprint, takenAt, hostName, cpu, kernel, jdk, memory, cgroup, targets, networkInterfaces, facts, null);
+  }
+
+  /** Returns this machine with these followers, and a fingerprint that covers them all. */
+  public Environment with(Map<String, Environment> hosts) {
+    return new Environment(null, takenAt, hostName, cpu, kernel, jdk, memory, cgroup, targets, networkInterfaces, facts, hosts);
   }
 }

@@ -1,5 +1,6 @@
 package org.ackmark.results.environment;
 
+import java.util.Map;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
  *   <li>each target's {@code devices}: kind, model, firmware, sizeBytes, writeCache, fua,
  *       scheduler, rotational, logicalBlockBytes, physicalBlockBytes
  *   <li>{@code networkInterfaces} (physical interfaces only): driver, model
+ *   <li>{@code followers}: the name and the fingerprint of each
  * </ul>
  *
  * <p>Everything else is recorded but not hashed: names, serial numbers and paths, which say nothing
@@ -39,11 +41,13 @@ public final class Fingerprint {
   private Fingerprint() {}
 
   /** Returns the fingerprint of the facts: version, dash and 16 hexadecimal digits. */
-  static String of(SortedMap<String, String> facts) {
-    return VERSION + "-" + hash(facts.toString());
+  static String of(SortedMap<String, String> facts, Map<String, Environment> followers) {
+    SortedMap<String, String> all = new TreeMap<>(facts);
+    followers.forEach((node, host) -> all.put("followers." + node, host.fingerprint()));
+    return VERSION + "-" + hash(all.toString());
   }
 
-  /** Returns the hashed facts by name, to show why two fingerprints differ. */
+  /** Returns the hashed facts of one machine by name, to show why two fingerprints differ. */
   public static SortedMap<String, String> facts(Environment e) {
     return facts(e.cpu(), e.kernel(), e.jdk(), e.cgroup(), e.targets(), e.networkInterfaces());
   }

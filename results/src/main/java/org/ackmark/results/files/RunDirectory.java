@@ -48,6 +48,8 @@ public final class RunDirectory {
   private static final String ENVIRONMENT = "environment.json";
   public static final String DOCTOR = "doctor.json";
   private static final String JMH = "jmh.json";
+  private static final String NODES = "nodes";
+  private static final String OF_NODE = "-" + ENVIRONMENT;
 
   /** The maximum number of runs that start in the same second. */
   private static final int MAX_ATTEMPTS = 100;
@@ -189,9 +191,22 @@ public final class RunDirectory {
     write(RUN, run);
   }
 
-  /** Writes {@code environment.json}, with the machine's identity redacted. */
+  /**
+   * Writes {@code environment.json}, and a file in {@code nodes/} for each follower, with the
+   * machine's identity redacted.
+   */
   public void write(Environment environment) {
-    replace(ENVIRONMENT, JsonText.pretty(environment, redactor.hiding(environment)));
+    Redactor hiding = redactor.hiding(environment);
+    replace(ENVIRONMENT, JsonText.pretty(environment, hiding));
+    try {
+      for (var follower : environment.followers().entrySet()) {
+        Files.createDirectories(file(NODES));
+        replace(
+            NODES + "/" + follower.getKey() + OF_NODE, JsonText.pretty(follower.getValue(), hiding));
+      }
+    } catch (IOException e) {
+      throw ResultsException.unwritable(file(NODES), e);
+    }
   }
 
   public void writeFindings(List<Finding> findings) {
@@ -246,8 +261,19 @@ public final class RunDirectory {
     return reader.object(file(ENVIRONMENT), Environment.class);
   }
 
+  /**
+   * Reads {@code doctor.json}. Earlier releases examined only the leader, so a follower without
+   * findings gets the warning that it was not examined.
+   */
   public List<Finding> findings() {
-    return reader.list(file(DOCTOR), Finding.class);
+    List<Finding> stored = reader.list(file(DOCTOR), Finding.class);
+    Stream<Finding> missing =
+        entries(file(NODES), entry -> entry.toString().endsWith(OF_NODE)).stream()
+            .map(entry -> entry.getFileName().toString().replace(OF_NODE, ""))
+            .filter(node -> stored.stream().noneMatch(finding -> node.equals(finding.node())))
+            .map(node ->
+                Finding.notExamined(node, "this run checked only the leader", "repeat the run"));
+    return Stream.concat(stored.stream(), missing).toList();
   }
 
   public List<ProbePoint> probe() {

@@ -81,6 +81,11 @@ public final class JsonReader {
     return value(file, 0, bytes(file, MAX_BYTES), type, KnownFields.of(type));
   }
 
+  /** Parses an object from a text in UTF-8; {@code file} only names it in messages. */
+  public <T> T object(Path file, byte[] text, Class<T> type) {
+    return value(file, 0, text, type, KnownFields.of(type));
+  }
+
   public <T> List<T> list(Path file, Class<T> type) {
     return list(file, bytes(file, MAX_BYTES), type);
   }

@@ -1,11 +1,15 @@
 package org.ackmark.results.verdict;
 
+import java.util.Objects;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 
-/** Reads from the doctor's findings, live or stored, whether syncs reach a durable device. */
+/**
+ * Reads from the doctor's findings, live or stored, whether syncs reach a durable device on the
+ * machine that measures and on the host of every follower.
+ */
 public final class DurableSyncs {
   /** The check that warns if syncs are dropped. */
   public static final String REACH = "D14";
@@ -17,33 +21,39 @@ public final class DurableSyncs {
   public static final String REACHED = "syncs reach the device";
 
   private enum Needed implements Evidence {
+    EXAMINATION,
     PATH,
     TRIAL
   }
 
   private DurableSyncs() {}
 
+  /** One host that drops syncs decides, even if nothing is known of another. */
   public static Verdict of(List<Finding> findings) {
-    Optional<Finding> reach = find(findings, REACH);
-    String seen = reach.map(f -> f.title() + " (" + f.evidence() + ")").orElse(REACHED);
-    if (reach.filter(f -> f.severity() != Severity.OK).isPresent()) {
-      return new Verdict.Failed(seen);
+    Optional<Finding> dropped = problem(findings, REACH);
+    if (dropped.isPresent()) {
+      return new Verdict.Failed(seen(dropped.get()));
     }
+    List<String> followers =
+        findings.stream().map(Finding::node).filter(Objects::nonNull).distinct().toList();
+    String tried =
+        followers.isEmpty()
+            ? reach(findings, null).map(DurableSyncs::seen).orElse(REACHED)
+            : "%s on this machine and on %s".formatted(REACHED, String.join(", ", followers));
     return Verdict.passIf(
         Needed.class,
         needed ->
             switch (needed) {
-              case PATH ->
-                  find(findings, FOLLOWED)
-                      .filter(f -> f.severity() != Severity.OK)
-                      .map(f -> new Gap(f.title() + " (" + f.evidence() + ")", f.fix()));
+              case EXAMINATION -> problem(findings, Finding.NOT_EXAMINED).map(DurableSyncs::gapOf);
+              case PATH -> problem(findings, FOLLOWED).map(DurableSyncs::gapOf);
               case TRIAL ->
-                  Gap.unless(
-                      reach.filter(f -> f.title().equals(REACHED)).isPresent(),
-                      "nothing shows that syncs reach a durable device",
-                      "repeat the run");
+                  untried(findings, null)
+                      .or(() ->
+                          followers.stream()
+                              .flatMap(node -> untried(findings, node).stream())
+                              .findFirst());
             },
-        seen);
+        tried);
   }
 
   /** Returns why an answer can't rely on syncs; empty if it can. */
@@ -51,11 +61,36 @@ public final class DurableSyncs {
     return switch (of(findings)) {
       case Verdict.Passed _ -> Optional.empty();
       case Verdict.NotJudged(Gap gap) -> Optional.of(gap);
-      case Verdict.Failed(String why) -> find(findings, REACH).map(f -> new Gap(why, f.fix()));
+      case Verdict.Failed _ -> problem(findings, REACH).map(DurableSyncs::gapOf);
     };
   }
 
-  private static Optional<Finding> find(List<Finding> findings, String id) {
-    return findings.stream().filter(finding -> finding.id().equals(id)).findFirst();
+  private static Optional<Gap> untried(List<Finding> findings, String node) {
+    return Gap.unless(
+        reach(findings, node).isPresent(),
+        "nothing shows that syncs reach a durable device" + (node == null ? "" : " on " + node),
+        "repeat the run");
+  }
+
+  /** Returns the finding that syncs reach a follower's device, or with null this machine's. */
+  private static Optional<Finding> reach(List<Finding> findings, String node) {
+    return findings.stream()
+        .filter(f -> f.id().equals(REACH) && Objects.equals(f.node(), node))
+        .filter(f -> f.title().endsWith(REACHED))
+        .findFirst();
+  }
+
+  private static Optional<Finding> problem(List<Finding> findings, String id) {
+    return findings.stream()
+        .filter(f -> f.id().equals(id) && f.severity() != Severity.OK)
+        .findFirst();
+  }
+
+  private static Gap gapOf(Finding problem) {
+    return new Gap(seen(problem), problem.fix());
+  }
+
+  private static String seen(Finding finding) {
+    return finding.title() + " (" + finding.evidence() + ")";
   }
 }

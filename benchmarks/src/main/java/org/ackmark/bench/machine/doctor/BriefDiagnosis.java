@@ -25,23 +25,36 @@ final class BriefDiagnosis {
     if (diagnosis.refused()) {
       return DoctorText.render(diagnosis, width);
     }
-    boolean virtual =
-        diagnosis.findings().stream().anyMatch(f -> f.id().equals(VIRTUAL) && f.fix() != null);
+    List<String> virtual =
+        diagnosis.findings().stream()
+            .filter(f -> f.id().equals(VIRTUAL) && f.fix() != null)
+            .map(BriefDiagnosis::host)
+            .toList();
     List<Finding> usual =
-        diagnosis.findings().stream().filter(f -> virtual && isUsualWhenVirtual(f)).toList();
+        diagnosis.findings().stream()
+            .filter(f -> virtual.contains(host(f)) && isUsualWhenVirtual(f))
+            .toList();
+    boolean alone = diagnosis.findings().stream().allMatch(f -> f.node() == null);
     List<String> lines = new ArrayList<>();
     diagnosis.of(Severity.WARNING).stream()
         .filter(warning -> !usual.contains(warning))
         .forEach(warning -> lines.addAll(lines(warning, width)));
-    if (virtual) {
-      String ids = usual.stream().map(Finding::id).collect(Collectors.joining(", "));
-      String text = "a virtual machine: durability depends on the hypervisor (" + ids + ")";
+    if (!virtual.isEmpty()) {
+      String ids = usual.stream().map(Finding::id).distinct().collect(Collectors.joining(", "));
+      String text =
+          "%sa virtual machine: durability depends on the hypervisor (%s)"
+              .formatted(alone ? "" : String.join(", ", virtual) + ": ", ids);
       lines.addAll(Wrapping.beside("note     ", text, width));
     }
     if (!lines.isEmpty()) {
-      lines.add(DoctorText.answer(diagnosis) + "; ackmark doctor shows the fixes");
+      String fixes = alone ? "ackmark doctor shows the fixes" : "the report shows the fixes";
+      lines.add(DoctorText.answer(diagnosis) + "; " + fixes);
     }
     return lines.stream().map(line -> line + System.lineSeparator()).collect(Collectors.joining());
+  }
+
+  private static String host(Finding finding) {
+    return finding.node() == null ? "the leader" : finding.node();
   }
 
   /** Virtual disks claim to rotate. A sync that is faster than any device is never usual. */

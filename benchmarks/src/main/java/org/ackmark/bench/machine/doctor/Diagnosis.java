@@ -1,5 +1,6 @@
 package org.ackmark.bench.machine.doctor;
 
+import java.util.stream.Stream;
 import java.util.List;
 import org.ackmark.bench.process.TerminalWidth;
 import org.ackmark.results.Finding;
@@ -13,7 +14,7 @@ import org.ackmark.results.verdict.Verdict;
  * for benchmarking.
  *
  * @param findings one finding per check, ordered by ID. If a prerequisite check fails, the list
- *     contains only the prerequisite checks
+ *     contains only the prerequisite checks. The findings of followers come last, host by host
  * @param strict whether warnings also prevent the benchmark from running
  */
 public record Diagnosis(List<Finding> findings, boolean strict) {
@@ -37,6 +38,11 @@ public record Diagnosis(List<Finding> findings, boolean strict) {
               case DURABLE_SYNCS -> DurableSyncs.gap(findings);
             },
         syncs.sentence());
+  }
+
+  /** Returns the diagnosis of all hosts, which is as strict with these findings of followers. */
+  public Diagnosis with(List<Finding> ofFollowers) {
+    return new Diagnosis(Stream.concat(findings.stream(), ofFollowers.stream()).toList(), strict);
   }
 
   public List<Finding> of(Severity severity) {

@@ -57,6 +57,14 @@ public final class Doctor {
     return examine(path, new DoctorOptions(strict, allowBusy, bytes, IdleWatch.DEFAULT_WATCH_NS));
   }
 
+  /**
+   * Runs all checks as {@link #examine} does, but watches the machine for half as long, because the
+   * hosts of a run take turns. The leader decides whether warnings block the benchmark.
+   */
+  public static Diagnosis examineFollower(Path path, long bytes, boolean allowBusy) {
+    return examine(path, new DoctorOptions(false, allowBusy, bytes, IdleWatch.DEFAULT_WATCH_NS / 2));
+  }
+
   static Diagnosis examine(Path path, DoctorOptions options) {
     KernelFiles files = KernelFiles.live();
     Optional<DirectoryException> unusable = unusable(path, options.requiredBytes());

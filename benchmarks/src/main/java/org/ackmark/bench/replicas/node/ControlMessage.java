@@ -1,5 +1,8 @@
 package org.ackmark.bench.replicas.node;
 
+import java.util.List;
+import org.ackmark.results.Finding;
+import org.ackmark.bench.machine.ThreadTime;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.nio.ByteBuffer;
@@ -27,7 +30,11 @@ import org.ackmark.wal.WalCounters;
   @JsonSubTypes.Type(value = ControlMessage.Release.class, name = "release"),
   @JsonSubTypes.Type(value = ControlMessage.End.class, name = "end"),
   @JsonSubTypes.Type(value = ControlMessage.Done.class, name = "done"),
-  @JsonSubTypes.Type(value = ControlMessage.Failed.class, name = "failed")
+  @JsonSubTypes.Type(value = ControlMessage.Failed.class, name = "failed"),
+  @JsonSubTypes.Type(value = ControlMessage.Examine.class, name = "examine"),
+  @JsonSubTypes.Type(value = ControlMessage.Examined.class, name = "examined"),
+  @JsonSubTypes.Type(value = ControlMessage.TimeNetwork.class, name = "timeNetwork"),
+  @JsonSubTypes.Type(value = ControlMessage.NetworkTimed.class, name = "networkTimed")
 })
 public sealed interface ControlMessage extends Message {
 
@@ -101,4 +108,25 @@ public sealed interface ControlMessage extends Message {
 
   /** The request failed; the reason is one sentence. */
   record Failed(String reason) implements ControlMessage {}
+
+  /**
+   * Runs the doctor on the node's directory, and times its syncs, which takes some seconds.
+   * Answered by {@link Examined}.
+   *
+   * @param neededBytes space that the run needs in the directory
+   * @param allowBusy whether a busy disk only causes a warning
+   */
+  record Examine(long neededBytes, boolean allowBusy) implements ControlMessage {}
+
+  /**
+   * What the doctor found, without the host's names and paths.
+   *
+   * @param syncNs mean time of a write of 4 KiB and its sync; 0 if the doctor has refused
+   */
+  record Examined(List<Finding> findings, long syncNs) implements ControlMessage {}
+
+  /** Asks how busy the node's network thread is. Answered by {@link NetworkTimed}. */
+  record TimeNetwork() implements ControlMessage {}
+
+  record NetworkTimed(ThreadTime time) implements ControlMessage {}
 }

@@ -1,5 +1,6 @@
 package org.ackmark.bench.replicas.node;
 
+import org.ackmark.bench.machine.ThreadTime;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -71,6 +72,8 @@ final class NodeSession implements Service, AutoCloseable {
   public void handle(NodeId from, Message request, Replier replier) {
     RunningReplica open = part;
     switch (request) {
+      case ControlMessage.TimeNetwork _ -> // only this thread can read its own time
+          replier.reply(new ControlMessage.NetworkTimed(ThreadTime.ofThisThread()));
       case ControlMessage control -> thread.execute(() -> replier.reply(answer(control)));
       case EchoMessage.Ask ask -> replier.reply(ask.answer());
       case EchoMessage.Answer _ -> throw new IllegalArgumentException("request=Answer");
@@ -112,6 +115,7 @@ final class NodeSession implements Service, AutoCloseable {
         case ControlMessage.Slow slow -> slow(slow.delayNs());
         case ControlMessage.Release _ -> release();
         case ControlMessage.End _ -> end();
+        case ControlMessage.Examine asked -> NodeDoctor.examine(beside(), asked);
         default ->
             new ControlMessage.Failed("expected a request, but received a reply: " + request);
       };
