@@ -69,6 +69,11 @@ public final class HostBottleneck {
     return synced ? known(host.syncNs()) : 0;
   }
 
+  /** The probe may have met a busy moment, so no more counts than the replies leave room for. */
+  private double roundTripNs(HostUse host) {
+    return Math.clamp(known(host.replyNs()) - syncNs(host), 0, known(host.roundTripNs()));
+  }
+
   private static double known(Double value) {
     return value == null ? 0 : value;
   }
@@ -136,13 +141,16 @@ public final class HostBottleneck {
    * The leader's own link shows as followers that are each below the bandwidth, but not together.
    */
   private Optional<Limit> sharedLink(HostUse pace, double p50Ns) {
+    if (followers.stream().anyMatch(follower -> follower.linkPercent() == null)) {
+      return Optional.empty();
+    }
     double capacity =
         followers.stream()
             .mapToDouble(it -> known(it.linkCapacityBytesPerSecond()))
             .max()
             .orElse(0);
     double percent = 100 * known(leader.linkBytesPerSecond()) / capacity;
-    boolean queued = syncNs(pace) + known(pace.roundTripNs()) < MIN_SHARE * p50Ns;
+    boolean queued = syncNs(pace) + roundTripNs(pace) < MIN_SHARE * p50Ns;
     return queued && percent >= FULL_PERCENT && percent <= SHARED_PERCENT
         ? full(leader, "The link from", capacity)
         : Optional.empty();
@@ -175,8 +183,8 @@ public final class HostBottleneck {
   }
 
   private Optional<Limit> longLink(HostUse host, double waitNs) {
-    double roundTripNs = known(host.roundTripNs());
-    double othersNs = lowestOfOthers(host, followers, other -> known(other.roundTripNs()));
+    double roundTripNs = roundTripNs(host);
+    double othersNs = lowestOfOthers(host, followers, this::roundTripNs);
     return othersNs == 0 || roundTripNs < Math.max(MIN_SHARE * waitNs, STANDS_OUT * othersNs)
         ? Optional.empty()
         : named(
@@ -189,7 +197,7 @@ public final class HostBottleneck {
 
   /** No host stands out, but all wait for their disks or their links. */
   private Optional<Limit> alike(HostUse pace, double p50Ns) {
-    double roundTripNs = known(pace.roundTripNs());
+    double roundTripNs = roundTripNs(pace);
     if (Math.max(roundTripNs, syncNs(pace)) < MIN_SHARE * p50Ns) {
       return Optional.empty();
     }

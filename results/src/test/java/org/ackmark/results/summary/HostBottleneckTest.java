@@ -94,6 +94,15 @@ class HostBottleneckTest {
   }
 
   @Test
+  void shouldNotBelieveAProbeThatTheRepliesContradict() {
+    cyrene.roundTripNs = 10 * MS;
+    cyrene.replyNs = 1.2 * MS;
+    byzantium.replyNs = 1.1 * MS;
+
+    assertNames(Limit.Cause.SYNC_TIME, null, 3, 1.3 * MS);
+  }
+
+  @Test
   void shouldFindThatBothFollowersShareTheLeadersLink() {
     for (Host follower : List.of(byzantium, cyrene)) {
       follower.replyNs = 40 * MS;
