@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.bench.process.TerminalWidth;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Login;
 import org.ackmark.bench.replicas.ssh.SshHosts;
+import org.ackmark.results.text.Wrapping;
 
 /**
  * The other hosts of a command: none, those of a hosts file, or the logins of {@code --ssh}. A run
@@ -50,8 +52,12 @@ public final class HostSource {
     if (logins.isEmpty()) {
       return () -> {};
     }
-    SshHosts started = SshHosts.start(logins, notes::println);
+    SshHosts started = SshHosts.start(logins, note -> notes.println(wrapped(note)));
     hosts = started.hosts();
     return started::close;
+  }
+
+  private static String wrapped(String note) {
+    return String.join(System.lineSeparator(), Wrapping.lines(note, TerminalWidth.columns(), 2));
   }
 }

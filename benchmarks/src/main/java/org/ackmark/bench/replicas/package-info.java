@@ -10,7 +10,7 @@
  * </pre>
  *
  * <p>The subpackage {@code spec} describes the replication settings, {@code node} hosts one
- * replica, and {@code etcd} runs a cluster of etcd.
+ * replica, {@code ssh} starts nodes on other hosts, and {@code etcd} runs a cluster of etcd.
  *
  * <p>A node is the process {@code ackmark quorum node}. A node serves any number of sessions, one
  * per measured log or store. The node does not configure its logs itself. The benchmark process

@@ -40,6 +40,18 @@ class DryRunTest {
     assertEquals(7, byStates.at("/steps/1/states").intValue());
   }
 
+  @ParameterizedTest
+  @CsvSource({"quorum run", "load --rate 100/s", "tune --slo p99<10ms"})
+  void shouldPlanAReplicaForEachLoginWithoutLoggingIn(String command) {
+    Invocation invocation = dry(command + " --ssh db2.invalid:/mnt/a,db3.invalid");
+    assertEquals(0, invocation.code(), invocation.err());
+    assertTrue(invocation.out().contains("the hosts of --ssh were not checked"), invocation.out());
+    String tooMany = command.startsWith("tune") ? " --quorum 5" : " --quorum 5/3/3";
+    Invocation refused = dry(command + tooMany + " --ssh db2.invalid,db3.invalid");
+    assertEquals(2, refused.code(), refused.out());
+    assertTrue(refused.err().contains("--ssh"), refused.err());
+  }
+
   @Test
   void shouldTellTheTimeAndBytesOfAProbe() throws IOException {
     JsonNode plan = plan("probe --time 5s --no-network");
@@ -59,6 +71,9 @@ class DryRunTest {
   @CsvSource({
     "run gate --against nosuchref, nosuchref",
     "run gate --against no-such.jar, no such jar",
+    "quorum run --ssh db2.invalid --hosts h.yaml, mutually exclusive",
+    "quorum run --ssh db2.invalid --processes 2, mutually exclusive",
+    "quorum run --ssh db2.invalid --zones rack, combined with --ssh",
     "crash --fs zfs, unknown file system",
     "crash --replay nowhere, contains no saved crash state",
     "calibrate --blocks 1, at least 2"

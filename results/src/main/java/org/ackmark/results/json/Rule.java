@@ -45,6 +45,10 @@ record Rule(Pattern pattern, String replacement, int length) {
           of("(?i)\\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\\b", "<uuid>"),
           of("\\b\\d{1,3}(?:\\.\\d{1,3}){3}(?=:\\d)", "<host>"),
           of("(?i)\\b[0-9a-f]{1,4}(?::[0-9a-f]{1,4}){7}(?:%[\\w.-]+)?(?=:\\d)", "<host>"),
+          of( // a replica's host, in the JSON among the arguments of a benchmark's JVM
+              "(\"id\":\\d+,\"host\":)\"[^\"]*\"(,\"port\":\\d+)"
+                  + "(?:,\"(?:ssh|command|directory)\":\"(?:[^\"\\\\]++|\\\\.)*+\")*",
+              "$1\"<host>\"$2"),
           of("(--ssh=).+", "$1<hosts>"),
           of("(--dir[= ])\\S+", "$1<target>"),
           of("/[^\\s\"':=,;<>]*/bin/java\\b", "<jdk>/bin/java"),

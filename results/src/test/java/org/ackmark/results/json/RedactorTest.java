@@ -61,6 +61,9 @@ class RedactorTest {
         "--peer 10.1.2.3:7000|--peer <host>:7000",
         "25.0.3.1 is a version|25.0.3.1 is a version",
         "ackmark run --dir data --out o|ackmark run --dir <target> --out o",
+        "--ssh=db2:/mnt/a b,db3|--ssh=<hosts>",
+        "at fd00:0:0:0:0:0:0:2:7400|at <host>:7400",
+        "{\"id\":1,\"host\":\"db2\",\"port\":7400,\"ssh\":\"me@db2\",\"zone\":\"a\"}|{\"id\":1,\"host\":\"<host>\",\"port\":7400,\"zone\":\"a\"}",
         "--dir=../acme|--dir=<target>",
       })
   void shouldHideOnlyIdentifyingText(String text, String redacted) {

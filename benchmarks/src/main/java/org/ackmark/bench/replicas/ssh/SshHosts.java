@@ -31,14 +31,11 @@ public final class SshHosts implements AutoCloseable {
   private static final int LAST_PORT = 7409;
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
-  private final Ssh ssh;
   private final RunSecret secret = new RunSecret();
   private final List<SshNode> nodes = new CopyOnWriteArrayList<>();
   private List<Host> hosts;
 
-  private SshHosts(Ssh ssh) throws IOException {
-    this.ssh = ssh;
-  }
+  private SshHosts() throws IOException {}
 
   /** Returns the hosts for planning a run. They have no addresses yet. */
   public static Hosts planned(List<Login> logins) {
@@ -60,15 +57,15 @@ public final class SshHosts implements AutoCloseable {
   public static SshHosts start(List<Login> logins, Consumer<String> notes)
       throws IOException, InterruptedException {
     try (ProgramCopy program = ProgramCopy.own()) {
-      return start(logins, notes, Ssh.SYSTEM, program);
+      return start(logins, notes, program);
     }
   }
 
-  static SshHosts start(List<Login> logins, Consumer<String> notes, Ssh ssh, ProgramCopy program)
+  private static SshHosts start(List<Login> logins, Consumer<String> notes, ProgramCopy program)
       throws IOException, InterruptedException {
-    Provisioner provisioner = new Provisioner(ssh, program, notes);
+    Provisioner provisioner = new Provisioner(Ssh.SYSTEM, program, notes);
     List<Examined> examined = together(logins.size(), i -> provisioner.examine(logins.get(i)));
-    SshHosts started = new SshHosts(ssh);
+    SshHosts started = new SshHosts();
     try {
       started.hosts =
           together(
@@ -97,7 +94,7 @@ public final class SshHosts implements AutoCloseable {
       Host host =
           new Host(id, on.address().getHostAddress(), port, login, null, on.login().directory());
       try {
-        nodes.add(SshNode.copied(ssh, host, build, secret.text));
+        nodes.add(SshNode.copied(Ssh.SYSTEM, host, build, secret.text));
       } catch (BindException e) {
         continue;
       }

@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Locale;
 
 /** Writes files in the ustar format of POSIX. Blocks while the stream does. Not thread-safe. */
 final class TarWriter {
@@ -58,8 +59,8 @@ final class TarWriter {
     put(header, MODE, mode);
     put(header, OWNER, "0000000");
     put(header, GROUP, "0000000");
-    put(header, SIZE, "%011o".formatted(size));
-    put(header, TIME, "%011o".formatted(TIME_S));
+    put(header, SIZE, String.format(Locale.ROOT, "%011o", size));
+    put(header, TIME, String.format(Locale.ROOT, "%011o", TIME_S));
     Arrays.fill(header, CHECKSUM, TYPE, (byte) ' ');
     put(header, TYPE, "0");
     put(header, MAGIC, "ustar\0" + "00");
@@ -68,7 +69,7 @@ final class TarWriter {
     for (byte each : header) {
       sum += Byte.toUnsignedInt(each);
     }
-    put(header, CHECKSUM, "%06o\0".formatted(sum));
+    put(header, CHECKSUM, String.format(Locale.ROOT, "%06o\0", sum));
     return header;
   }
 

@@ -1,0 +1,35 @@
+package org.ackmark.bench.replicas.ssh;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class NodeAddressTest {
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "ssh took the second address, 192.0.2.2 2001:db8::2, 2001:db8::2, 2001:db8::2",
+    "address translation, 198.51.100.2, 192.0.2.2, 198.51.100.2",
+    "only a jump host knows the name, '', 192.0.2.2, 192.0.2.2",
+    "a forwarded port of this machine, 127.0.0.1, 192.0.2.2, 192.0.2.2",
+    "a tunnel that ends on the host, 192.0.2.2, 127.0.0.1, 192.0.2.2",
+    "sshd has no socket, 192.0.2.2, UNKNOWN, 192.0.2.2",
+    "nothing is known, '', UNKNOWN,"
+  })
+  void shouldNotCallAnAddressThatLeadsElsewhere(
+      String when, String named, String arrived, String called) {
+    List<InetAddress> addresses =
+        Stream.of(named.split(" "))
+            .filter(it -> !it.isEmpty())
+            .map(InetAddress::ofLiteral)
+            .toList();
+    assertEquals(
+        Optional.ofNullable(called).map(InetAddress::ofLiteral),
+        NodeAddress.choose(addresses, "192.0.2.1 50000 " + arrived + " 22"),
+        when);
+  }
+}
