@@ -17,7 +17,6 @@ public record Finding(
   /** The id of the warning that stands in for the findings of a follower's host. */
   public static final String NOT_EXAMINED = "H03";
 
-
   public enum Severity {
     /** No problem was found. */
     OK,

@@ -81,10 +81,12 @@ final class LinkProbe {
   /** Reads both times on the network thread, so that waking another thread does not count. */
   private long tripNs(EchoMessage request) throws NodeException, InterruptedException {
     BlockingQueue<Long> time = new LinkedBlockingQueue<>();
-    network.thread().execute(() -> {
-      long sentNs = System.nanoTime();
-      network.send(self, node, request, (_, _) -> time.add(System.nanoTime() - sentNs));
-    });
+    network
+        .thread()
+        .execute(() -> {
+          long sentNs = System.nanoTime();
+          network.send(self, node, request, (_, _) -> time.add(System.nanoTime() - sentNs));
+        });
     Long ns = time.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
     if (ns == null) {
       throw noAnswer();
@@ -162,7 +164,10 @@ final class LinkProbe {
         stop();
       } else {
         network.send(
-            self, node, new ControlMessage.TimeNetwork(), (_, reply) -> timed(ControlMessage.of(reply)));
+            self,
+            node,
+            new ControlMessage.TimeNetwork(),
+            (_, reply) -> timed(ControlMessage.of(reply)));
       }
     }
 
@@ -182,7 +187,9 @@ final class LinkProbe {
     private static double busyShare(List<ThreadTime> times) {
       return times.isEmpty()
           ? 0
-          : times.getLast().busyShareSince(times.get(Math.max(0, times.size() - 1 - StreamRate.SLICES)));
+          : times
+              .getLast()
+              .busyShareSince(times.get(Math.max(0, times.size() - 1 - StreamRate.SLICES)));
     }
 
     synchronized Bandwidth stop() {

@@ -12,8 +12,6 @@ import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Route;
 import org.ackmark.bench.replicas.spec.Zones;
 import org.ackmark.quorum.net.NodeId;
-import org.ackmark.results.Latency;
-import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.files.RunDirectory;
 
@@ -132,7 +130,7 @@ public record MeasuredRoutes(List<ToHost> routes) {
                     host.zone == null ? "" : " in " + host.zone,
                     Quantities.time(host.route.roundTripNs()),
                     Quantities.time(host.route.jitterNs()),
- host.atLeast ? "at least " : "",
+                    host.atLeast ? "at least " : "",
                     Quantities.size(host.route.bytesPerSecond())))
         .collect(Collectors.joining());
   }

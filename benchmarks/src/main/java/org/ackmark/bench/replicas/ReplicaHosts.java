@@ -1,13 +1,7 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.process.TerminalWidth;
-import java.nio.charset.StandardCharsets;
-import org.ackmark.results.SchemaVersion;
-import org.ackmark.results.environment.Environment;
-import org.ackmark.results.json.JsonReader;
-import org.ackmark.results.text.Wrapping;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,13 +14,17 @@ import java.util.stream.Collectors;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.process.TerminalWidth;
 import org.ackmark.bench.replicas.HostList.Described;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
-import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.SchemaVersion;
+import org.ackmark.results.environment.Environment;
+import org.ackmark.results.json.JsonReader;
+import org.ackmark.results.text.Wrapping;
 
 /**
  * Represents the replica nodes of a multi-host benchmark. Each node reports its Ackmark version,

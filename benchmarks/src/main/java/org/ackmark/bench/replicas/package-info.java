@@ -7,6 +7,7 @@
  *   Replicas ── Nodes ─┬─ LocalNodes ─────────────────────────────┬── RunningReplica
  *                      └─ RemoteNodes ══ TCP ══ NodeServer ── NodeSession
  *   NicProbe, QuorumFloor                 measure raw network and sync latency
+ *   HostDiagnoses, MeasuredRoutes         examine each host, and its link, before a run
  * </pre>
  *
  * <p>The subpackage {@code spec} describes the replication settings, {@code node} hosts one

@@ -1,7 +1,5 @@
 package org.ackmark.bench.session;
 
-import org.ackmark.bench.replicas.HostDiagnoses;
-import org.ackmark.results.compare.SetupChange;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
@@ -21,12 +19,14 @@ import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.ClassPath;
 import org.ackmark.bench.process.Interruption;
 import org.ackmark.bench.process.Repository;
+import org.ackmark.bench.replicas.HostDiagnoses;
 import org.ackmark.bench.replicas.ReplicaHosts;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.compare.SetupChange;
 import org.ackmark.results.environment.Environment;
 import org.ackmark.results.files.ProfileHash;
 import org.ackmark.results.files.RunDirectory;
@@ -149,7 +149,9 @@ public final class RecordedSession {
       throws IOException, InterruptedException {
     List<Arm> arms = experiment.arms(console); // before creating the directory: a build may fail
     Instant now = Instant.now();
-    Environment environment = EnvironmentReader.read(KernelFiles.live(), List.of(work.path()), now).with(hosts.environments());
+    Environment environment =
+        EnvironmentReader.read(KernelFiles.live(), List.of(work.path()), now)
+            .with(hosts.environments());
     Redactor redactor = redactor(work);
     RunDirectory results = results(now, redactor);
     Run begun = begun(results.id(), now).withArms(arms);

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -213,9 +214,11 @@ class LostReplicaIT {
     }
   }
 
+  /** The doctor refuses a follower in memory, so this is a sparse image. */
   private static void mount(Path directory) throws Exception {
+    String script = "mkfs.ext4 -q -m 0 \"$0.image\" 512M && mount -o loop \"$0.image\" \"$0\"";
     Process mount =
-        new ProcessBuilder("mount", "-t", "tmpfs", "-o", "size=64m", "tmpfs", directory.toString())
+        new ProcessBuilder("sh", "-c", script, directory.toString())
             .redirectErrorStream(true)
             .start();
     String said = Program.rest(mount);
@@ -223,8 +226,11 @@ class LostReplicaIT {
   }
 
   /** Leaves no room for another byte. */
-  private static Void fill(Path directory) throws IOException {
-    try (var file = Files.newOutputStream(directory.resolve(FILLER))) {
+  private static Void fill(Path directory) throws Exception {
+    Path filler = directory.resolve(FILLER);
+    // It takes all that there is before it fails, and writes nothing.
+    new ProcessBuilder("fallocate", "-l", "512M", filler.toString()).start().waitFor();
+    try (var file = Files.newOutputStream(filler, StandardOpenOption.APPEND)) {
       byte[] page = new byte[4096];
       while (true) {
         file.write(page);

@@ -51,6 +51,7 @@ class NicProbeIT {
       NicProbe probe = new NicProbe(here, self, mute, Duration.ofMillis(1));
       IOException e = assertThrows(IOException.class, () -> probe.point(1, 1, 1));
       assertEquals("node=mute does not answer", e.getMessage());
+      assertThrows(IOException.class, () -> probe.link().roundTrip());
     }
   }
 

@@ -1,6 +1,5 @@
 package org.ackmark.results.compare;
 
-import org.ackmark.results.environment.Environment;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.ackmark.results.environment.Environment;
 import org.ackmark.results.files.ProfileHash;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.text.Phrases;

@@ -1,11 +1,11 @@
 package org.ackmark.results.environment;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.time.Instant;
-import java.util.List;
 import org.ackmark.results.Checks;
 import org.ackmark.results.Parameters;
 
@@ -51,7 +51,8 @@ public record Environment(
     targets = List.copyOf(targets);
     networkInterfaces = networkInterfaces == null ? List.of() : List.copyOf(networkInterfaces);
     facts = facts == null ? Parameters.none() : facts;
-    followers = followers == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(followers));
+    followers =
+        followers == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(followers));
     followers.forEach(Checks::present);
     fingerprint =
         fingerprint == null
@@ -73,11 +74,35 @@ public record Environment(
       List<Target> targets,
       List<NetworkInterface> networkInterfaces,
       Parameters facts) {
-    this(fingerprint, takenAt, hostName, cpu, kernel, jdk, memory, cgroup, targets, networkInterfaces, facts, null);
+    this(
+        fingerprint,
+        takenAt,
+        hostName,
+        cpu,
+        kernel,
+        jdk,
+        memory,
+        cgroup,
+        targets,
+        networkInterfaces,
+        facts,
+        null);
   }
 
   /** Returns this machine with these followers, and a fingerprint that covers them all. */
   public Environment with(Map<String, Environment> hosts) {
-    return new Environment(null, takenAt, hostName, cpu, kernel, jdk, memory, cgroup, targets, networkInterfaces, facts, hosts);
+    return new Environment(
+        null,
+        takenAt,
+        hostName,
+        cpu,
+        kernel,
+        jdk,
+        memory,
+        cgroup,
+        targets,
+        networkInterfaces,
+        facts,
+        hosts);
   }
 }

@@ -202,7 +202,8 @@ public final class RunDirectory {
       for (var follower : environment.followers().entrySet()) {
         Files.createDirectories(file(NODES));
         replace(
-            NODES + "/" + follower.getKey() + OF_NODE, JsonText.pretty(follower.getValue(), hiding));
+            NODES + "/" + follower.getKey() + OF_NODE,
+            JsonText.pretty(follower.getValue(), hiding));
       }
     } catch (IOException e) {
       throw ResultsException.unwritable(file(NODES), e);

@@ -1,7 +1,7 @@
 package org.ackmark.results.verdict;
 
-import java.util.Objects;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;

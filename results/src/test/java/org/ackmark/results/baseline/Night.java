@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
@@ -37,6 +38,7 @@ final class Night {
   int method = 1;
   Guarantee guarantee = Guarantee.POWER_LOSS;
   int day;
+  Night follower; // describes the host of cyrene; null for none
 
   Instant now() {
     return Samples.START.plus(Duration.ofDays(day));
@@ -64,7 +66,7 @@ final class Night {
     Run run =
         Run.started("out", method, "test", "gate", profile, 1, List.of("run"), null, now())
             .ended(RunStatus.COMPLETE, null, now());
-    return new StoredRun(Path.of("out"), run, environment(), observations, false);
+    return new StoredRun(Path.of("out"), run, hosts(), observations, false);
   }
 
   static StoredRun written(StoredRun run, Path folder) {
@@ -75,6 +77,12 @@ final class Night {
       run.observations().forEach(log::append);
     }
     return StoredRun.read(folder);
+  }
+
+  private Environment hosts() {
+    return follower == null
+        ? environment()
+        : environment().with(Map.of("cyrene", follower.environment()));
   }
 
   private Environment environment() {

@@ -2,6 +2,7 @@ package org.ackmark.results.baseline;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -76,6 +77,32 @@ class NightsTest {
     for (int i = 0; i < 9; i++) {
       assertFalse(fails(job(noisy(0.5))), said);
     }
+  }
+
+  @Test
+  void shouldNameTheChangesOfAFollower() {
+    night.follower = new Night();
+    steady();
+    assertFalse(said.contains("cyrene"), said);
+    String before = last.environment().fingerprint();
+    night.follower.disk = "CM7";
+    night.follower.kernel = "6.2";
+    night.follower.cpu = "Xeon";
+    night.follower.jdk = "25.0.2";
+    assertEquals(Outcome.REGRESSED, job(0.5), said);
+    assertNotEquals(before, last.environment().fingerprint());
+    assertSaid("followers.cyrene.targets[0].devices[0].model from PM9A3 to CM7");
+    assertSaid("followers.cyrene.kernel.release from 6.1 to 6.2");
+    assertSaid("followers.cyrene.cpu.model from EPYC to Xeon");
+    assertSaid("followers.cyrene.jdk.version from 25.0.1 to 25.0.2");
+  }
+
+  @Test
+  void shouldContinueASeriesThatDidNotRecordItsFollowers() {
+    steady();
+    night.follower = new Night();
+    assertEquals(Outcome.REGRESSED, job(0.5), said);
+    assertSaid("followers from absent to [cyrene]");
   }
 
   @Test

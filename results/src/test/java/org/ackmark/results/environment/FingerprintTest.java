@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Samples;
+import org.ackmark.results.json.JsonText;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,14 @@ class FingerprintTest {
   @Test
   void shouldBeAVersionAndSixteenDigits() {
     assertTrue(BASE.fingerprint().matches("1-[0-9a-f]{16}"), BASE.fingerprint());
+  }
+
+  @Test
+  void shouldNotChangeARunWithoutFollowers() {
+    String ofOneMachine = "1-" + Fingerprint.hash(Fingerprint.facts(BASE).toString());
+    assertEquals(ofOneMachine, BASE.with(Map.of()).fingerprint());
+    assertFalse(JsonText.pretty(BASE).contains("followers"));
+    assertNotEquals(ofOneMachine, BASE.with(Map.of("cyrene", BASE)).fingerprint());
   }
 
   @Test

@@ -1,7 +1,7 @@
 package org.ackmark.bench.machine.doctor;
 
-import java.util.stream.Stream;
 import java.util.List;
+import java.util.stream.Stream;
 import org.ackmark.bench.process.TerminalWidth;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;

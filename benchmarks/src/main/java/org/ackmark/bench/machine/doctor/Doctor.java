@@ -62,7 +62,8 @@ public final class Doctor {
    * hosts of a run take turns. The leader decides whether warnings block the benchmark.
    */
   public static Diagnosis examineFollower(Path path, long bytes, boolean allowBusy) {
-    return examine(path, new DoctorOptions(false, allowBusy, bytes, IdleWatch.DEFAULT_WATCH_NS / 2));
+    return examine(
+        path, new DoctorOptions(false, allowBusy, bytes, IdleWatch.DEFAULT_WATCH_NS / 2));
   }
 
   static Diagnosis examine(Path path, DoctorOptions options) {

@@ -1,13 +1,13 @@
 package org.ackmark.bench.replicas.node;
 
-import java.util.List;
-import org.ackmark.results.Finding;
-import org.ackmark.bench.machine.ThreadTime;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.ackmark.bench.machine.CompilerTime;
+import org.ackmark.bench.machine.ThreadTime;
 import org.ackmark.quorum.net.Message;
+import org.ackmark.results.Finding;
 import org.ackmark.wal.WalCounters;
 
 /**

@@ -7,9 +7,9 @@ import java.util.List;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.doctor.Doctor;
 import org.ackmark.bench.machine.probe.Floor;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.Finding;
 import org.ackmark.results.json.Redactor;
-import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 
@@ -67,7 +67,8 @@ final class NodeDoctor {
 
   /** The leader stores the finding, and does not know what to redact on this host. */
   private static Finding forLeader(Finding finding, Redactor redactor) {
-    String evidence = redactor.redact(finding.evidence()).replace("<target>", "the node's directory");
+    String evidence =
+        redactor.redact(finding.evidence()).replace("<target>", "the node's directory");
     String fix = finding.fix();
     if (fix != null) {
       fix = fix.contains("--dir") ? OTHER_DIRECTORY : redactor.redact(fix);

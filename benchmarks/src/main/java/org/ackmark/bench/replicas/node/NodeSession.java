@@ -1,6 +1,5 @@
 package org.ackmark.bench.replicas.node;
 
-import org.ackmark.bench.machine.ThreadTime;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -13,6 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.CompilerTime;
+import org.ackmark.bench.machine.ThreadTime;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.quorum.net.Codec;
 import org.ackmark.quorum.net.Message;

@@ -40,6 +40,22 @@ class BriefDiagnosisTest {
   }
 
   @Test
+  void shouldNotHideAWarningOfAPhysicalFollowerBesideVirtualHosts() {
+    String said =
+        render(VIRTUAL, ROTATION.on("byzantium"), VIRTUAL.on("byzantium"), ROTATION.on("cyrene"));
+    assertTrue(said.startsWith("warning  D15 cyrene: too fast"), said);
+    assertTrue(said.contains("note     the leader, byzantium: a virtual machine"), said);
+  }
+
+  @Test
+  void shouldBeAsStrictWithAFollower() {
+    for (boolean strict : List.of(true, false)) {
+      Diagnosis own = new Diagnosis(List.of(PHYSICAL), strict);
+      assertEquals(strict, own.with(List.of(ROTATION.on("cyrene"))).refused());
+    }
+  }
+
+  @Test
   void shouldNotShortenARefusal() {
     Diagnosis strict = new Diagnosis(List.of(ROTATION, VIRTUAL), true);
     assertEquals(DoctorText.render(strict, 80), BriefDiagnosis.render(strict, 80));
