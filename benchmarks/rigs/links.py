@@ -79,15 +79,15 @@ def server(namespace: str, *words: str) -> Iterator[None]:
             process.terminate()
 
 
-def relay(delay_s: float) -> None:
-    """Passes frames between the switch's ports, each this much later. Not every kernel has netem."""
+def relay(delay_s: float, names: list[str]) -> None:
+    """Passes frames between two interfaces, each this much later. Not every kernel has netem."""
     ports = [socket.socket(socket.AF_PACKET, socket.SOCK_RAW, socket.htons(ETH_P_ALL)) for _ in range(2)]
-    for number, port in enumerate(ports, 1):
+    for name, port in zip(names, ports):
         port.setsockopt(SOL_PACKET, PACKET_VNET_HDR, 1)  # frames of 64 KiB stay whole, or Python would be too slow
         port.setsockopt(SOL_PACKET, PACKET_IGNORE_OUTGOING, 1)
         port.setsockopt(socket.SOL_SOCKET, SO_SNDBUFFORCE, 64 << 20)
         port.setsockopt(socket.SOL_SOCKET, SO_RCVBUFFORCE, 64 << 20)
-        port.bind((f"port{number}", ETH_P_ALL))
+        port.bind((name, ETH_P_ALL))
     print("the relay listens", flush=True)
     held: collections.deque[tuple[float, socket.socket, bytes]] = collections.deque()
     while True:
@@ -151,9 +151,10 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("links", nargs="*", help=f"some of {', '.join(LINKS)}; all by default")
     parser.add_argument("--relay", type=float, help=argparse.SUPPRESS)
+    parser.add_argument("--between", nargs=2, default=["port1", "port2"], help=argparse.SUPPRESS)
     options = parser.parse_args()
     if options.relay:
-        relay(options.relay)
+        relay(options.relay, options.between)
     names = options.links or list(LINKS)
     if not set(names) <= set(LINKS):
         parser.error(f"the links are {', '.join(LINKS)}")
