@@ -31,7 +31,7 @@ FAULTS = {
     "follower-cpu": ("cpu-quota", f"""echo 10000 >{CPU}/cpu.cfs_period_us && echo 1000 >{CPU}/cpu.cfs_quota_us
                                       during() {{ # once the node has started, which would take minutes otherwise
                                         await 200 test -d "$out/parts"
-                                        pgrep -f "quorum node --id $n" | xargs -n 1 echo >{CPU}/cgroup.procs
+                                        pgrep -f "java .*--for-one-run --id $n" >{CPU}/cgroup.procs
                                       }}"""),
     "none": ("", ""),
 }
