@@ -57,8 +57,9 @@ class ProvisionerIT {
         export HOME="$PWD" PATH="$PWD/bin:$PATH"; unset XDG_CACHE_HOME SSH_CONNECTION
         . ./start-up
         exec sh -c "$3"
-        """;
-    ssh = new Ssh(List.of(script("ssh", client.formatted(home)).toString()), Duration.ofMinutes(1));
+        """
+            .formatted(home);
+    ssh = new Ssh(List.of(script("ssh", client).toString()), Duration.ofMinutes(1));
     script("home/start-up", "echo 'nginx listens on 80'; printf Welcome");
     script("java/bin/java", "! [ -e old-libc ] || { echo 'GLIBC_2.34 not found'; exit 1; }");
     Path any = script("any", "");
