@@ -37,9 +37,7 @@ public final class HostOptions {
    * @throws UsageException if the logins or the file are invalid
    */
   public HostSource source() {
-    if (logins != null && file != null) {
-      throw new UsageException("--ssh and --hosts are mutually exclusive; specify only one");
-    }
+    requireOnlyOne();
     if (source == null) {
       source =
           logins == null
@@ -59,7 +57,14 @@ public final class HostOptions {
 
   /** Returns the file of {@code --hosts}; null if there is none. */
   Path file() {
+    requireOnlyOne();
     return file;
+  }
+
+  private void requireOnlyOne() {
+    if (logins != null && file != null) {
+      throw new UsageException("--ssh and --hosts are mutually exclusive; specify only one");
+    }
   }
 
   /** Returns the name of the option that was given, for messages. */
