@@ -70,7 +70,8 @@ def run(words: list[str]) -> str:
 @contextlib.contextmanager
 def server(namespace: str, *words: str) -> Iterator[None]:
     """Runs a server, from the moment when it says that it listens."""
-    with subprocess.Popen(inside(namespace, *words), stdout=subprocess.PIPE, encoding="utf-8") as process:
+    with subprocess.Popen(inside(namespace, *words), stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                          encoding="utf-8") as process:
         try:
             if not any("listen" in line for line in process.stdout or ()):
                 sys.exit(f"{words[0]} did not start")

@@ -27,9 +27,9 @@ final class LinkProbe {
   /** Lets a shaper refill its bucket, so that a narrow link does not look like a long one. */
   private static final Duration PAUSE = Duration.ofMillis(3);
 
-  private static final int MIN_TRIPS = 3;
-  private static final int MAX_TRIPS = 100;
-  private static final long TRIPS_NS = 750_000_000;
+  private static final int ROUND_TRIPS = 7;
+  private static final int MAX_ROUNDS = 20;
+  private static final long ROUNDS_NS = 750_000_000;
 
   private static final int STREAM_SLICES = 12;
   private static final long MAX_STREAM_NS = 6_000_000_000L;
@@ -59,23 +59,31 @@ final class LinkProbe {
   record Bandwidth(long bytesPerSecond, boolean atLeast) {}
 
   /**
-   * Times single small messages, after many of them have warmed up both JVMs.
+   * Times single small messages, after many of them have warmed up both JVMs. Returns the median of
+   * the best round, because in the others the JIT compilers may have held the CPUs.
    *
    * @throws IOException if the node does not answer
    */
   RoundTrip roundTrip() throws IOException, InterruptedException {
     new NicProbe(network, self, node, timeout).warmUp(WARM_UP_NS);
     RandomBytes payloads = new RandomBytes(NicProbe.SMALL_BYTES);
-    List<Long> times = new ArrayList<>();
+    List<Long> all = new ArrayList<>();
+    long medianNs = Long.MAX_VALUE;
     long startNs = System.nanoTime();
-    while (times.size() < MIN_TRIPS
-        || (times.size() < MAX_TRIPS && System.nanoTime() - startNs < TRIPS_NS)) {
-      Thread.sleep(PAUSE);
-      times.add(tripNs(new EchoMessage.Ask(payloads.next().slice(), NicProbe.ANSWER_BYTES)));
-    }
-    times.sort(null);
-    long medianNs = times.get(times.size() / 2);
-    return new RoundTrip(medianNs, times.get(Math.ceilDiv(times.size() * 99, 100) - 1) - medianNs);
+    do {
+      List<Long> round = new ArrayList<>();
+      while (round.size() < ROUND_TRIPS) {
+        Thread.sleep(PAUSE);
+        round.add(tripNs(new EchoMessage.Ask(payloads.next().slice(), NicProbe.ANSWER_BYTES)));
+      }
+      medianNs = Math.min(medianNs, percentile(round, 50));
+      all.addAll(round);
+    } while (all.size() < MAX_ROUNDS * ROUND_TRIPS && System.nanoTime() - startNs < ROUNDS_NS);
+    return new RoundTrip(medianNs, percentile(all, 99) - medianNs);
+  }
+
+  private static long percentile(List<Long> times, int percent) {
+    return times.stream().sorted().toList().get(Math.ceilDiv(times.size() * percent, 100) - 1);
   }
 
   /** Reads both times on the network thread, so that waking another thread does not count. */
@@ -160,7 +168,7 @@ final class LinkProbe {
 
     private void endSlice() {
       here.add(ThreadTime.ofThisThread());
-      if (rate.isSteady() || (!rate.mayRise() && isLimitedByCpu())) {
+      if (rate.isSteady() || (rate.isComplete() && !rate.isRising() && isLimitedByCpu())) {
         stop();
       } else {
         network.send(

@@ -89,9 +89,16 @@ final class StreamRate {
     return isComplete() && Math.abs(growth()) <= TOLERANCE;
   }
 
-  /** Returns whether a longer stream might show a higher rate. */
+  /** Returns whether the later half of the last slices was faster. They must be complete. */
+  boolean isRising() {
+    return growth() > TOLERANCE;
+  }
+
+  /** Returns whether a longer stream might show a higher rate: it ended faster than its result. */
   boolean mayRise() {
-    return !isComplete() || growth() > TOLERANCE;
+    return !isComplete()
+        || (isRising()
+            && end(0).perSecondSince(end(SLICES / 2)) > (1 + 2 * TOLERANCE) * bytesPerSecond());
   }
 
   private double growth() {
