@@ -21,7 +21,8 @@ import java.util.function.Function;
  *     log
  * @param lagRecords by how many records it was behind the leader at the end
  * @param linkBytesPerSecond the requests that this follower answered; for the leader, their sum
- * @param linkCapacityBytesPerSecond the probed bandwidth from the leader to this follower; absent if the probe could not fill the link
+ * @param linkCapacityBytesPerSecond the probed bandwidth from the leader to this follower; absent
+ *     if the probe could not fill the link
  * @param roundTripNs the probed round trip of that link while it was idle
  * @param usedCpus the mean number of CPUs that its process kept busy
  * @param cpus the number of CPUs that its process may use, by a quota or else by the hardware

@@ -56,7 +56,8 @@ public final class Samples {
   }
 
   private static HostUse follower(String name, double syncNs) {
-    return new HostUse(name, null, syncNs, 60.0, syncNs + 3e5, syncNs + 2e5, 12.0, 2e6, 125e6, 1e5, 0.4, 2.0, 0.0);
+    return new HostUse(
+        name, null, syncNs, 60.0, syncNs + 3e5, syncNs + 2e5, 12.0, 2e6, 125e6, 1e5, 0.4, 2.0, 0.0);
   }
 
   public static Observation full() {

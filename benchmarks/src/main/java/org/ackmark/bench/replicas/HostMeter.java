@@ -155,7 +155,10 @@ public final class HostMeter {
             routes.stream()
                 .filter(to -> to.node().equals(host.host()))
                 .findFirst()
-                .map(to -> host.withLink(to.atLeast() ? null : Double.valueOf((double) to.route().bytesPerSecond()), (double) to.route().roundTripNs()))
+                .map(to ->
+                    host.withLink(
+                        to.atLeast() ? null : Double.valueOf((double) to.route().bytesPerSecond()),
+                        (double) to.route().roundTripNs()))
                 .orElse(host))
         .toList();
   }

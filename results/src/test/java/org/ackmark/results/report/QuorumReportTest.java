@@ -216,7 +216,9 @@ class QuorumReportTest {
   }
 
   private static long tinted(Element section) {
-    return ParsedPage.within(section, "rect").filter(box -> box.getAttribute("class").equals("tinted")).count();
+    return ParsedPage.within(section, "rect")
+        .filter(box -> box.getAttribute("class").equals("tinted"))
+        .count();
   }
 
   private static List<String> classes(Element section) {

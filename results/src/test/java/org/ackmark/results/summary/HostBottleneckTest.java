@@ -1,13 +1,15 @@
 package org.ackmark.results.summary;
 
-import org.ackmark.results.HostUse;
-import org.ackmark.results.Limit;
-import java.util.List;
-import java.util.Optional;
-import org.ackmark.results.Replication;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.results.HostUse;
+import org.ackmark.results.Limit;
+import org.ackmark.results.Replication;
+import org.junit.jupiter.api.Test;
+
 class HostBottleneckTest {
   private static final double MS = 1e6;
   private static final double GIGABIT = 125e6;
@@ -32,7 +34,20 @@ class HostBottleneckTest {
     }
 
     HostUse use(Double reply, double bytes) {
-      return new HostUse(name, null, syncNs, 50.0, reply, reply, 0.0, bytes, null, null, usedCpus, 2.0, throttledPercent);
+      return new HostUse(
+          name,
+          null,
+          syncNs,
+          50.0,
+          reply,
+          reply,
+          0.0,
+          bytes,
+          null,
+          null,
+          usedCpus,
+          2.0,
+          throttledPercent);
     }
 
     HostUse follower() {
@@ -71,7 +86,8 @@ class HostBottleneckTest {
     assertNames(Limit.Cause.SYNC_TIME, null, 2, 2 * MS);
     String said = at(2).slowest().orElseThrow();
     assertTrue(said.startsWith("The slowest follower is cyrene"), said);
-    assertTrue(said.contains("until another follower fails; then a commit takes at least 51"), said);
+    assertTrue(
+        said.contains("until another follower fails; then a commit takes at least 51"), said);
   }
 
   @Test
@@ -124,7 +140,8 @@ class HostBottleneckTest {
   @Test
   void shouldNameNothingIfTooFewHostsWereMeasured() {
     List<HostUse> hosts =
-        List.of(athens.use(null, 0), byzantium.follower(), HostUse.lost("cyrene", "stopped answering"));
+        List.of(
+            athens.use(null, 0), byzantium.follower(), HostUse.lost("cyrene", "stopped answering"));
     Replication all = new Replication("log", 3, 1, 3, "SYNCED", "hosts");
 
     assertEquals(Optional.empty(), new HostBottleneck(hosts, all).limit(2 * MS));
