@@ -24,11 +24,16 @@ import org.ackmark.quorum.tcp.TcpNetwork;
 final class LinkProbe {
   private static final long WARM_UP_NS = 300_000_000;
 
-  /** Lets a shaper refill its bucket, so that a narrow link does not look like a long one. */
-  private static final Duration PAUSE = Duration.ofMillis(3);
+  /**
+   * Each pause lasts as long as the link needs for this many bytes. It lets a shaper refill its
+   * bucket, so that a narrow link does not look like a long one.
+   */
+  private static final long PAUSE_BYTES = 400;
+
+  private static final long MAX_PAUSE_NS = 3_000_000;
 
   private static final int ROUND_TRIPS = 7;
-  private static final int MAX_ROUNDS = 20;
+  private static final long FIRST_ROUNDS_NS = 200_000_000;
   private static final long ROUNDS_NS = 750_000_000;
 
   private static final int STREAM_SLICES = 12;
@@ -64,7 +69,18 @@ final class LinkProbe {
    *
    * @throws IOException if the node does not answer
    */
+  RoundTrip roundTrip(Bandwidth known) throws IOException, InterruptedException {
+    long pauseNs = PAUSE_BYTES * 1_000_000_000 / known.bytesPerSecond;
+    return roundTrip(Math.min(MAX_PAUSE_NS, pauseNs), ROUNDS_NS);
+  }
+
+  /** Returns a quick estimate for a link of unknown bandwidth, which a cold JVM may inflate. */
   RoundTrip roundTrip() throws IOException, InterruptedException {
+    return roundTrip(MAX_PAUSE_NS, FIRST_ROUNDS_NS);
+  }
+
+  private RoundTrip roundTrip(long pauseNs, long durationNs)
+      throws IOException, InterruptedException {
     new NicProbe(network, self, node, timeout).warmUp(WARM_UP_NS);
     RandomBytes payloads = new RandomBytes(NicProbe.SMALL_BYTES);
     List<Long> all = new ArrayList<>();
@@ -73,12 +89,12 @@ final class LinkProbe {
     do {
       List<Long> round = new ArrayList<>();
       while (round.size() < ROUND_TRIPS) {
-        Thread.sleep(PAUSE);
+        Thread.sleep(Duration.ofNanos(pauseNs));
         round.add(tripNs(new EchoMessage.Ask(payloads.next().slice(), NicProbe.ANSWER_BYTES)));
       }
       medianNs = Math.min(medianNs, percentile(round, 50));
       all.addAll(round);
-    } while (all.size() < MAX_ROUNDS * ROUND_TRIPS && System.nanoTime() - startNs < ROUNDS_NS);
+    } while (System.nanoTime() - startNs < durationNs);
     return new RoundTrip(medianNs, percentile(all, 99) - medianNs);
   }
 

@@ -51,7 +51,7 @@ public record MeasuredRoutes(List<ToHost> routes) {
   }
 
   /**
-   * Measures the route to each host, one after another. Blocks for two to four seconds for each,
+   * Measures the route to each host, one after another. Blocks for three to five seconds for each,
    * and a few more on a very long or narrow link.
    *
    * @throws IOException if a node does not answer
@@ -65,12 +65,22 @@ public record MeasuredRoutes(List<ToHost> routes) {
         idle.put(each.node(), nodes.probe().link().roundTrip());
       }
     }
+    Map<NodeId, LinkProbe.Bandwidth> streamed = new HashMap<>();
+    for (HostList.Described each : described) {
+      NodeId node = each.node();
+      try (RemoteNodes nodes = connected(hosts, node)) { // closing drops what was not sent
+        streamed.put(node, nodes.probe().link().bandwidth(idle.get(node).medianNs()));
+      }
+    }
+    // Now the JVMs are warmer, but a queue may not be empty yet: the shorter round trip counts.
     List<ToHost> routes = new ArrayList<>();
     for (HostList.Described each : described) {
       NodeId node = each.node();
-      LinkProbe.RoundTrip trip = idle.get(node);
-      try (RemoteNodes nodes = connected(hosts, node)) { // closing drops what was not sent
-        LinkProbe.Bandwidth bandwidth = nodes.probe().link().bandwidth(trip.medianNs());
+      LinkProbe.Bandwidth bandwidth = streamed.get(node);
+      try (RemoteNodes nodes = connected(hosts, node)) {
+        LinkProbe.RoundTrip warm = nodes.probe().link().roundTrip(bandwidth);
+        LinkProbe.RoundTrip cold = idle.get(node);
+        LinkProbe.RoundTrip trip = warm.medianNs() < cold.medianNs() ? warm : cold;
         Route route = new Route(trip.medianNs(), trip.jitterNs(), bandwidth.bytesPerSecond());
         routes.add(new ToHost(node.name(), host(hosts, node).zone(), route, bandwidth.atLeast()));
       }
