@@ -44,7 +44,8 @@ def named(fault: str, host: int, folder: Path) -> tuple[str, str]:
     words = [str(RIGS / "three-hosts"), "--cache", str(folder / "cache"), "--hook", str(out / "hook"),
              str(RIGS.parents[1] / "ackmark"), "quorum", "run", "--ssh", "host1:/srv/data,host2:/srv/data",
              "--dir", "/srv/data", "--quorum", "3/1/3", "--level", "synced", "--allow-busy", "--out", str(out / "run"),
-             "-p", "blocks=3", "-p", "observation.keptWarmUp=4s", "-p", "observation.time=1s", "-p", "powerCuts=0s"]
+             "-p", "blocks=1", "-p", "observation.keptWarmUp=0s", "-p", "observation.warmUp=5s",
+             "-p", "observation.time=2s", "-p", "powerCuts=0s"]
     for group in (BLKIO, CPU):
         group.mkdir()
     try:
@@ -56,9 +57,8 @@ def named(fault: str, host: int, folder: Path) -> tuple[str, str]:
     if code != 0:
         return f"exit code {code}", ""
     lines = (out / "run" / "observations.jsonl").read_text(encoding="utf-8").splitlines()
-    limits = [json.loads(line).get("limit", {}) for line in lines]
-    answers = [(limit.get("cause", ""), limit.get("host", "")) for limit in limits]
-    return max(answers, key=answers.count)
+    limit = json.loads(lines[-1]).get("limit", {})
+    return limit.get("cause", ""), limit.get("host", "")
 
 
 def main() -> int:
