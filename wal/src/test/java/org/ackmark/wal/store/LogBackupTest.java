@@ -142,7 +142,7 @@ class LogBackupTest {
       assertThrows(LogLockedException.class, () -> Backup.update(source, own.view()));
       for (String name : List.of("notes.txt", "terms", "restore.unfinished")) {
         touch(backup, name);
-        assertMismatch("file=" + name, source);
+        assertMismatch(name.equals("terms") ? "a replica's directory" : "file=" + name, source);
         backup.delete(name);
       }
       try (LogStore store = store(backup)) {
