@@ -84,6 +84,11 @@ public record HostUse(
     return usedCpus == null || cpus == null || cpus <= 0 ? null : 100 * usedCpus / cpus;
   }
 
+  /** Says which hosts were missing from any of these measurements; empty if none was. */
+  public static Optional<String> lostIn(List<Observation> observations) {
+    return problems(medians(observations));
+  }
+
   /** Says which hosts were missing; empty if none was. */
   public static Optional<String> problems(List<HostUse> hosts) {
     List<String> problems =

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.ackmark.bench.machine.limit.LogUse;
 import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.measure.RateDrops;
@@ -52,6 +53,11 @@ record LoadMetrics(
 
   /** The last sync ends after the window, also at a rate that the device sustains. */
   private static final long WRITE_BACK_SLACK_NS = 250_000_000;
+
+  /** These explain the slow commits, which a host that explains the median does not. */
+  private static final Set<Limit.Cause> OF_SLOW_COMMITS =
+      Set.of(Limit.Cause.PAUSED_MACHINE, Limit.Cause.JVM_PAUSE, Limit.Cause.COMPILER, Limit.Cause.SENDER);
+
 
   /** No compiler explains a rate that is missed by this factor. */
   private static final int OVERLOAD_FACTOR = 3;
@@ -113,6 +119,7 @@ record LoadMetrics(
             .orElseGet(() -> result.warmth().withColdCache(limit(verdict.missed(), beforeNs))));
     Limit.Cause cause = builder.ok().limit().cause();
     HostBottleneck.of(builder.ok())
+        .filter(_ -> verdict.missed() || !OF_SLOW_COMMITS.contains(cause))
         .filter(limit ->
             limit.host() != null ? cause != Limit.Cause.NONE : cause == Limit.Cause.UNKNOWN)
         .ifPresent(builder::limit);

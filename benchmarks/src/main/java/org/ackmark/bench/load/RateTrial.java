@@ -1,7 +1,9 @@
 package org.ackmark.bench.load;
 
+import java.util.List;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.session.UsualConditions;
+import org.ackmark.results.HostUse;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Objective.Outcome;
@@ -62,7 +64,7 @@ public record RateTrial(Observation observation, boolean disturbed) {
 
   /**
    * Returns whether the rate was kept, and the objective met if {@code slo} is not null. A negative
-   * result under disturbed conditions or beside a working JIT compiler is inconclusive, and so is a
+   * result under disturbed conditions, without one of the hosts, or beside a working JIT compiler is inconclusive, and so is a
    * failed load.
    */
   Outcome outcome(Slo slo) {
@@ -74,7 +76,8 @@ public record RateTrial(Observation observation, boolean disturbed) {
         };
     boolean cold =
         observation.limit() != null && observation.limit().cause() == Limit.Cause.COMPILER;
-    return (disturbed || cold) && outcome == Outcome.NOT_MET ? Outcome.INCONCLUSIVE : outcome;
+    boolean incomplete = HostUse.lostIn(List.of(observation)).isPresent();
+    return (disturbed || cold || incomplete) && outcome == Outcome.NOT_MET ? Outcome.INCONCLUSIVE : outcome;
   }
 
   String inWords(Slo slo, boolean syncsDropped) {

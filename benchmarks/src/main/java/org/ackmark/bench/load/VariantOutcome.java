@@ -10,6 +10,7 @@ import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.HostUse;
 import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
@@ -41,7 +42,8 @@ record VariantOutcome(
   private enum Needed implements Evidence {
     PASSED_RATE,
     ENOUGH_COMMITS,
-    REAL_SYNCS
+    REAL_SYNCS,
+    ALL_HOSTS
   }
 
   VariantOutcome {
@@ -115,8 +117,13 @@ record VariantOutcome(
                       "the test had only " + Quantities.count(commits, "commit"),
                       "increase --time");
               case REAL_SYNCS -> droppedSyncs;
+              case ALL_HOSTS -> lostIn(confirmations()).map(which -> new Gap(which, "repeat the load when all hosts answer"));
             },
         confirmations().size() > 1 ? "measured twice" : "measured once");
+  }
+
+  private static Optional<String> lostIn(List<RateTrial> some) {
+    return HostUse.lostIn(some.stream().map(RateTrial::observation).toList());
   }
 
   /** Returns the rate that was found, unless it lacks the evidence to meet the objective. */
@@ -180,6 +187,9 @@ record VariantOutcome(
                       Quantities.time(trial.response().maxNs()),
                       Quantities.number(trial.ratePerSecond())))
           .orElse("the objective was met at one rate, but not when that test was repeated");
+    }
+    if (lostIn(trials).isPresent()) {
+      return lostIn(trials).orElseThrow();
     }
     long disturbed = trials.stream().filter(RateTrial::disturbed).count();
     long tooFew =

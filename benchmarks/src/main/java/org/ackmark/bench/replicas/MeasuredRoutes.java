@@ -2,12 +2,15 @@ package org.ackmark.bench.replicas;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.ackmark.bench.replicas.node.ControlMessage;
+import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Route;
 import org.ackmark.bench.replicas.spec.Zones;
@@ -19,7 +22,7 @@ import org.ackmark.results.files.RunDirectory;
  * The round-trip time, jitter and bandwidth measured from this machine to each replica host. They
  * are saved in the run's {@code routes.json} before anything else is measured. Immutable.
  *
- * @param routes one entry for each host, ordered by replica number; empty without hosts
+ * @param routes one entry for each host that answered, ordered by replica number; empty without hosts
  */
 public record MeasuredRoutes(List<ToHost> routes) {
   static final MeasuredRoutes NONE = new MeasuredRoutes(List.of());
@@ -54,38 +57,47 @@ public record MeasuredRoutes(List<ToHost> routes) {
    * Measures the route to each host, one after another. Blocks for three to five seconds for each,
    * and a few more on a very long or narrow link.
    *
-   * @throws IOException if a node does not answer
+   * @throws IOException if a node in a zone does not answer
    */
   static MeasuredRoutes measure(Hosts hosts, List<HostList.Described> described)
       throws IOException, InterruptedException {
     // Links may share a queue, so all round trips are timed before any stream fills it.
-    Map<NodeId, LinkProbe.RoundTrip> idle = new HashMap<>();
-    for (HostList.Described each : described) {
-      try (RemoteNodes nodes = connected(hosts, each.node())) {
-        idle.put(each.node(), nodes.probe().link().roundTrip());
-      }
-    }
-    Map<NodeId, LinkProbe.Bandwidth> streamed = new HashMap<>();
-    for (HostList.Described each : described) {
-      NodeId node = each.node();
-      try (RemoteNodes nodes = connected(hosts, node)) { // closing drops what was not sent
-        streamed.put(node, nodes.probe().link().bandwidth(idle.get(node).medianNs()));
-      }
-    }
+    List<NodeId> all = described.stream().map(HostList.Described::node).toList();
+    Map<NodeId, LinkProbe.RoundTrip> idle = probeEach(hosts, all, (_, link) -> link.roundTrip());
+    Map<NodeId, LinkProbe.Bandwidth> streamed =
+        probeEach(hosts, idle.keySet(), (node, link) -> link.bandwidth(idle.get(node).medianNs()));
     // Now the JVMs are warmer, but a queue may not be empty yet: the shorter round trip counts.
+    Map<NodeId, LinkProbe.RoundTrip> again =
+        probeEach(hosts, streamed.keySet(), (node, link) -> link.roundTrip(streamed.get(node)));
     List<ToHost> routes = new ArrayList<>();
-    for (HostList.Described each : described) {
-      NodeId node = each.node();
+    again.forEach((node, warm) -> {
       LinkProbe.Bandwidth bandwidth = streamed.get(node);
-      try (RemoteNodes nodes = connected(hosts, node)) {
-        LinkProbe.RoundTrip warm = nodes.probe().link().roundTrip(bandwidth);
-        LinkProbe.RoundTrip cold = idle.get(node);
-        LinkProbe.RoundTrip trip = warm.medianNs() < cold.medianNs() ? warm : cold;
-        Route route = new Route(trip.medianNs(), trip.jitterNs(), bandwidth.bytesPerSecond());
-        routes.add(new ToHost(node.name(), host(hosts, node).zone(), route, bandwidth.atLeast()));
+      LinkProbe.RoundTrip cold = idle.get(node);
+      LinkProbe.RoundTrip trip = warm.medianNs() < cold.medianNs() ? warm : cold;
+      Route route = new Route(trip.medianNs(), trip.jitterNs(), bandwidth.bytesPerSecond());
+      routes.add(new ToHost(node.name(), host(hosts, node).zone(), route, bandwidth.atLeast()));
+    });
+    return new MeasuredRoutes(routes);
+  }
+
+  private interface Pass<T> {
+    T probe(NodeId node, LinkProbe link) throws IOException, InterruptedException;
+  }
+
+  /** Leaves out a host that fails, which the next request reports. Zones need every route. */
+  private static <T> Map<NodeId, T> probeEach(Hosts hosts, Collection<NodeId> some, Pass<T> pass)
+      throws IOException, InterruptedException {
+    Map<NodeId, T> found = new TreeMap<>();
+    for (NodeId node : some) {
+      try (RemoteNodes nodes = connected(hosts, node)) { // closing drops what was not sent
+        found.put(node, pass.probe(node, nodes.probe().link()));
+      } catch (NodeException e) {
+        if (host(hosts, node).zone() != null) {
+          throw e;
+        }
       }
     }
-    return new MeasuredRoutes(routes);
+    return found;
   }
 
   private static Hosts.Host host(Hosts hosts, NodeId node) {

@@ -75,7 +75,8 @@ record ClosedLoopBottleneck(
                 mapped,
                 syncNs != null));
     return log.replication()
-        .filter(_ -> seen.cause() == Limit.Cause.UNKNOWN && result.hosts().isEmpty())
+        .filter(_ -> seen.cause() == Limit.Cause.UNKNOWN)
+        .filter(on -> result.hosts().isEmpty() || on.link().emulated() || on.zoning().isPresent())
         .flatMap(on -> ReplicaBottleneck.of(on, result.metrics(), smallSyncNs, remoteHosts))
         .orElse(seen);
   }

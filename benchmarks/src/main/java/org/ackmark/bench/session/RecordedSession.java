@@ -21,6 +21,7 @@ import org.ackmark.bench.process.Interruption;
 import org.ackmark.bench.process.Repository;
 import org.ackmark.bench.replicas.HostDiagnoses;
 import org.ackmark.bench.replicas.ReplicaHosts;
+import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
@@ -177,11 +178,12 @@ public final class RecordedSession {
   /** Hides the machine and absolute paths. A relative path may be an ordinary word, and stays. */
   private Redactor redactor(WorkDirectory work) {
     Redactor redactor = Redactor.standard().hiding(work.path(), "target");
-    return options
-        .out()
-        .filter(Path::isAbsolute)
-        .map(out -> redactor.hiding(out, "out"))
-        .orElse(redactor);
+    for (Hosts.Host host : options.hosts().map(Hosts::hosts).orElse(List.of())) {
+      // With the port, as in errors: the name alone may be an ordinary word.
+      redactor = redactor.hidingName(host.host() + ":" + host.port(), "host");
+    }
+    Optional<Path> out = options.out().filter(Path::isAbsolute);
+    return out.isPresent() ? redactor.hiding(out.get(), "out") : redactor;
   }
 
   /** Lets the experiment measure, and returns the run with its final status. */

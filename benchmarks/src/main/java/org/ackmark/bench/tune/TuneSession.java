@@ -22,6 +22,7 @@ import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.ProgressLine;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.results.Finding;
+import org.ackmark.results.HostUse;
 import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Observation;
@@ -129,9 +130,10 @@ final class TuneSession implements Experiment {
       List<String> zones =
           new ZoneLoads(candidates.space().requirement(), trials).notes(tuning.best().finalist());
       recording.throwIfStopped();
+      TuneRecords records = new TuneRecords(candidates.space(), budget, losses.known());
+      Optional<String> lost = HostUse.lostIn(observations());
       result =
-          new TuneRecords(candidates.space(), budget, losses.known())
-              .of(tuning, SyncDoubts.of(recording.results().findings()))
+          (lost.isPresent() ? records.withoutHosts(tuning, lost.get()) : records.of(tuning, SyncDoubts.of(recording.results().findings())))
               .withNotes(zones)
               .withNotes(BottleneckNotes.of(tuning.best().blocks(), observations()));
       return stored(recording);

@@ -11,6 +11,7 @@ import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.HostUse;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Limit.Cause;
 import org.ackmark.results.Objective.Outcome;
@@ -21,11 +22,12 @@ import org.ackmark.results.ThreadKind;
 import org.ackmark.results.verdict.Gap;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class VariantOutcomeTest {
-  private static RateTrial trial(long rate, double maxMs, Cause cause) {
+  private static RateTrial trial(long rate, double maxMs, Cause cause, HostUse... hosts) {
     Parameters params = Parameters.of(Map.of(RateTrial.RATE, rate));
     Point point =
         new Point("load", "group", Guarantee.POWER_LOSS, 8, ThreadKind.CALLBACKS, 1024, params);
@@ -35,6 +37,7 @@ class VariantOutcomeTest {
             .cost(new Cost(rate, (double) rate, null, null, null, null, null, null))
             .metric("responseMaxNs", 1e6 * maxMs)
             .limit(new Limit(cause, "Evidence.", null))
+            .hosts(List.of(hosts))
             .ok(),
         false);
   }
@@ -62,6 +65,14 @@ class VariantOutcomeTest {
   void shouldNotOutvoteAStallThatNoHigherRateExplains(long rate, Cause cause, Outcome expected) {
     RateTrial passed = trial(800, 2, Cause.NONE);
     assertEquals(expected, outcome(OptionalLong.of(800), trial(rate, 900, cause), passed));
+  }
+
+  @Test
+  void shouldNeitherPassNorFailWithoutOneOfTheHosts() {
+    HostUse lost = HostUse.lost("cyrene", "stopped answering");
+
+    assertEquals(Outcome.INCONCLUSIVE, outcome(OptionalLong.of(800), trial(800, 2, Cause.NONE, lost)));
+    assertEquals(Outcome.INCONCLUSIVE, outcome(OptionalLong.empty(), trial(800, 900, Cause.SYNC_TIME, lost)));
   }
 
   @ParameterizedTest

@@ -91,8 +91,7 @@ record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses, AnswerJ
   }
 
   private static Optional<String> lostHosts(List<QuorumSetting> some) {
-    return HostUse.problems(
-        HostUse.medians(some.stream().flatMap(it -> it.measured().all().stream()).toList()));
+    return HostUse.lostIn(some.stream().flatMap(it -> it.measured().all().stream()).toList());
   }
 
   private static String slowest(QuorumSetting taken) {

@@ -85,8 +85,8 @@ public final class HostBottleneck {
     HostUse pace = fastestFirst.get(w - 1);
     return quota(leader)
         .or(() -> ofHost(pace, p50Ns))
-        .or(() -> sharedLink(pace, p50Ns))
         .or(() -> processor(leader))
+        .or(() -> sharedLink(pace, p50Ns))
         .or(() -> alike(pace, p50Ns));
   }
 
@@ -141,7 +141,7 @@ public final class HostBottleneck {
    * The leader's own link shows as followers that are each below the bandwidth, but not together.
    */
   private Optional<Limit> sharedLink(HostUse pace, double p50Ns) {
-    if (followers.stream().anyMatch(follower -> follower.linkPercent() == null)) {
+    if (w == 1 || followers.stream().anyMatch(follower -> follower.linkPercent() == null)) {
       return Optional.empty();
     }
     double capacity =
@@ -152,7 +152,7 @@ public final class HostBottleneck {
     double percent = 100 * known(leader.linkBytesPerSecond()) / capacity;
     boolean queued = syncNs(pace) + roundTripNs(pace) < MIN_SHARE * p50Ns;
     return queued && percent >= FULL_PERCENT && percent <= SHARED_PERCENT
-        ? full(leader, "The link from", capacity)
+        ? full(leader, "The link from", capacity).map(it -> it.withMoreEvidence("That is the sum for all followers, which probably share it."))
         : Optional.empty();
   }
 
@@ -234,7 +234,7 @@ public final class HostBottleneck {
   /** A lagging follower's replies wait behind its backlog, so the probe predicts better. */
   private String hidden(HostUse slowest) {
     int spare = fastestFirst.size() - w;
-    if (spare == 0 || w == 1) {
+    if (spare <= 0 || w == 1) {
       return "";
     }
     HostUse pace = fastestFirst.get(w - 1);

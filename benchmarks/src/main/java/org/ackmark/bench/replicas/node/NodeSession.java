@@ -19,6 +19,7 @@ import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service;
 import org.ackmark.quorum.net.Timer;
+import org.ackmark.results.json.Redactor;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
@@ -127,7 +128,9 @@ final class NodeSession implements Service, AutoCloseable {
       String reason = e.getReason() == null ? e.getClass().getSimpleName() : e.getReason();
       return new ControlMessage.Failed(Path.of(e.getFile()).getFileName() + ": " + reason);
     } catch (IOException | RuntimeException e) {
-      return new ControlMessage.Failed(e.getMessage() == null ? e.toString() : e.getMessage());
+      String reason = e.getMessage() == null ? e.toString() : e.getMessage();
+      // The leader stores it, and does not know this host's paths.
+      return new ControlMessage.Failed(Redactor.standard().hiding(folder, "target").redact(reason));
     }
   }
 

@@ -5,6 +5,7 @@
 builds=${XDG_CACHE_HOME:-$HOME/.cache}/ackmark/builds
 kept_builds=3
 stalled_seconds=30
+in_use= # never the login's, because it is deleted
 
 say() { printf '\n@ackmark %s\n' "$*"; } # on a line of its own, whatever a start-up file has printed
 
@@ -112,7 +113,7 @@ serve() { # serve <new directory> <command>...: the node removes the directory i
   shift
   say ready
   [ ! -e "$folder" ] || exit 1
-  remove_at_exit "$folder" "${in_use-}"
+  remove_at_exit "$folder" "$in_use"
   "$@" --dir "$folder"
 }
 
