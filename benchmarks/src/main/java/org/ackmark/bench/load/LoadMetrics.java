@@ -56,8 +56,11 @@ record LoadMetrics(
 
   /** These explain the slow commits, which a host that explains the median does not. */
   private static final Set<Limit.Cause> OF_SLOW_COMMITS =
-      Set.of(Limit.Cause.PAUSED_MACHINE, Limit.Cause.JVM_PAUSE, Limit.Cause.COMPILER, Limit.Cause.SENDER);
-
+      Set.of(
+          Limit.Cause.PAUSED_MACHINE,
+          Limit.Cause.JVM_PAUSE,
+          Limit.Cause.COMPILER,
+          Limit.Cause.SENDER);
 
   /** No compiler explains a rate that is missed by this factor. */
   private static final int OVERLOAD_FACTOR = 3;

@@ -64,8 +64,8 @@ public record RateTrial(Observation observation, boolean disturbed) {
 
   /**
    * Returns whether the rate was kept, and the objective met if {@code slo} is not null. A negative
-   * result under disturbed conditions, without one of the hosts, or beside a working JIT compiler is inconclusive, and so is a
-   * failed load.
+   * result under disturbed conditions, without one of the hosts, or beside a working JIT compiler
+   * is inconclusive, and so is a failed load.
    */
   Outcome outcome(Slo slo) {
     Outcome outcome =
@@ -77,7 +77,9 @@ public record RateTrial(Observation observation, boolean disturbed) {
     boolean cold =
         observation.limit() != null && observation.limit().cause() == Limit.Cause.COMPILER;
     boolean incomplete = HostUse.lostIn(List.of(observation)).isPresent();
-    return (disturbed || cold || incomplete) && outcome == Outcome.NOT_MET ? Outcome.INCONCLUSIVE : outcome;
+    return (disturbed || cold || incomplete) && outcome == Outcome.NOT_MET
+        ? Outcome.INCONCLUSIVE
+        : outcome;
   }
 
   String inWords(Slo slo, boolean syncsDropped) {

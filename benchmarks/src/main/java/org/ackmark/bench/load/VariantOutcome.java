@@ -117,7 +117,9 @@ record VariantOutcome(
                       "the test had only " + Quantities.count(commits, "commit"),
                       "increase --time");
               case REAL_SYNCS -> droppedSyncs;
-              case ALL_HOSTS -> lostIn(confirmations()).map(which -> new Gap(which, "repeat the load when all hosts answer"));
+              case ALL_HOSTS ->
+                  lostIn(confirmations())
+                      .map(which -> new Gap(which, "repeat the load when all hosts answer"));
             },
         confirmations().size() > 1 ? "measured twice" : "measured once");
   }

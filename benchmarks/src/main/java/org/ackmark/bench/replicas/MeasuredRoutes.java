@@ -22,7 +22,8 @@ import org.ackmark.results.files.RunDirectory;
  * The round-trip time, jitter and bandwidth measured from this machine to each replica host. They
  * are saved in the run's {@code routes.json} before anything else is measured. Immutable.
  *
- * @param routes one entry for each host that answered, ordered by replica number; empty without hosts
+ * @param routes one entry for each host that answered, ordered by replica number; empty without
+ *     hosts
  */
 public record MeasuredRoutes(List<ToHost> routes) {
   static final MeasuredRoutes NONE = new MeasuredRoutes(List.of());

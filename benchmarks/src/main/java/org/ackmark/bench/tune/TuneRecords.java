@@ -60,7 +60,10 @@ final class TuneRecords {
 
   /** Loads with and without a host can't be compared, so they neither confirm nor reject. */
   TuneResult withoutHosts(TuningResult tuning, String which) {
-    return of(tuning, Outcome.INCONCLUSIVE, "A host was lost: " + which + ". Tune again when all hosts answer.");
+    return of(
+        tuning,
+        Outcome.INCONCLUSIVE,
+        "A host was lost: " + which + ". Tune again when all hosts answer.");
   }
 
   private TuneResult of(TuningResult tuning, Outcome outcome, String settle) {

@@ -133,7 +133,9 @@ final class TuneSession implements Experiment {
       TuneRecords records = new TuneRecords(candidates.space(), budget, losses.known());
       Optional<String> lost = HostUse.lostIn(observations());
       result =
-          (lost.isPresent() ? records.withoutHosts(tuning, lost.get()) : records.of(tuning, SyncDoubts.of(recording.results().findings())))
+          (lost.isPresent()
+                  ? records.withoutHosts(tuning, lost.get())
+                  : records.of(tuning, SyncDoubts.of(recording.results().findings())))
               .withNotes(zones)
               .withNotes(BottleneckNotes.of(tuning.best().blocks(), observations()));
       return stored(recording);

@@ -71,8 +71,11 @@ class VariantOutcomeTest {
   void shouldNeitherPassNorFailWithoutOneOfTheHosts() {
     HostUse lost = HostUse.lost("cyrene", "stopped answering");
 
-    assertEquals(Outcome.INCONCLUSIVE, outcome(OptionalLong.of(800), trial(800, 2, Cause.NONE, lost)));
-    assertEquals(Outcome.INCONCLUSIVE, outcome(OptionalLong.empty(), trial(800, 900, Cause.SYNC_TIME, lost)));
+    assertEquals(
+        Outcome.INCONCLUSIVE, outcome(OptionalLong.of(800), trial(800, 2, Cause.NONE, lost)));
+    assertEquals(
+        Outcome.INCONCLUSIVE,
+        outcome(OptionalLong.empty(), trial(800, 900, Cause.SYNC_TIME, lost)));
   }
 
   @ParameterizedTest

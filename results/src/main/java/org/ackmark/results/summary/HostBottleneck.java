@@ -152,7 +152,9 @@ public final class HostBottleneck {
     double percent = 100 * known(leader.linkBytesPerSecond()) / capacity;
     boolean queued = syncNs(pace) + roundTripNs(pace) < MIN_SHARE * p50Ns;
     return queued && percent >= FULL_PERCENT && percent <= SHARED_PERCENT
-        ? full(leader, "The link from", capacity).map(it -> it.withMoreEvidence("That is the sum for all followers, which probably share it."))
+        ? full(leader, "The link from", capacity)
+            .map(it ->
+                it.withMoreEvidence("That is the sum for all followers, which probably share it."))
         : Optional.empty();
   }
 
