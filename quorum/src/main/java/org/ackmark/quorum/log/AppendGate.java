@@ -14,6 +14,8 @@ import org.ackmark.wal.io.Uninterrupted;
  * for ever. All its waits share one deadline. Thread-safe.
  */
 final class AppendGate {
+  private static final int MAX_HEAP_FACTOR = 16;
+
   private final Leader leader;
   private final Workers workers;
   private final OwnDisk ownDisk;
@@ -53,19 +55,30 @@ final class AppendGate {
   /** Also requests the sending of records that no caller waits for, when they fill a quarter. */
   private boolean fits(long bytes, boolean mayBlock) throws IOException {
     Leadership present = leader.requireWorking();
-    long waiting = present.bytesBeyond(level());
+    long reachedLsn = present.lsnAt(level());
+    long waiting = present.tail.bytesAfter(reachedLsn);
     if (waiting == 0 || waiting + bytes <= maxBytes / 4) {
       return true;
     }
     if (mayBlock && !othersMayFill) {
       othersMayFill = true;
     }
-    boolean full = waiting + bytes > maxBytes;
+    long records = present.tail.lastLsn() - reachedLsn + 1;
+    long needed = mayBlock ? waiting + bytes : withoutOverhead(waiting + bytes, records);
+    boolean full = needed > maxBytes;
     if (full || present.unwantedBytes() > maxBytes / 4) {
       leader.want(level(), leader.appendedLsn());
     }
     // Threads that may block can keep the buffer full, though the replicas answer.
-    return !full || (!mayBlock && othersMayFill && waiting + bytes - maxBytes <= maxBytes);
+    return !full || (!mayBlock && othersMayFill && needed - maxBytes <= maxBytes);
+  }
+
+  /**
+   * A thread that can't wait gets an error instead. So only its payload counts, as far as the heap
+   * allows: then the replicas' own buffers fill first, and slow it down by their replies.
+   */
+  private static long withoutOverhead(long heapBytes, long records) {
+    return Math.max(heapBytes - records * Records.OVERHEAD_BYTES, heapBytes / MAX_HEAP_FACTOR);
   }
 
   private Level level() {

@@ -194,11 +194,6 @@ final class Leadership {
     return marks.lsnAt(level);
   }
 
-  /** Number of bytes of the records that fewer than W replicas have at that level. */
-  long bytesBeyond(Level level) {
-    return tail.bytesAfter(marks.lsnAt(level));
-  }
-
   long unwantedBytes() {
     return tail.bytesAfter(wanted.lsnFrom(Level.RECEIVED));
   }
@@ -218,14 +213,19 @@ final class Leadership {
         throw new WalFailedException(
             "lsn=" + lsn + " can't be replicated because an earlier append did not complete", null);
       }
-      tail.add(record, writtenByOwn(), marks.copiedLsn());
+      tail.add(record, evictableLsn(), marks.copiedLsn());
       return lsn;
     }
   }
 
-  /** A log in memory never writes and can't be read, so no record has to be kept for it. */
-  private long writtenByOwn() {
-    return own.log().level() == Level.RECEIVED ? Long.MAX_VALUE : own.log().writtenLsn();
+  /**
+   * The tail keeps what the own log has not written, unless that log is in memory and can't be
+   * read, and what the {@link AppendGate} counts.
+   */
+  private long evictableLsn() {
+    return own.log().level() == Level.RECEIVED
+        ? marks.lsnAt(Level.RECEIVED)
+        : Math.min(own.log().writtenLsn(), marks.lsnAt(Level.WRITTEN));
   }
 
   /** Brings the record to {@code level} in the local log and at the followers. */

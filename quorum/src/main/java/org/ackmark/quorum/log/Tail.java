@@ -33,7 +33,7 @@ final class Tail {
   /**
    * Adds the next record, which must not be changed any more.
    *
-   * @param writtenLsn the last record that the leader's own log has written
+   * @param writtenLsn the last record that the leader's own log and a write quorum have written
    * @param copiedLsn the last record that every replica has written
    */
   synchronized void add(ByteBuffer record, long writtenLsn, long copiedLsn) {

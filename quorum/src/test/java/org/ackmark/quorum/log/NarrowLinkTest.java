@@ -4,9 +4,11 @@ import static org.ackmark.quorum.log.SimLogs.ATHENS;
 import static org.ackmark.quorum.log.SimLogs.BYZANTIUM;
 import static org.ackmark.quorum.log.SimLogs.CYRENE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -171,6 +173,26 @@ class NarrowLinkTest {
       logs.cluster.runFor(SimLogs.TIMEOUT.multipliedBy(2));
 
       SimLogs.assertSays("no record after lsn=1 has reached SYNCED", SimLogs.problem(log, CYRENE));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1024, 64", "16, 4096", "1, 10382"})
+  void shouldRefuseAThreadThatCanNotWaitOnlyWhenItsPayloadFillsTheBuffer(int bytes, int records) {
+    LogOptions small = OPTIONS.withBytes(64 << 10, 64 << 10, 64 << 10, 64 << 10);
+    try (SimLogs logs = new SimLogs(SimLogs.Setup.of(Quorum.majority(3)).withOptions(small))) {
+      QuorumWal log = logs.lead(ATHENS);
+      logs.stop(BYZANTIUM, CYRENE);
+
+      assertThrows(
+          TooFewReplicasException.class,
+          () -> {
+            while (true) {
+              log.append(ByteBuffer.allocate(bytes));
+            }
+          });
+
+      assertEquals(records, log.appendedLsn());
     }
   }
 
