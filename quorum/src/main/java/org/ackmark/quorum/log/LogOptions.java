@@ -7,6 +7,9 @@ import java.time.Duration;
  * record beside its length, which is what it takes on the heap. The window and the batch count each
  * record as at least 100 bytes.
  *
+ * <p>A thread that can't wait for room, such as the network's, is refused only when the payload
+ * alone fills the buffer, or the records take 16 times its size on the heap.
+ *
  * @param timeout how long a caller waits for a write quorum (W replicas) before it gets an error,
  *     and how long a starting leader may go without progress
  * @param retry the time without a reply after which a request to a replica is retried; should be

@@ -196,15 +196,12 @@ class QuorumWalTest {
         outcomes.add(put(log, "x".repeat(1000)));
         full = failure(outcomes.getLast());
       }
-      assertEquals(
-          60,
-          outcomes.size(),
-          "59 of them, of 1,100 bytes on the heap, and the one that was refused");
+      assertEquals(66, outcomes.size(), "65 of them, and the one that was refused");
       logs.heal();
       outcomes.removeLast();
       outcomes.forEach(logs.cluster::await);
       logs.putAll(log, "there is room again");
-      assertEquals(60, log.durableLsn(), "what was refused took no LSN");
+      assertEquals(66, log.durableLsn(), "what was refused took no LSN");
     }
   }
 
