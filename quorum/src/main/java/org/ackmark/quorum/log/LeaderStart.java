@@ -214,7 +214,11 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
   @Override
   public void ask(NodeId node, LogRequest request, Consumer<LogReply> answered) {
     int present = attempt;
-    Replier replier = reply -> take(present, () -> answered.accept(LogReply.of(reply)));
+    Replier replier =
+        message -> {
+          LogReply reply = LogReply.of(message); // a wrong one ends the connection, not the start
+          take(present, () -> answered.accept(reply));
+        };
     if (node.equals(cluster.self())) {
       own.handle(node, request, replier);
     } else if (request instanceof LogRequest.Describe) {
