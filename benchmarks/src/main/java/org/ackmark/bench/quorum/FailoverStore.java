@@ -27,6 +27,7 @@ import org.ackmark.quorum.log.DeposedException;
 import org.ackmark.quorum.log.LogCluster;
 import org.ackmark.quorum.log.LogOptions;
 import org.ackmark.quorum.log.QuorumWal;
+import org.ackmark.quorum.log.ReplicaMismatchException;
 import org.ackmark.quorum.log.Workers;
 import org.ackmark.quorum.net.LocalTimer;
 import org.ackmark.quorum.net.NodeId;
@@ -82,6 +83,10 @@ public final class FailoverStore implements KeyValue {
   /** A new leader lacks acknowledged records. */
   public static final class HistoryLostException extends IOException {
     private static final long serialVersionUID = 1;
+
+    private HistoryLostException(ReplicaMismatchException refusal) {
+      super("a replica has lost acknowledged writes: " + refusal.getMessage(), refusal);
+    }
 
     private HistoryLostException(NodeId leader, long lastLsn, long acknowledgedLsn) {
       super(
@@ -182,7 +187,11 @@ public final class FailoverStore implements KeyValue {
     }
     long acknowledgedLsn = old.store.visibleLsn();
     nodes.leave(next);
-    lead = lead(next);
+    try {
+      lead = lead(next);
+    } catch (ReplicaMismatchException e) {
+      throw new HistoryLostException(e);
+    }
     changes.incrementAndGet();
     if (lead.store.visibleLsn() < acknowledgedLsn) {
       throw new HistoryLostException(next, lead.store.visibleLsn(), acknowledgedLsn);

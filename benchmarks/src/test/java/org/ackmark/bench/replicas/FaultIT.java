@@ -177,7 +177,8 @@ class FaultIT {
     try (Fleet fleet = Fleet.of(false, 0, Duration.ofSeconds(5))) {
       KeyValue store = fleet.open(registers, new Quorum(3, w, w, Level.SYNCED));
       History history = untilTheOthersAreKilled(fleet, store, w);
-      Map<String, Long> found = found(fleet.survivors(registers), history.keys());
+      KeyValue left = !registers && w == 1 ? fleet.followersCopy() : fleet.survivors(registers);
+      Map<String, Long> found = found(left, history.keys());
       MissingWrites missing = MissingWrites.after(history, found);
       assertTrue(missing.acknowledged() > 20, "vacuous: " + missing);
       assertEquals(Map.of(), missing.strangers());

@@ -192,6 +192,13 @@ final class Fleet implements AutoCloseable {
     return led(there, TWO_OF_THREE, LONG_TIMEOUT, new PosixDisk(kept));
   }
 
+  /** Loses the leader, and reads a follower's directory: with W = 1, no other leader can start. */
+  KeyValue followersCopy() throws IOException {
+    loseWhatIsHere();
+    Path kept = folder.path().resolve(BYZANTIUM.name()).resolve(SESSION);
+    return kept(LogStore.open(new PosixDisk(kept), LogOpener.of(SMALL), StoreOptions.DEFAULTS));
+  }
+
   private void loseWhatIsHere() {
     nodes.serve((_, _, _) -> {});
     try {
