@@ -46,10 +46,15 @@ final class WorkerThread implements Executor, AutoCloseable {
     }
   }
 
+  /** Allocates nothing: an error here would end the thread while others still queue tasks for it. */
   private synchronized Runnable next() {
     var _ = Thread.interrupted(); // a task's interrupt must not reach the next one
     if (tasks.isEmpty() && !closing) {
-      Uninterrupted.run(() -> TimeUnit.MILLISECONDS.timedWait(this, IDLE_MS));
+      try {
+        TimeUnit.MILLISECONDS.timedWait(this, IDLE_MS);
+      } catch (InterruptedException e) {
+        // the idle thread ends early, and the next task starts another
+      }
     }
     thread = tasks.isEmpty() ? null : thread;
     return tasks.poll();
