@@ -2,8 +2,8 @@ package org.ackmark.wal.store;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
-import org.ackmark.wal.Wal;
 
 /**
  * Queues key-value writes that have been appended to the log, and applies them to the visible state
@@ -13,9 +13,10 @@ import org.ackmark.wal.Wal;
  * that is also writing to the store. So a write enters the queue first and gets its LSN afterwards.
  * As a result, queue order can differ slightly from LSN order.
  *
- * <p>When a thread receives a record's acknowledgement, it takes a lock and applies every write up
- * to that record. Records are acknowledged in LSN order, so all earlier writes are acknowledged
- * too, and most threads in a group commit find their write already applied. Readers take no lock.
+ * <p>The first thread that receives an acknowledgement takes a lock, applies every write that the
+ * log has acknowledged, and publishes one new state. The other threads of a group commit find their
+ * write applied, and take no lock; nor do readers. If applying fails, nothing is published, and the
+ * next thread starts again.
  */
 final class ApplyQueue {
   /** In place of an LSN, until the log has returned. */
@@ -27,18 +28,28 @@ final class ApplyQueue {
   /** The time that a thread gets to note the LSN of its write. */
   private static final long PAUSE_NS = 10_000;
 
-  private final Wal log;
+  /** About the time to apply a group of some hundred writes. */
+  private static final long SPIN_NS = Runtime.getRuntime().availableProcessors() > 1 ? 500_000 : 0;
 
-  private final Object entering = new Object();
-  private volatile PendingWrite newest; // written under entering
+  /** A smaller group is applied in less time than it takes to divide the work. */
+  private static final int MIN_PREPARED = 12;
 
-  private final PendingWrite head = new PendingWrite(null); // before the oldest; guarded by this
-  private volatile StoreState visible; // written under this
+  /** The last writer of a group starts its sync, and must not be the one that prepares. */
+  private static final int LATER_WRITERS = 3;
 
-  ApplyQueue(Wal log, StoreState recovered) {
-    this.log = log;
-    this.newest = head;
+  private final Acknowledgement acknowledgement;
+  private final AtomicReference<PendingWrite> entered = new AtomicReference<>(); // newest first
+  private final PendingWrite head = new PendingWrite(); // before the oldest; guarded by this
+  private PendingWrite newest = head; // guarded by this
+  private volatile boolean applying; // written under this, like the next field
+  private volatile StoreState visible;
+  private volatile long lastGroup; // the number of writes that became visible last
+  private StoreState prepared; // the visible state or a later one; guarded by this
+
+  ApplyQueue(Acknowledgement acknowledgement, StoreState recovered) {
+    this.acknowledgement = acknowledgement;
     this.visible = recovered;
+    this.prepared = recovered;
   }
 
   /** The state after the last applied record; later calls never return an earlier state. */
@@ -46,31 +57,23 @@ final class ApplyQueue {
     return visible;
   }
 
+  /** For tests: the last record that was applied, visibly or in advance. */
+  synchronized long preparedLsn() {
+    return prepared.lsn();
+  }
+
   /** Blocks while the log's buffer is full. If it throws, the write is never applied. */
   void append(PendingWrite write) throws IOException {
-    ByteBuffer record = StoreRecord.encode(write.batch);
-    synchronized (entering) {
-      newest.next = write;
-      newest = write;
-    }
+    ByteBuffer record = StoreRecord.encode(write.cells);
+    do {
+      write.next = entered.get();
+    } while (!entered.compareAndSet(write.next, write));
     try {
-      write.lsn = log.append(record);
+      write.lsn = acknowledgement.log().append(record);
     } catch (Throwable e) {
       write.lsn = REFUSED;
       forgetRefused(); // a log that refuses may never acknowledge again
       throw e;
-    }
-  }
-
-  private synchronized void forgetRefused() {
-    PendingWrite last = newest;
-    for (PendingWrite before = head; before != last; ) {
-      PendingWrite write = before.next;
-      if (write.lsn == REFUSED && write != last) {
-        before.next = write.next;
-      } else {
-        before = write;
-      }
     }
   }
 
@@ -80,37 +83,120 @@ final class ApplyQueue {
    * @return whether the write changed anything: false when a version in it was not newer
    */
   boolean acknowledged(PendingWrite write) {
-    if (visible.lsn() < write.lsn) {
-      applyUpTo(write.lsn);
+    long lsn = write.lsn;
+    if (applying) {
+      spinWhileApplying(lsn);
     }
-    if (write.batch != null) {
-      throw notOurs(write.lsn);
+    if (visible.lsn() < lsn) {
+      applyAcknowledged(lsn);
+    }
+    if (!write.applied) {
+      throw notOurs(lsn);
     }
     return write.tookEffect;
   }
 
-  private synchronized void applyUpTo(long lsn) {
-    StoreState state = visible;
-    try {
-      while (state.lsn() < lsn) {
-        state = awaitWrite(state.lsn() + 1).applyTo(state);
+  /** If the threads of a group blocked on the lock, they would be woken one after another. */
+  private void spinWhileApplying(long lsn) {
+    long startNs = System.nanoTime();
+    while (applying && visible.lsn() < lsn && System.nanoTime() - startNs < SPIN_NS) {
+      if (Thread.currentThread().isVirtual()) {
+        Thread.onSpinWait();
+      } else {
+        Thread.yield(); // this thread may have displaced the one that applies
       }
-    } finally { // also after an OutOfMemoryError, because a write is applied only once
-      visible = state;
     }
   }
 
+  private synchronized void applyAcknowledged(long ownLsn) {
+    StoreState before = visible;
+    if (before.lsn() >= ownLsn) {
+      return;
+    }
+    applying = true;
+    try {
+      long lastLsn = sort(ownLsn, Math.max(ownLsn, acknowledgement.reachedLsn()));
+      visible = applied(prepared.lsn() <= lastLsn ? prepared : before, lastLsn);
+      prepared = prepared.lsn() <= lastLsn ? visible : prepared;
+      lastGroup = lastLsn - before.lsn();
+      for (long i = 0; i < lastGroup; i++) {
+        unlinkAfter(head);
+      }
+    } finally {
+      applying = false;
+    }
+  }
+
+  /**
+   * Lets one of the last writers of a large group apply the group in advance, which no reader sees.
+   * That overlaps the group's sync, during which the processors would be idle. Call it between the
+   * append and the wait for its acknowledgement.
+   */
+  void prepare(PendingWrite write) {
+    long group = lastGroup;
+    if (group >= MIN_PREPARED && write.lsn - visible.lsn() == group - LATER_WRITERS && !applying) {
+      prepareUpTo(write.lsn);
+    }
+  }
+
+  private synchronized void prepareUpTo(long ownLsn) {
+    applying = true;
+    try {
+      long lastLsn = sort(0, ownLsn);
+      prepared = lastLsn > prepared.lsn() ? applied(prepared, lastLsn) : prepared;
+    } finally {
+      applying = false;
+    }
+  }
+
+  /**
+   * Puts the writes at the front of the queue in LSN order, and returns the LSN of the last one.
+   * Waits for those up to {@code neededLsn}, and takes later ones only if they are at hand.
+   */
+  private long sort(long neededLsn, long lastLsn) {
+    takeEntered();
+    long lsn = visible.lsn();
+    for (PendingWrite last = head; lsn < lastLsn; last = last.next, lsn++) {
+      if (lsn < neededLsn) {
+        await(lsn + 1, last);
+      } else if (!bring(lsn + 1, last)) {
+        break;
+      }
+    }
+    return lsn;
+  }
+
+  /** Returns the state after the writes up to {@code lastLsn}, which must be sorted. */
+  private StoreState applied(StoreState state, long lastLsn) {
+    PendingWrite write = head.next;
+    for (long lsn = visible.lsn(); lsn < state.lsn(); lsn++) {
+      write = write.next;
+    }
+    TableEditor editor = new TableEditor(state.table());
+    long logBytes = state.logBytes();
+    long count = lastLsn - state.lsn();
+    for (long i = 0; i < count; i++, write = write.next) {
+      if (i % Prefetcher.KEYS == 0 && editor.prefetches(count - i)) {
+        PendingWrite next = write;
+        for (long k = i; k < count && editor.expect(next.cells[0]); k++) {
+          next = next.next;
+        }
+        editor.prefetch();
+      }
+      write.tookEffect = editor.apply(write.cells);
+      write.applied = true;
+      logBytes += write.recordBytes;
+    }
+    return new StoreState(lastLsn, logBytes, editor.table());
+  }
+
   /** The log has given out this LSN, but the thread that got it may not have noted it yet. */
-  private PendingWrite awaitWrite(long lsn) {
-    PendingWrite last = newest;
+  private void await(long lsn, PendingWrite last) {
     boolean interrupted = false;
     try {
-      while (true) {
-        PendingWrite found = find(lsn, last);
-        if (found == null) {
+      while (!bring(lsn, last)) {
+        if (!isAnyAppending(last) && !bring(lsn, last)) {
           throw notOurs(lsn);
-        } else if (found.lsn == lsn) {
-          return found;
         }
         interrupted |= Thread.interrupted(); // otherwise it would not pause
         LockSupport.parkNanos(PAUSE_NS);
@@ -122,26 +208,71 @@ final class ApplyQueue {
     }
   }
 
-  /**
-   * Looks for the write with this LSN up to {@code last}, and unlinks those with lower LSNs.
-   *
-   * @return that write; otherwise one that had no LSN yet; otherwise null
-   */
-  private PendingWrite find(long lsn, PendingWrite last) {
-    PendingWrite appending = null;
-    for (PendingWrite before = head; before != last; ) {
-      PendingWrite write = before.next;
-      long its = write.lsn;
-      if (its == lsn) {
-        return write;
-      } else if (its < lsn && write != last) { // the next write will be linked to the last one
-        before.next = write.next;
-      } else {
-        appending = its == APPENDING ? write : appending;
-        before = write;
+  private static boolean isAnyAppending(PendingWrite last) {
+    for (PendingWrite write = last.next; write != null; write = write.next) {
+      if (write.lsn == APPENDING) {
+        return true;
       }
     }
-    return appending;
+    return false;
+  }
+
+  /**
+   * Moves the write with this LSN directly behind {@code last}, and unlinks those with lower LSNs
+   * on the way. Returns false if there is no such write.
+   */
+  private boolean bring(long lsn, PendingWrite last) {
+    for (PendingWrite before = last; before.next != null; ) {
+      PendingWrite write = before.next;
+      long its = write.lsn;
+      if (its < lsn) {
+        unlinkAfter(before);
+      } else if (its > lsn) {
+        before = write;
+      } else {
+        if (before != last) {
+          newest = write == newest ? before : newest;
+          before.next = write.next;
+          write.next = last.next;
+          last.next = write;
+        }
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Moves the writes that have entered to the end of the queue. Allocates nothing. */
+  private void takeEntered() {
+    PendingWrite taken = entered.getAndSet(null);
+    PendingWrite end = newest;
+    newest = taken == null ? end : taken;
+    while (taken != null) {
+      PendingWrite older = taken.next;
+      taken.next = end.next;
+      end.next = taken;
+      taken = older;
+    }
+  }
+
+  private synchronized void forgetRefused() {
+    takeEntered();
+    for (PendingWrite before = head; before.next != null; ) {
+      if (before.next.lsn == REFUSED) {
+        unlinkAfter(before);
+      } else {
+        before = before.next;
+      }
+    }
+  }
+
+  /** The writer may keep its write for long, so the write lets go of all else. */
+  private void unlinkAfter(PendingWrite before) {
+    PendingWrite write = before.next;
+    newest = write == newest ? before : newest;
+    before.next = write.next;
+    write.next = null;
+    write.cells = null;
   }
 
   private static IllegalStateException notOurs(long lsn) {
@@ -149,26 +280,28 @@ final class ApplyQueue {
         "lsn=" + lsn + ": another writer has appended to this log or truncated it");
   }
 
+  /** Once a write has entered, the queue's lock guards all but its LSN. */
   static final class PendingWrite {
-    private Batch batch; // null once it is applied, which comes before its state is visible
-    private boolean tookEffect; // set when it is applied
+    private final int recordBytes;
+    private byte[][] cells;
+    private PendingWrite next;
     private volatile long lsn = APPENDING;
-    private volatile PendingWrite next;
+
+    // set before a state with this write is visible
+    private boolean applied;
+    private boolean tookEffect;
+
+    private PendingWrite() {
+      this.recordBytes = 0;
+    }
 
     PendingWrite(Batch batch) {
-      this.batch = batch;
+      this.recordBytes = batch.encodedBytes();
+      this.cells = StoreRecord.cells(batch);
     }
 
     long lsn() {
       return lsn;
-    }
-
-    private StoreState applyTo(StoreState state) {
-      SortedTree treeAfter = state.treeAfter(batch);
-      StoreState after = state.next(batch, treeAfter);
-      tookEffect = treeAfter != null;
-      batch = null;
-      return after;
     }
   }
 }

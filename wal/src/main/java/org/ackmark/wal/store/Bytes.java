@@ -15,10 +15,24 @@ public final class Bytes implements Comparable<Bytes> {
 
   private static final int SHOWN_BYTES = 32;
 
-  private final byte[] array; // never written after construction, never handed out
+  // The bytes are array[from, to). The array is never written again, and stays in this package.
+  final byte[] array;
+  final int from;
+  final int to;
 
   private Bytes(byte[] array) {
+    this(array, 0, array.length);
+  }
+
+  private Bytes(byte[] array, int from, int to) {
     this.array = array;
+    this.from = from;
+    this.to = to;
+  }
+
+  /** Returns a part of an array that never changes, without a copy. */
+  static Bytes over(byte[] array, int from, int to) {
+    return new Bytes(array, from, to);
   }
 
   /** Returns a copy of {@code array}. */
@@ -40,55 +54,59 @@ public final class Bytes implements Comparable<Bytes> {
 
   /** The number of bytes. */
   public int sizeBytes() {
-    return array.length;
+    return to - from;
   }
 
   /** Returns a copy of the bytes. */
   public byte[] toArray() {
-    return array.clone();
+    return Arrays.copyOfRange(array, from, to);
   }
 
   /** Returns a read-only view without copying. */
   public ByteBuffer toBuffer() {
-    return ByteBuffer.wrap(array).asReadOnlyBuffer();
+    return ByteBuffer.wrap(array).slice(from, to - from).asReadOnlyBuffer();
   }
 
   /** Decodes the bytes as UTF-8; malformed bytes are replaced. */
   public String toUtf8() {
-    return new String(array, StandardCharsets.UTF_8);
+    return new String(array, from, to - from, StandardCharsets.UTF_8);
   }
 
-  void putInto(ByteBuffer target) {
-    target.put(array);
+  void copyTo(byte[] target, int offset) {
+    System.arraycopy(array, from, target, offset, to - from);
   }
 
-  static Bytes take(ByteBuffer source, int sizeBytes) {
-    byte[] array = new byte[sizeBytes];
-    source.get(array);
-    return new Bytes(array);
+  /** Returns the same bytes in an array of their own. */
+  Bytes copy() {
+    return new Bytes(toArray());
   }
 
   @Override
   public int compareTo(Bytes other) {
-    return Arrays.compareUnsigned(array, other.array);
+    return Arrays.compareUnsigned(array, from, to, other.array, other.from, other.to);
   }
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof Bytes bytes && Arrays.equals(array, bytes.array);
+    return other instanceof Bytes bytes
+        && Arrays.equals(array, from, to, bytes.array, bytes.from, bytes.to);
   }
 
   @Override
   public int hashCode() {
-    return Arrays.hashCode(array);
+    int hash = 1;
+    for (int i = from; i < to; i++) {
+      hash = 31 * hash + array[i];
+    }
+    return hash;
   }
 
   /** The first bytes in hexadecimal, for messages. */
   @Override
   public String toString() {
     HexFormat hex = HexFormat.of();
-    return array.length <= SHOWN_BYTES
-        ? hex.formatHex(array)
-        : hex.formatHex(array, 0, SHOWN_BYTES) + "…(" + array.length + " bytes)";
+    return sizeBytes() <= SHOWN_BYTES
+        ? hex.formatHex(array, from, to)
+        : hex.formatHex(array, from, from + SHOWN_BYTES) + "…(" + sizeBytes() + " bytes)";
   }
 }

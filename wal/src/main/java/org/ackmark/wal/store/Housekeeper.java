@@ -13,6 +13,9 @@ import org.ackmark.wal.io.Uninterrupted;
  * write is at risk. A failed snapshot is retried after the same number of records or bytes.
  */
 final class Housekeeper {
+  /** A small store would otherwise be saved all the time. Replayed in a fraction of a second. */
+  private static final long MIN_LOG_BYTES = 64 << 20;
+
   private final ApplyQueue queue;
   private final Snapshots snapshots;
   private final StoreOptions options;
@@ -56,7 +59,10 @@ final class Housekeeper {
   private boolean snapshotDue() {
     StoreState now = queue.visible();
     long records = options.snapshotEveryRecords();
-    long bytes = options.snapshotEveryBytes();
+    long bytes =
+        options.snapshotEveryBytes() == StoreOptions.AS_MANY_AS_STORED
+            ? Math.max(MIN_LOG_BYTES, now.table().bytes())
+            : options.snapshotEveryBytes();
     return (records > 0 && now.lsn() - attemptedLsn >= records)
         || (bytes > 0 && now.logBytes() - attemptedBytes >= bytes);
   }

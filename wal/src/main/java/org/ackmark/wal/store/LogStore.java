@@ -31,8 +31,8 @@ import org.ackmark.wal.io.Uninterrupted;
  * was read may be lost when the kernel crashes or the power fails</b>; call {@link #sync} where
  * that matters.
  *
- * <p>With {@link StoreOptions#DEFAULTS} the log grows until {@link #snapshot} is called. Other
- * options take snapshots automatically.
+ * <p>With {@link StoreOptions#DEFAULTS} the log grows until {@link #snapshot} is called. {@link
+ * StoreOptions#BOUNDED} takes snapshots automatically.
  *
  * <p>Any number of threads may use the store. Reads take no lock and never block. Each read sees
  * the state as of a single LSN, so it never sees part of a batch. That state is at least as recent
@@ -64,7 +64,7 @@ public final class LogStore implements KeyValue {
     this.readOnly = readOnly;
     this.acknowledgement = new Acknowledgement(log, options.level().orElse(log.level()));
     this.recovery = how;
-    this.queue = new ApplyQueue(log, recovered);
+    this.queue = new ApplyQueue(acknowledgement, recovered);
     this.backlog = new Backlog(acknowledgement);
     this.snapshots = new Snapshots(log, queue, files, options, durableSnapshotLsn);
     this.housekeeper = readOnly ? Optional.empty() : Housekeeper.start(queue, snapshots, options);
@@ -115,20 +115,22 @@ public final class LogStore implements KeyValue {
           "the log ends before the snapshot at lsn=" + syncedLsn + ", so log records are missing");
     }
     List<CorruptSnapshotException> refused = new ArrayList<>();
-    StoreState loaded = files.newest(log.firstLsn(), refused);
-    StoreState replayed = replay(log, loaded);
+    StoreReplay replay = new StoreReplay(files.newest(log.firstLsn(), refused));
+    long loadedLsn = replay.lastLsn();
+    log.replay(loadedLsn + 1, replay);
+    StoreState replayed = replay.state();
     boolean ofReplica = disk.list().contains(ReplicaDirectory.TERMS);
     boolean readOnly = ofReplica && refusesChanges(log);
-    long durableSnapshotLsn = loaded.lsn();
+    long durableSnapshotLsn = loadedLsn;
     if (!readOnly) {
-      durableSnapshotLsn = makeDurable(files, loaded, log.firstLsn());
+      durableSnapshotLsn = makeDurable(files, loadedLsn, log.firstLsn());
       // An in-memory log never looks at the directory, so it does not know whose it is.
       if (!ofReplica || log.level() != Level.RECEIVED) {
         files.deleteTemporaries();
       }
       files.deleteOlder(durableSnapshotLsn);
     }
-    StoreRecovery how = new StoreRecovery(loaded.lsn(), replayed.lsn() - loaded.lsn(), refused);
+    StoreRecovery how = new StoreRecovery(loadedLsn, replayed.lsn() - loadedLsn, refused);
     return new LogStore(log, replayed, files, durableSnapshotLsn, options, how, readOnly);
   }
 
@@ -142,21 +144,6 @@ public final class LogStore implements KeyValue {
     }
   }
 
-  private static StoreState replay(Wal log, StoreState loaded) throws IOException {
-    StoreState[] state = {loaded};
-    log.replay(
-        loaded.lsn() + 1,
-        (lsn, record) -> {
-          Batch batch = StoreRecord.decode(lsn, record);
-          if (lsn != state[0].lsn() + 1) {
-            throw new CorruptRecordException(
-                lsn, 0, "the record is out of sequence; previous lsn=" + state[0].lsn());
-          }
-          state[0] = state[0].next(batch, state[0].treeAfter(batch));
-        });
-    return state[0];
-  }
-
   /**
    * Makes sure that a snapshot is durable before anything that it replaces is deleted. Unless the
    * log starts after the snapshot, an earlier sync of the snapshot's name may have failed. A sync
@@ -165,15 +152,15 @@ public final class LogStore implements KeyValue {
    *
    * @return the LSN up to which a durable snapshot replaces the log
    */
-  private static long makeDurable(SnapshotFiles files, StoreState loaded, long firstLsn)
+  private static long makeDurable(SnapshotFiles files, long loadedLsn, long firstLsn)
       throws IOException {
-    if (loaded.lsn() < firstLsn) {
+    if (loadedLsn < firstLsn) {
       files.disk().sync();
-      return loaded.lsn();
+      return loadedLsn;
     }
     try {
-      files.write(loaded);
-      return loaded.lsn();
+      files.copyTo(files, loadedLsn);
+      return loadedLsn;
     } catch (NoSpaceException e) {
       return firstLsn - 1;
     }
@@ -181,8 +168,7 @@ public final class LogStore implements KeyValue {
 
   @Override
   public Optional<Bytes> get(Bytes key) throws IOException {
-    SortedTree.Node node = visible().tree().find(key);
-    return node == null ? Optional.empty() : Optional.ofNullable(node.value);
+    return visible().get(key);
   }
 
   @Override
@@ -210,6 +196,7 @@ public final class LogStore implements KeyValue {
     }
     ApplyQueue.PendingWrite write = new ApplyQueue.PendingWrite(batch);
     queue.append(write);
+    queue.prepare(write);
     try {
       acknowledgement.await(write.lsn());
     } catch (InterruptedException e) {

@@ -65,25 +65,19 @@ final class SnapshotFormat {
     return header.getLong();
   }
 
-  static int entryBytes(SortedTree.Node node) {
-    return ENTRY_HEADER_BYTES
-        + node.key.sizeBytes()
-        + (node.value == null ? 0 : node.value.sizeBytes());
+  static int entryBytes(byte[] cell) {
+    return ENTRY_HEADER_BYTES + cell.length - Cells.keyFrom(cell);
   }
 
-  static void putEntry(SortedTree.Node node, ByteBuffer out) {
-    out.putInt(node.key.sizeBytes());
-    out.putInt(node.value == null ? TOMBSTONE : node.value.sizeBytes());
-    out.putLong(node.version);
-    node.key.putInto(out);
-    if (node.value != null) {
-      node.value.putInto(out);
-    }
+  static void putEntry(byte[] cell, ByteBuffer out) {
+    out.putInt(Cells.keyBytes(cell));
+    out.putInt(Cells.hasValue(cell) ? Cells.valueBytes(cell) : TOMBSTONE);
+    out.putLong(Cells.version(cell));
+    out.put(cell, Cells.keyFrom(cell), cell.length - Cells.keyFrom(cell));
   }
 
   /** {@code at} is the file offset of {@code chunk}'s start. */
-  static SortedTree.Node takeEntry(String file, long at, ByteBuffer chunk)
-      throws CorruptSnapshotException {
+  static byte[] takeEntry(String file, long at, ByteBuffer chunk) throws CorruptSnapshotException {
     long offset = at + chunk.position();
     check(chunk.remaining() >= ENTRY_HEADER_BYTES, file, offset, "an entry spans chunks");
     int keyBytes = chunk.getInt();
@@ -103,9 +97,8 @@ final class SnapshotFormat {
         file,
         offset,
         "an entry has an invalid version");
-    Bytes key = Bytes.take(chunk, keyBytes);
-    return SortedTree.Node.leaf(
-        key, valueBytes == TOMBSTONE ? null : Bytes.take(chunk, valueBytes), version);
+    return Cells.take(
+        chunk, keyBytes, valueBytes == TOMBSTONE ? Cells.NO_VALUE : valueBytes, version);
   }
 
   static void check(boolean holds, String file, long offset, String otherwise)

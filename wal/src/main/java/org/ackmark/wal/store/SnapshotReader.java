@@ -21,14 +21,13 @@ final class SnapshotReader implements AutoCloseable {
   private final String name;
   private final LogFile file;
   private final long sizeBytes;
-  private final Consumer<SortedTree.Node> entries;
-  private Bytes lastKey; // null before the first entry
+  private final Consumer<byte[]> entries;
+  private byte[] lastCell; // null before the first entry
   private long count;
   private long fileOffset;
   private MemorySegment memory;
 
-  private SnapshotReader(String name, LogFile file, Consumer<SortedTree.Node> entries)
-      throws IOException {
+  private SnapshotReader(String name, LogFile file, Consumer<byte[]> entries) throws IOException {
     this.entries = entries;
     this.name = name;
     this.file = file;
@@ -39,9 +38,9 @@ final class SnapshotReader implements AutoCloseable {
 
   /** Throws {@link CorruptSnapshotException} with the offset at which the file is damaged. */
   static StoreState read(String name, long lsn, LogFile file) throws IOException {
-    List<SortedTree.Node> nodes = new ArrayList<>();
-    read(name, lsn, file, nodes::add);
-    return new StoreState(lsn, 0, SortedTree.ofSorted(nodes));
+    List<byte[]> cells = new ArrayList<>();
+    read(name, lsn, file, cells::add);
+    return new StoreState(lsn, 0, Table.ofSorted(cells));
   }
 
   /** Like {@link #read(String, long, LogFile)}, but keeps only one chunk in memory. */
@@ -49,7 +48,7 @@ final class SnapshotReader implements AutoCloseable {
     read(name, lsn, file, _ -> {});
   }
 
-  private static void read(String name, long lsn, LogFile file, Consumer<SortedTree.Node> entries)
+  private static void read(String name, long lsn, LogFile file, Consumer<byte[]> entries)
       throws IOException {
     try (SnapshotReader reader = new SnapshotReader(name, file, entries)) {
       ByteBuffer header = reader.next(SnapshotFormat.HEADER_BYTES);
@@ -92,14 +91,14 @@ final class SnapshotReader implements AutoCloseable {
     return length > 0;
   }
 
-  private void add(SortedTree.Node node) throws CorruptSnapshotException {
+  private void add(byte[] cell) throws CorruptSnapshotException {
     check(
-        lastKey == null || lastKey.compareTo(node.key) < 0,
+        lastCell == null || Cells.compare(lastCell, cell) < 0,
         fileOffset,
         "keys are not in ascending order");
-    lastKey = node.key;
+    lastCell = cell;
     count++;
-    entries.accept(node);
+    entries.accept(cell);
   }
 
   /** Reads the next {@code bytes} bytes of the file; the buffer is valid until the next call. */

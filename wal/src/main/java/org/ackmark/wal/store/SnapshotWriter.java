@@ -41,7 +41,7 @@ final class SnapshotWriter implements AutoCloseable {
   static void write(StoreState state, LogFile file) throws IOException {
     try (SnapshotWriter writer = new SnapshotWriter(file)) {
       writer.header(state);
-      state.tree().forEach(writer::entry);
+      state.table().forEach(writer::entry);
       writer.endChunk();
       writer.startChunk();
       writer.flushWithCrc(); // the end: an empty chunk
@@ -49,14 +49,14 @@ final class SnapshotWriter implements AutoCloseable {
   }
 
   private void header(StoreState state) throws IOException {
-    SnapshotFormat.putHeader(state.lsn(), state.tree().nodes(), chunk);
+    SnapshotFormat.putHeader(state.lsn(), state.table().size(), chunk);
     crc.update(chunk.flip());
     flush();
     startChunk();
   }
 
-  private void entry(SortedTree.Node node) throws IOException {
-    int bytes = SnapshotFormat.entryBytes(node);
+  private void entry(byte[] cell) throws IOException {
+    int bytes = SnapshotFormat.entryBytes(cell);
     if (chunk.position() + bytes > SnapshotFormat.LENGTH_BYTES + SnapshotFormat.CHUNK_BYTES) {
       endChunk();
       if (chunk.capacity() < bytes + CHUNK_OVERHEAD_BYTES) {
@@ -64,7 +64,7 @@ final class SnapshotWriter implements AutoCloseable {
       }
       startChunk();
     }
-    SnapshotFormat.putEntry(node, chunk);
+    SnapshotFormat.putEntry(cell, chunk);
   }
 
   private void startChunk() {

@@ -34,9 +34,10 @@ public final class StateMachine {
       throw new IllegalArgumentException(
           "lsn=" + lsn + ", must be greater than the last applied LSN " + state.lsn());
     }
-    SortedTree treeAfter = state.treeAfter(batch);
-    visible = state.next(batch, treeAfter).at(lsn);
-    return treeAfter != null;
+    TableEditor editor = new TableEditor(state.table());
+    boolean tookEffect = editor.apply(StoreRecord.cells(batch));
+    visible = new StoreState(lsn, state.logBytes() + batch.encodedBytes(), editor.table());
+    return tookEffect;
   }
 
   /** The LSN of the last record that was applied; 0 when there is none. */

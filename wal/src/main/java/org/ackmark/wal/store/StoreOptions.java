@@ -13,7 +13,8 @@ import org.ackmark.wal.Level;
  *
  * @param lowWaterMark how much of the log may be deleted
  * @param snapshotEveryRecords records between automatic snapshots; 0 for none
- * @param snapshotEveryBytes bytes of records between automatic snapshots; 0 for none
+ * @param snapshotEveryBytes bytes of records between automatic snapshots; 0 for none, or {@link
+ *     #AS_MANY_AS_STORED}
  * @param cleanEvery time between automatic log cleanups; zero for none
  * @param level the level at which a write is acknowledged; empty to use the log's own durability
  *     level
@@ -31,12 +32,26 @@ public record StoreOptions(
       new StoreOptions(
           LowWaterMark.atSnapshot(), 0, 0, Duration.ZERO, Optional.empty(), System::nanoTime);
 
+  /**
+   * A value for {@code snapshotEveryBytes}: as many bytes as the store holds, but at least 64 MiB.
+   * Snapshots then write no more than the log does, however large the store is.
+   */
+  public static final long AS_MANY_AS_STORED = Long.MIN_VALUE;
+
+  /**
+   * Takes a snapshot whenever the log's records are as large as the store, and cleans the log after
+   * each. The log and the time of a recovery then depend on the store's size, and not on its age.
+   */
+  public static final StoreOptions BOUNDED = DEFAULTS.withSnapshotEveryBytes(AS_MANY_AS_STORED);
+
   /** Checks the values. */
   public StoreOptions {
     Objects.requireNonNull(lowWaterMark, "lowWaterMark");
     Objects.requireNonNull(level, "level");
     Objects.requireNonNull(clockNs, "clockNs");
-    if (snapshotEveryRecords < 0 || snapshotEveryBytes < 0 || cleanEvery.isNegative()) {
+    if (snapshotEveryRecords < 0
+        || (snapshotEveryBytes < 0 && snapshotEveryBytes != AS_MANY_AS_STORED)
+        || cleanEvery.isNegative()) {
       throw new IllegalArgumentException(
           "snapshotEveryRecords=%s snapshotEveryBytes=%s cleanEvery=%s: none may be negative"
               .formatted(snapshotEveryRecords, snapshotEveryBytes, cleanEvery));

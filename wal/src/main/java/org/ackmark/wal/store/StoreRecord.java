@@ -2,6 +2,7 @@ package org.ackmark.wal.store;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -25,10 +26,6 @@ public final class StoreRecord {
   /** The largest record that a log takes: 64 MiB. */
   public static final int MAX_BYTES = 64 << 20;
 
-  private static final byte PUT = 1;
-  private static final byte DELETE = 2;
-  private static final byte PUT_IF_NEWER = 3;
-  private static final byte DELETE_IF_NEWER = 4;
   private static final byte BATCH = 5;
 
   private static final int LENGTH_BYTES = Integer.BYTES;
@@ -39,40 +36,33 @@ public final class StoreRecord {
 
   /** Encodes a batch as a record that can be appended. */
   public static ByteBuffer encode(Batch batch) {
-    ByteBuffer out = ByteBuffer.allocate(batch.encodedBytes()).order(ByteOrder.LITTLE_ENDIAN);
+    return encode(cells(batch));
+  }
+
+  static byte[][] cells(Batch batch) {
     List<Change> changes = batch.changes();
-    if (changes.size() > 1) {
-      out.put(BATCH).putInt(changes.size());
+    byte[][] cells = new byte[changes.size()][];
+    for (int i = 0; i < cells.length; i++) {
+      cells[i] = Cells.of(changes.get(i));
     }
-    for (int i = 0; i < changes.size(); i++) {
-      encode(changes.get(i), out);
+    return cells;
+  }
+
+  /** A single cell is its own record, and is not copied. */
+  static ByteBuffer encode(byte[][] cells) {
+    if (cells.length == 1) {
+      return ByteBuffer.wrap(cells[0]).order(ByteOrder.LITTLE_ENDIAN);
+    }
+    int bytes = BATCH_HEADER_BYTES;
+    for (byte[] cell : cells) {
+      bytes += cell.length;
+    }
+    ByteBuffer out = ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    out.put(BATCH).putInt(cells.length);
+    for (byte[] cell : cells) {
+      out.put(cell);
     }
     return out.flip();
-  }
-
-  private static void encode(Change change, ByteBuffer out) {
-    boolean versioned = change.version() != Change.UNVERSIONED;
-    switch (change) {
-      case Change.Put(Bytes key, Bytes value, long version) -> {
-        out.put(versioned ? PUT_IF_NEWER : PUT);
-        putVersion(version, out);
-        out.putInt(key.sizeBytes()).putInt(value.sizeBytes());
-        key.putInto(out);
-        value.putInto(out);
-      }
-      case Change.Delete(Bytes key, long version) -> {
-        out.put(versioned ? DELETE_IF_NEWER : DELETE);
-        putVersion(version, out);
-        out.putInt(key.sizeBytes());
-        key.putInto(out);
-      }
-    }
-  }
-
-  private static void putVersion(long version, ByteBuffer out) {
-    if (version != Change.UNVERSIONED) {
-      out.putLong(version);
-    }
   }
 
   /** Throws if the changes are not a valid batch. */
@@ -91,10 +81,11 @@ public final class StoreRecord {
   }
 
   private static int encodedBytes(Change change) {
-    int fixed = 1 + LENGTH_BYTES + change.key().sizeBytes();
-    int version = change.version() == Change.UNVERSIONED ? 0 : Long.BYTES;
-    int value = change instanceof Change.Put put ? LENGTH_BYTES + put.value().sizeBytes() : 0;
-    return fixed + version + value;
+    boolean versioned = change.version() != Change.UNVERSIONED;
+    int value = change instanceof Change.Put put ? put.value().sizeBytes() : 0;
+    return Cells.headBytes(change instanceof Change.Put, versioned)
+        + change.key().sizeBytes()
+        + value;
   }
 
   /**
@@ -105,41 +96,46 @@ public final class StoreRecord {
    * @throws CorruptRecordException unless {@link #encode} could have written the record
    */
   public static Batch decode(long lsn, ByteBuffer record) throws CorruptRecordException {
+    return new Batch(Arrays.stream(cells(lsn, record)).map(Cells::change).toList());
+  }
+
+  /** Like {@link #decode}, but returns the changes as cells. */
+  static byte[][] cells(long lsn, ByteBuffer record) throws CorruptRecordException {
     ByteBuffer in = record.slice().order(ByteOrder.LITTLE_ENDIAN);
     requireRemaining(1, lsn, in);
-    List<Change> changes = in.get(0) == BATCH ? changes(lsn, in) : List.of(change(lsn, in));
+    byte[][] changes = in.get(0) == BATCH ? changes(lsn, in) : new byte[][] {change(lsn, in)};
     if (in.hasRemaining()) {
       throw corrupt(lsn, in, "bytes=" + in.remaining() + " remain after the last change");
     }
-    return new Batch(changes);
+    return changes;
   }
 
-  private static List<Change> changes(long lsn, ByteBuffer in) throws CorruptRecordException {
+  private static byte[][] changes(long lsn, ByteBuffer in) throws CorruptRecordException {
     requireRemaining(BATCH_HEADER_BYTES, lsn, in);
     int count = in.position(1).getInt();
     if (count < 2 || count > in.remaining() / MIN_CHANGE_BYTES) {
       throw corrupt(lsn, in, "count=" + count);
     }
-    Change[] changes = new Change[count];
+    byte[][] changes = new byte[count][];
     for (int i = 0; i < count; i++) {
       changes[i] = change(lsn, in);
     }
-    return List.of(changes);
+    return changes;
   }
 
-  private static Change change(long lsn, ByteBuffer in) throws CorruptRecordException {
+  private static byte[] change(long lsn, ByteBuffer in) throws CorruptRecordException {
     requireRemaining(1, lsn, in);
     byte type = in.get();
     return switch (type) {
-      case PUT -> put(Change.UNVERSIONED, lsn, in);
-      case DELETE -> delete(Change.UNVERSIONED, lsn, in);
-      case PUT_IF_NEWER -> put(version(lsn, in), lsn, in);
-      case DELETE_IF_NEWER -> delete(version(lsn, in), lsn, in);
+      case Cells.PUT -> put(Change.UNVERSIONED, lsn, in);
+      case Cells.DELETE -> delete(Change.UNVERSIONED, lsn, in);
+      case Cells.PUT_IF_NEWER -> put(version(lsn, in), lsn, in);
+      case Cells.DELETE_IF_NEWER -> delete(version(lsn, in), lsn, in);
       default -> throw corrupt(lsn, in, "type=" + type);
     };
   }
 
-  private static Change put(long version, long lsn, ByteBuffer in) throws CorruptRecordException {
+  private static byte[] put(long version, long lsn, ByteBuffer in) throws CorruptRecordException {
     int keyBytes = keyBytes(lsn, in);
     requireRemaining(LENGTH_BYTES, lsn, in);
     int valueBytes = in.getInt();
@@ -147,14 +143,14 @@ public final class StoreRecord {
       throw corrupt(lsn, in, "valueBytes=" + valueBytes);
     }
     requireRemaining(keyBytes + valueBytes, lsn, in);
-    return new Change.Put(Bytes.take(in, keyBytes), Bytes.take(in, valueBytes), version);
+    return Cells.take(in, keyBytes, valueBytes, version);
   }
 
-  private static Change delete(long version, long lsn, ByteBuffer in)
+  private static byte[] delete(long version, long lsn, ByteBuffer in)
       throws CorruptRecordException {
     int keyBytes = keyBytes(lsn, in);
     requireRemaining(keyBytes, lsn, in);
-    return new Change.Delete(Bytes.take(in, keyBytes), version);
+    return Cells.take(in, keyBytes, Cells.NO_VALUE, version);
   }
 
   private static long version(long lsn, ByteBuffer in) throws CorruptRecordException {

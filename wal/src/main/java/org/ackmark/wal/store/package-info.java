@@ -8,9 +8,9 @@
  *
  * <p>{@link org.ackmark.wal.store.KeyValue} is the public interface; {@link
  * org.ackmark.wal.store.LogStore} implements it over a {@link org.ackmark.wal.Wal} and does not
- * depend on its variant. The visible state is one immutable sorted tree, which is replaced
- * atomically. Readers therefore always see the result of a prefix of the log, and never part of a
- * batch. A snapshot is a copy of that tree in a file.
+ * depend on its variant. The visible state is one immutable B+ tree, which is replaced atomically.
+ * Readers therefore always see the result of a prefix of the log, and never part of a batch. A
+ * snapshot is a copy of that tree in a file.
  *
  * <p>{@link org.ackmark.wal.store.StateMachine} provides the same in-memory state for use with an
  * external log, such as a Raft library's log.

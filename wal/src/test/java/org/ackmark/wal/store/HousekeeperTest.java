@@ -5,15 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.ackmark.wal.Variant;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.PosixDisk;
 import org.ackmark.wal.sim.Operation.Kind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots and cleanings that nobody asked for. */
 @Timeout(60)
@@ -22,6 +26,8 @@ class HousekeeperTest {
   private static final StoreOptions EVERY_TEN = StoreOptions.DEFAULTS.withSnapshotEveryRecords(10);
 
   private final Machine machine = Machine.simulated(Variant.GROUP);
+
+  @TempDir private Path directory;
 
   private static void put(LogStore store, int times) throws Exception {
     for (int i = 0; i < times; i++) {
@@ -63,6 +69,24 @@ class HousekeeperTest {
       assertEquals(0, store.snapshotLsn());
       put(store, 20);
       awaitSnapshot(store, 85);
+    }
+  }
+
+  @Test
+  void shouldKeepTheLogNoLargerThanTheStoreWithoutSavingALargeStoreAllTheTime() throws Exception {
+    Bytes value = Bytes.of(new byte[8 << 20]);
+    Disk disk = new PosixDisk(directory);
+    try (LogStore store = Machine.of(disk, Variant.BUFFERED).open(StoreOptions.BOUNDED)) {
+      for (int key = 0; key < 12; key++) {
+        store.put(Bytes.of((byte) key), value);
+        awaitSnapshot(store, key < 7 ? 0 : 8); // at 64 MiB
+      }
+      for (int puts = 4; puts < 12; puts++) {
+        Thread.sleep(5);
+        assertEquals(8, store.snapshotLsn(), "puts=" + puts);
+        store.put(Bytes.of((byte) 0), value);
+      }
+      awaitSnapshot(store, 20);
     }
   }
 

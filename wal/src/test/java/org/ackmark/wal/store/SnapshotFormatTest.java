@@ -42,10 +42,15 @@ class SnapshotFormatTest {
     return new StoreState(
         42,
         0,
-        SortedTree.ofSorted(
+        Table.ofSorted(
             List.of(
-                SortedTree.Node.leaf(Bytes.utf8("cost"), Bytes.utf8("120"), 0),
-                SortedTree.Node.leaf(Bytes.utf8("gone"), null, 7))));
+                cell(Bytes.utf8("cost"), Bytes.utf8("120"), 0),
+                cell(Bytes.utf8("gone"), null, 7))));
+  }
+
+  private static byte[] cell(Bytes key, Bytes value, long version) {
+    return Cells.of(
+        value == null ? new Change.Delete(key, version) : new Change.Put(key, value, version));
   }
 
   private static byte[] written(StoreState state) throws IOException {
@@ -77,7 +82,7 @@ class SnapshotFormatTest {
 
   private static List<String> contents(StoreState state) throws IOException {
     List<String> contents = new ArrayList<>();
-    state.tree().forEach(n -> contents.add(n.key + "=" + n.value + "@" + n.version));
+    state.table().forEach(cell -> contents.add(Cells.change(cell).toString()));
     return contents;
   }
 
@@ -167,18 +172,18 @@ class SnapshotFormatTest {
   void shouldGiveBackEntriesOfEverySizeAcrossChunks() throws IOException {
     long seed = Seeds.of(SnapshotFormatTest.class);
     SplittableRandom random = new SplittableRandom(seed);
-    List<SortedTree.Node> nodes = new ArrayList<>();
+    List<byte[]> cells = new ArrayList<>();
     for (int i = 0; i < 60; i++) {
       byte[] value = new byte[i == 20 ? KeyValue.MAX_VALUE_BYTES : random.nextInt(200_000)];
       random.nextBytes(value);
       boolean tombstone = random.nextInt(5) == 0;
-      nodes.add(
-          SortedTree.Node.leaf(
+      cells.add(
+          cell(
               Bytes.utf8(String.format(Locale.ROOT, "%03d", i)),
               tombstone ? null : Bytes.of(value),
               tombstone ? 1 : random.nextInt(3)));
     }
-    StoreState state = new StoreState(42, 0, SortedTree.ofSorted(nodes));
+    StoreState state = new StoreState(42, 0, Table.ofSorted(cells));
     byte[] bytes = written(state);
     assertEquals(contents(state), contents(read(bytes)), "seed=" + seed);
     assertTrue(chunkStarts(bytes).size() > 4, "chunks=" + chunkStarts(bytes).size());
@@ -198,12 +203,12 @@ class SnapshotFormatTest {
 
   @Test
   void shouldRefuseAFileThatLacksAChunkOrHasTwoExchanged() throws IOException {
-    List<SortedTree.Node> nodes = new ArrayList<>();
+    List<byte[]> cells = new ArrayList<>();
     for (int i = 0; i < 4; i++) { // each a chunk of its own, all of one size
       byte[] value = new byte[SnapshotFormat.CHUNK_BYTES];
-      nodes.add(SortedTree.Node.leaf(Bytes.utf8("" + i), Bytes.of(value), 0));
+      cells.add(cell(Bytes.utf8("" + i), Bytes.of(value), 0));
     }
-    byte[] bytes = written(new StoreState(42, 0, SortedTree.ofSorted(nodes)));
+    byte[] bytes = written(new StoreState(42, 0, Table.ofSorted(cells)));
     List<Integer> starts = chunkStarts(bytes);
     assertEquals(5, starts.size());
     int chunkBytes = starts.get(2) - starts.get(1);

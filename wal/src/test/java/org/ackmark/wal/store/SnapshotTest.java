@@ -91,13 +91,13 @@ class SnapshotTest {
   private static void assertHoldsPrefix(Machine machine, long lsn) throws IOException {
     assertEquals(List.of(SnapshotName.of(lsn)), snapshots(machine));
     StoreState state = new SnapshotFiles(machine.disk()).newest(lsn + 1, new ArrayList<>());
-    assertEquals(lsn, state.tree().nodes());
+    assertEquals(lsn, state.table().size());
     assertEquals(number((int) lsn), last(state));
   }
 
   private static Bytes last(StoreState state) throws IOException {
     Bytes[] last = new Bytes[1];
-    state.tree().forEach(node -> last[0] = node.key);
+    state.table().forEach(cell -> last[0] = Cells.key(cell));
     return last[0];
   }
 
