@@ -11,6 +11,7 @@ import java.util.Map;
  */
 final class SettingsText {
   private static final String VARIANT = "variant";
+  private static final String AUTO = "auto";
 
   private final Map<String, String> given;
 
@@ -26,7 +27,11 @@ final class SettingsText {
     texts.put("spareSegments", Integer.toString(options.spareSegments()));
     texts.put("bufferBytes", Integer.toString(options.bufferBytes()));
     texts.put("groupCapBytes", Integer.toString(options.groupCapBytes()));
-    texts.put("groupDelayNs", Long.toString(options.groupDelayNs()));
+    texts.put(
+        "groupDelayNs",
+        options.groupDelayNs() == WalOptions.AUTO_DELAY
+            ? AUTO
+            : Long.toString(options.groupDelayNs()));
     texts.put("groupSiblings", Integer.toString(options.groupSiblings()));
     texts.put("groupsInFlight", Integer.toString(options.groupsInFlight()));
     texts.put("intervalNs", Long.toString(options.intervalNs()));
@@ -54,7 +59,9 @@ final class SettingsText {
         texts.count("spareSegments", defaults.spareSegments()),
         texts.count("bufferBytes", defaults.bufferBytes()),
         texts.count("groupCapBytes", defaults.groupCapBytes()),
-        texts.number("groupDelayNs", defaults.groupDelayNs()),
+        AUTO.equalsIgnoreCase(given.get("groupDelayNs"))
+            ? WalOptions.AUTO_DELAY
+            : texts.number("groupDelayNs", defaults.groupDelayNs()),
         texts.count("groupSiblings", defaults.groupSiblings()),
         texts.count("groupsInFlight", defaults.groupsInFlight()),
         texts.number("intervalNs", defaults.intervalNs()),

@@ -28,8 +28,9 @@ import org.ackmark.wal.format.SegmentHeader;
  *     (default: 8 MiB)
  * @param groupCapBytes the maximum number of bytes that one group holds; a larger record forms its
  *     own group (default: 4 MiB)
- * @param groupDelayNs how long the group policies wait for more commits before they write a group.
- *     With 0, the default, commits are grouped without a fixed delay
+ * @param groupDelayNs the longest time for which the group policies hold back a commit to collect
+ *     more; a full group is written at once. With 0, the default, commits are grouped without a
+ *     fixed delay. With {@link #AUTO_DELAY} the log chooses
  * @param groupSiblings the minimum number of waiting commits for which {@code groupDelayNs} applies
  *     (default: 5)
  * @param groupsInFlight the maximum number of concurrent writes for the pipelined policy. The
@@ -63,6 +64,12 @@ public record WalOptions(
     long idleMarkNs,
     long knownDurableLsn) {
 
+  /**
+   * A value for {@code groupDelayNs}, in settings {@code auto}: the log tries delays of up to 16
+   * syncs or 51 ms while it runs, and keeps the one with the shortest tail of response times.
+   */
+  public static final long AUTO_DELAY = Long.MIN_VALUE;
+
   private static final long MIN_SEGMENT_BYTES = 2L * SegmentHeader.BYTES;
   private static final int MIN_BUFFER_BYTES = 1 << 14;
   private static final int MAX_BUFFER_BYTES = 1 << 30;
@@ -86,7 +93,9 @@ public record WalOptions(
         bufferBytes,
         "a power of two from " + MIN_BUFFER_BYTES + " to " + MAX_BUFFER_BYTES);
     atLeast(SegmentHeader.BYTES, "groupCapBytes", groupCapBytes);
-    atLeast(0, "groupDelayNs", groupDelayNs);
+    if (groupDelayNs != AUTO_DELAY) {
+      atLeast(0, "groupDelayNs", groupDelayNs);
+    }
     atLeast(0, "groupSiblings", groupSiblings);
     atLeast(1, "groupsInFlight", groupsInFlight);
     atMost(MAX_GROUPS_IN_FLIGHT, "groupsInFlight", groupsInFlight);

@@ -1,14 +1,13 @@
 package org.ackmark.wal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.lang.Thread.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.ackmark.wal.Harness.Background;
 import org.ackmark.wal.Harness.Hold;
@@ -75,7 +74,8 @@ class GroupKnobTest {
     for (Operation op : trace.all()) {
       boolean write = op.kind() == Kind.WRITE;
       inGroup = write && !variant.fileMethod().syncsOnWrite() ? inGroup + op.lengthBytes() : 0;
-      long bytes = write ? Math.max(inGroup, op.lengthBytes()) : 0;
+      long zeros = variant == Variant.GROUP ? 4095 : 0; // up to the end of the last page
+      long bytes = write ? Math.max(inGroup, op.lengthBytes()) - zeros : 0;
       assertTrue(bytes <= 8 << 10, () -> "group of bytes=" + bytes);
     }
     assertTrue(wal.counters().syncs() >= 40 * ENTRY_BYTES / (8 << 10), "it took many groups");
@@ -83,43 +83,94 @@ class GroupKnobTest {
 
   @ParameterizedTest
   @EnumSource(names = {"GROUP", "MMAP_GROUP", "GROUP_DIRECT"})
-  void shouldWaitForMoreCommitsOnceEnoughWait(Variant variant) throws Exception {
+  void shouldWaitForMoreCommitsUntilTheGroupIsFull(Variant variant) throws Exception {
     wal =
         QuietLog.open(
-            disk, Harness.lazy(variant).withGroup(32 << 10, HOUR_NS, 3).withGroupsInFlight(1));
+            disk, Harness.lazy(variant).withGroup(20 * 512, HOUR_NS, 3).withGroupsInFlight(1));
     Kind syncing = variant.fileMethod().syncsOnWrite() ? Kind.WRITE : Kind.SYNC;
     Hold hold = Hold.of(syncing);
     Trace trace = Trace.of(disk, hold);
     List<Background<Void>> commits = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
-      commits.add(Background.commit(wal, Harness.append(wal, seed, 1, 500)));
+      commits.add(Background.commit(wal, Harness.append(wal, seed, 1, 472))); // entries of 512 B
       commits.getLast().awaitBlocked();
       if (i == 9) {
         hold.release();
         commits.getFirst().join(); // the others' group delays now
       }
     }
-    endDelay();
+    commits.add(Background.commit(wal, Harness.append(wal, seed, 1, 472))); // fills the group
     Background.joinAll(commits);
 
     assertEquals(2, trace.count(syncing), "those who came during the delay are in the group");
   }
 
-  /** Wakes the thread that waits for more commits, as the end of the delay does. */
-  private static void endDelay() throws InterruptedException {
-    AtomicReference<Thread> delayed = new AtomicReference<>();
+  @ParameterizedTest
+  @EnumSource(names = {"GROUP", "GROUP_DIRECT"})
+  void shouldNotDelayTheGroupsOfABacklog(Variant variant) throws Exception {
+    wal = QuietLog.open(disk, Harness.lazy(variant).withGroup(8 << 10, HOUR_NS, 1));
+    for (int i = 0; i < 100; i++) {
+      wal.commit(Harness.append(wal, seed, 1, 1000), (_, _) -> {});
+    }
+    Harness.await("a full group waits", () -> wal.durableLsn() > 100 - 8);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"GROUP", "GROUP_DIRECT"})
+  void shouldEndTheDelayWhenTheBufferIsFullOrTheLogIsClosed(Variant variant) throws Exception {
+    WalOptions options = Harness.lazy(variant).withBufferBytes(16 << 10);
+    wal = QuietLog.open(disk, options.withGroup(1 << 20, HOUR_NS, 1));
+    CountDownLatch acknowledged = new CountDownLatch(100);
+    for (int i = 0; i < 100; i++) {
+      wal.commit(Harness.append(wal, seed, 1, 1000), (_, _) -> acknowledged.countDown());
+    }
+    wal.close();
+    assertEquals(0, acknowledged.getCount());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"GROUP", "GROUP_DIRECT"})
+  void shouldCountTheDelayFromTheOldestCommit(Variant variant) throws Exception {
+    Duration delay = Duration.ofMillis(300);
+    wal =
+        QuietLog.open(
+            disk,
+            Harness.lazy(variant).withGroup(32 << 10, delay.toNanos(), 2).withGroupsInFlight(1));
+    Hold hold = Hold.of(variant.fileMethod().syncsOnWrite() ? Kind.WRITE : Kind.SYNC);
+    disk.hook(hold);
+    wal.commit(Harness.append(wal, seed, 1, 100), (_, _) -> {});
+    hold.awaitArrivals(1);
+    for (int i = 0; i < 5; i++) {
+      wal.commit(Harness.append(wal, seed, 1, 100), (_, _) -> {});
+    }
+    Thread.sleep(delay); // their delay passes behind the first sync
+    hold.release();
     Harness.await(
-        "no group waits for more commits",
+        "the group is not synced",
         () -> {
-          Thread.getAllStackTraces()
-              .forEach((thread, frames) -> {
-                if (Stream.of(frames).anyMatch(f -> f.getMethodName().equals("passAbove"))) {
-                  delayed.set(thread);
-                }
-              });
-          return delayed.get() != null && delayed.get().getState() == State.TIMED_WAITING;
+          assertFalse(isDelaying(), "the delay began again");
+          return wal.durableLsn() == 6;
         });
-    LockSupport.unpark(delayed.get());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"GROUP", "GROUP_DIRECT"})
+  void shouldCommitWithADelayOfItsOwnChoice(Variant variant) throws Exception {
+    WalOptions options = Harness.lazy(variant).withGroup(32 << 10, WalOptions.AUTO_DELAY, 1);
+    assertEquals("auto", options.settings().get("groupDelayNs"));
+    assertEquals(options, WalOptions.of(options.settings()));
+    wal = QuietLog.open(disk, options);
+    for (int i = 0; i < 200; i++) {
+      wal.commit(Harness.append(wal, seed, 1, 100), (_, _) -> {});
+    }
+    wal.commit(200);
+    Harness.requireAppended(wal, seed, 1, 200, 100);
+  }
+
+  private static boolean isDelaying() {
+    return Thread.getAllStackTraces().values().stream()
+        .flatMap(frames -> Stream.of(frames).dropWhile(f -> !f.getMethodName().equals("parkNanos")))
+        .anyMatch(frame -> frame.getMethodName().equals("passAbove"));
   }
 
   @ParameterizedTest

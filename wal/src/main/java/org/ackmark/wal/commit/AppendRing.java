@@ -277,6 +277,11 @@ final class AppendRing {
     return tail.get() - cursor.plain();
   }
 
+  /** The bytes of the records that have memory of their own, and are not released yet. */
+  long oversizedBytes() {
+    return oversizedBytes.get();
+  }
+
   // The methods below are for the draining thread only.
 
   /** LSN of the next record to drain; {@link #advance} moves past it. */

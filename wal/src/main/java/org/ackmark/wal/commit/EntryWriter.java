@@ -26,6 +26,7 @@ final class EntryWriter {
   private final Progress progress;
   private final List<StagedGroup> groups = new ArrayList<>();
   private final StagedGroup staging; // for direct files; else null
+  private final PagePadding padding;
   private final LongAdder writes = new LongAdder();
   private final LongAdder writtenBytes = new LongAdder();
   private final LongAdder rolls = new LongAdder();
@@ -45,6 +46,7 @@ final class EntryWriter {
     this.blockBytes = blockBytes;
     this.ring = ring;
     this.progress = progress;
+    this.padding = new PagePadding(options, blockBytes);
     this.staging = direct ? newGroup() : null;
     continueIn(segment, progress.durableLsn());
   }
@@ -89,6 +91,7 @@ final class EntryWriter {
   void close() throws IOException {
     groups.forEach(StagedGroup::free);
     ring.free();
+    padding.free();
     segment.close();
   }
 
@@ -126,8 +129,7 @@ final class EntryWriter {
       end += entryBytes;
     } while (ring.nextLsn() <= limitLsn && ring.hasNext() && ring.nextFollows(oversized, end));
     int bytes = end - start;
-    segment.file().write(memory, start, bytes, filePosition);
-    written(bytes, durable);
+    written(bytes, padding.write(segment, memory, start, bytes), durable);
     ring.release();
     publish(ring.nextLsn() - 1);
     return bytes;
@@ -152,10 +154,10 @@ final class EntryWriter {
     ring.advance(entryBytes);
   }
 
-  /** Advances the segment and counts one write, which was made or is about to be made. */
-  private void written(long bytes, long durable) {
+  /** Advances the segment and counts writes that were made or are about to be made. */
+  private void written(long bytes, int calls, long durable) {
     segment.advance(bytes);
-    writes.increment();
+    writes.add(calls);
     writtenBytes.add(bytes);
     markedLsn = Math.max(markedLsn, durable);
   }
@@ -185,7 +187,7 @@ final class EntryWriter {
       group.add(memory, offset, entryBytes);
     } while (ring.nextLsn() <= limitLsn && ring.hasNext());
     ring.release();
-    written(group.paddedBytes(), durable);
+    written(group.paddedBytes(), 1, durable);
   }
 
   private void makeRoom(long entryBytes) throws IOException {
@@ -207,9 +209,8 @@ final class EntryWriter {
       MemorySegment entry = arena.allocate(bytes, blockBytes);
       EntryHeader.begin(entry, 0, type, lowWater ? lsn : progress.writtenLsn(), 0, 0);
       segment.place().seal(entry, 0, durable, segment.position());
-      segment.file().write(entry, 0, bytes, segment.position());
+      written(bytes, padding.write(segment, entry, 0, bytes), durable);
     }
-    written(bytes, durable);
     if (lowWater) {
       segment.lowWaterMarked();
     }

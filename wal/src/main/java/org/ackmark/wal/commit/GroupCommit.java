@@ -46,19 +46,21 @@ final class GroupCommit implements CommitPolicy {
   private final Linger linger = new Linger(true);
   private long expectedLsn;
 
+  private volatile boolean
+      wokeThreads; // with the last group; they need the processors to come back
   private volatile boolean inline; // whether listeners add the next listeners
 
   GroupCommit(LogCore core) {
     this.core = core;
     this.progress = core.progress();
-    this.delay = new GroupDelay(core.options(), progress);
+    this.delay = new GroupDelay(core);
     this.committer =
         new Committer(
             progress,
             "ackmark-committer",
             this::hasWork,
             this::leadNext,
-            () -> progress.completions().isBatched() ? 0 : SPIN_NS,
+            () -> progress.completions().isBatched() || wokeThreads ? 0 : SPIN_NS,
             reunion::pollIntervalNs);
     progress.completions().afterListeners(this::leadAfterListeners);
   }
@@ -71,6 +73,7 @@ final class GroupCommit implements CommitPolicy {
       return;
     }
     Epoch epoch = progress.epochOf(lsn);
+    delay.commitArrived();
     while (progress.durableLsn() < lsn) {
       progress.requireWorking();
       epoch.requireKept(lsn);
@@ -100,7 +103,7 @@ final class GroupCommit implements CommitPolicy {
   private void leadOwn(long lsn) throws IOException {
     boolean together = reunion.isOpen();
     try {
-      reunion.end();
+      reunion.end(together);
       lead(together ? Long.MAX_VALUE : lsn, core.options().groupCapBytes());
     } finally {
       leading.set(false);
@@ -166,7 +169,7 @@ final class GroupCommit implements CommitPolicy {
       return; // a caller has just begun to lead its own group
     }
     try {
-      reunion.end();
+      reunion.end(false);
       lead(Long.MAX_VALUE, core.options().groupCapBytes() - gather());
     } finally {
       leading.set(false);
@@ -175,6 +178,7 @@ final class GroupCommit implements CommitPolicy {
   }
 
   private void lead(long limitLsn, long capBytes) throws IOException {
+    GroupDelay.Begun group = delay.begun();
     if (capBytes > 0 && core.write(limitLsn, capBytes) == 0) {
       Parking.rest(); // all is written, or a thread is still copying the next record
     }
@@ -184,14 +188,18 @@ final class GroupCommit implements CommitPolicy {
     long startNs = System.nanoTime();
     core.sync();
     long endNs = System.nanoTime();
+    delay.synced(group);
     long acknowledged = progress.durableLsn() - before;
     boolean blocked = !progress.waiters().isEmpty();
+    if (wokeThreads != blocked) {
+      wokeThreads = blocked;
+    }
     if (blocked || progress.completions().awaits(Level.SYNCED)) {
       long waiting = blocked ? 1 : progress.appendedLsn() - before;
       linger.ended(acknowledged, waiting, endNs - startNs, endNs);
     }
     expectedLsn = progress.appendedLsn() + acknowledged;
-    if ((blocked && linger.budgetNs() > 0 || inline) && core.options().groupDelayNs() == 0) {
+    if ((blocked && linger.budgetNs() > 0 || inline) && delay.delayNs() == 0) {
       reunion.begin(expectedLsn, endNs + Math.max(endNs - startNs, linger.budgetNs()));
       if (!reunion.isWatched()) {
         committer.signal();
@@ -233,6 +241,7 @@ final class GroupCommit implements CommitPolicy {
 
   @Override
   public void listenerAdded(Level level) {
+    delay.commitArrived();
     boolean inlineNow = progress.completions().isCurrent();
     if (inline != inlineNow) {
       inline = inlineNow;
@@ -246,6 +255,7 @@ final class GroupCommit implements CommitPolicy {
 
   @Override
   public void makeRoom() throws IOException {
+    delay.end();
     core.writeSome();
     progress.announce();
   }
@@ -259,6 +269,7 @@ final class GroupCommit implements CommitPolicy {
   @Override
   public void pause() {
     while (progress.isWorking() && !leading.compareAndSet(false, true)) {
+      delay.end();
       Parking.nap();
     }
   }
@@ -277,6 +288,7 @@ final class GroupCommit implements CommitPolicy {
   @Override
   public void close() {
     reunion.end();
+    delay.end();
     committer.close();
   }
 }

@@ -23,6 +23,15 @@ final class GroupJoinWindow {
    */
   private static final long RELAXED_POLL_INTERVAL_NS = 2_000_000;
 
+  /**
+   * After so many groups to which all writers returned, the committer checks only at the next
+   * interval. A writer that stays away then delays its group by that, but under 1 % of all groups.
+   */
+  private static final int RELIABLE_ROUNDS = 128;
+
+  private static final long RELIABLE_POLL_INTERVAL_NS = 1_000_000;
+
+  private volatile int completeInARow;
   private volatile long expectedLsn; // 0: not waiting
   private volatile long deadlineNs;
   private volatile boolean watched;
@@ -37,6 +46,15 @@ final class GroupJoinWindow {
   void end() {
     if (expectedLsn != 0) {
       expectedLsn = 0;
+    }
+  }
+
+  /** Like {@link #end()}, for the leader, who knows whether all blocking writers have returned. */
+  void end(boolean allReturned) {
+    end();
+    int next = allReturned ? Math.min(completeInARow + 1, RELIABLE_ROUNDS) : 0;
+    if (completeInARow != next) {
+      completeInARow = next;
     }
   }
 
@@ -73,6 +91,13 @@ final class GroupJoinWindow {
     return true;
   }
 
+  private long shortestSleepNs() {
+    if (relaxed) {
+      return RELAXED_POLL_INTERVAL_NS;
+    }
+    return completeInARow == RELIABLE_ROUNDS ? RELIABLE_POLL_INTERVAL_NS : POLL_INTERVAL_NS;
+  }
+
   /** How long the committer may sleep before it checks again; 0 to sleep until signalled. */
   long pollIntervalNs() {
     return pollIntervalNs(System.nanoTime());
@@ -87,8 +112,6 @@ final class GroupJoinWindow {
     if (!watched && isOpen()) {
       watched = true; // begun after the first check, by a thread that saw watched as true
     }
-    return watched
-        ? Math.max(relaxed ? RELAXED_POLL_INTERVAL_NS : POLL_INTERVAL_NS, deadlineNs - nowNs)
-        : 0;
+    return watched ? Math.max(shortestSleepNs(), deadlineNs - nowNs) : 0;
   }
 }

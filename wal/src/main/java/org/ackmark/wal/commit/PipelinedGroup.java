@@ -46,7 +46,7 @@ final class PipelinedGroup implements CommitPolicy {
   PipelinedGroup(LogCore core) {
     this.core = core;
     this.progress = core.progress();
-    this.delay = new GroupDelay(core.options(), progress);
+    this.delay = new GroupDelay(core);
     this.groups = core.options().groupsInFlight();
     this.endedLsn = progress.durableLsn();
     this.idleCount = groups;
@@ -66,6 +66,7 @@ final class PipelinedGroup implements CommitPolicy {
   @Override
   public void await(long lsn, Level level) throws IOException, InterruptedException {
     Epoch epoch = progress.epochOf(lsn);
+    delay.commitArrived();
     while (progress.durableLsn() < lsn) {
       progress.requireWorking();
       epoch.requireKept(lsn);
@@ -121,10 +122,12 @@ final class PipelinedGroup implements CommitPolicy {
     StagedGroup group = take();
     boolean staged = false;
     try {
+      GroupDelay.Begun begun = begin();
       staged = stage(group);
       if (staged) {
         callCommitter(); // for records that were appended meanwhile
         write(group);
+        delay.synced(begun);
       }
     } finally {
       put(group);
@@ -133,6 +136,15 @@ final class PipelinedGroup implements CommitPolicy {
       callCommitter(); // for threads that found no idle group
     }
     return staged;
+  }
+
+  private GroupDelay.Begun begin() throws IOException {
+    try {
+      return delay.begun();
+    } catch (Throwable e) { // this thread would go on gathering for ever
+      progress.fault.thrown = e;
+      throw progress.failed(e);
+    }
   }
 
   private boolean stage(StagedGroup group) throws IOException {
@@ -224,12 +236,14 @@ final class PipelinedGroup implements CommitPolicy {
 
   @Override
   public void listenerAdded(Level level) {
+    delay.commitArrived();
     callCommitter();
   }
 
   @Override
   public void makeRoom() throws IOException {
     if (!writeGroup()) {
+      delay.end();
       Parking.nap(); // all groups are being written; one of them ends soon
     }
   }
@@ -247,6 +261,7 @@ final class PipelinedGroup implements CommitPolicy {
   @Override
   public void pause() {
     while (progress.isWorking() && !gathering.compareAndSet(false, true)) {
+      delay.end();
       Parking.nap();
     }
     awaitAllIdle();
@@ -265,6 +280,7 @@ final class PipelinedGroup implements CommitPolicy {
 
   @Override
   public void close() {
+    delay.end();
     committers.forEach(Committer::close);
   }
 }

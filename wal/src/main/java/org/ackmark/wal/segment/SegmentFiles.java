@@ -213,6 +213,15 @@ final class SegmentFiles {
     return preallocation == Preallocation.RECYCLED || preallocation == Preallocation.PREPARED;
   }
 
+  /** Whether the next segment is a spare, and is written through the page cache. */
+  synchronized boolean nextMayBeEvicted() {
+    return begun == null && !spares.isEmpty() && !method.direct();
+  }
+
+  boolean isMapped() {
+    return method == FileMethod.MAPPED;
+  }
+
   private boolean mayReserve() {
     return switch (method) {
       case DIRECT -> false; // without a sync, a crash of the kernel takes what reserved blocks hold

@@ -134,28 +134,28 @@ final class SegmentPreallocator implements Closeable {
   }
 
   private void finish(SegmentHeader header) throws IOException {
-    LogFile reserved;
+    LogFile cached;
     synchronized (this) {
       if (header == null || !header.equals(wanted)) {
         return;
       }
-      boolean worthCaching = files.extendAtOnce(header);
+      boolean worthCaching = files.nextMayBeEvicted() || files.extendAtOnce(header);
       ready = files.make(header, 0);
       wanted = null;
       if (!worthCaching) {
         return;
       }
-      reserved = files.disk.open(ready.name(), FileMethod.FDATASYNC);
+      cached = files.disk.open(ready.name(), FileMethod.FDATASYNC);
     }
-    try (reserved) {
-      cacheWhileReady(reserved);
+    try (cached) {
+      cacheWhileReady(cached);
     }
   }
 
   /**
-   * Reads reserved blocks, which takes no I/O, so that commits need not allocate their pages.
-   * Reading ahead also makes larger pages than their writes would, and these are faster for as long
-   * as the segment is recycled.
+   * Brings a segment into the page cache, so that commits need not allocate its pages. Reading
+   * ahead also makes larger pages than their writes would, and these are faster for as long as the
+   * segment is recycled. Only an evicted spare takes I/O.
    */
   private void cacheWhileReady(LogFile file) throws IOException {
     try (Arena arena = Arena.ofConfined()) {
@@ -174,6 +174,8 @@ final class SegmentPreallocator implements Closeable {
     long startNs = System.nanoTime();
     if (files.fill(header)) {
       fillAfter(Math.max(pauseNs, PAUSE_PER_STEP * (System.nanoTime() - startNs)), header);
+    } else if (files.isMapped() && files.nextMayBeEvicted()) {
+      finishAfter(0); // however slow the log is: a store to an absent page waits for the device
     } else {
       ready = files.make(header, 0);
       wanted = null;

@@ -43,6 +43,21 @@ class GroupJoinWindowTest {
     assertTrue(intervalAtDeadlineNs() < millisecondNs);
   }
 
+  @Test
+  void shouldBeCheckedLessOftenOnlyWhileAllWritersReturn() {
+    long oftenNs = intervalAtDeadlineNs();
+    for (int group = 0; group < 100; group++) {
+      window.end(true);
+    }
+    assertEquals(oftenNs, intervalAtDeadlineNs(), "a miss would delay 1 % of the groups");
+    for (int group = 0; group < 100; group++) {
+      window.end(true);
+    }
+    assertTrue(intervalAtDeadlineNs() > oftenNs);
+    window.end(false);
+    assertEquals(oftenNs, intervalAtDeadlineNs());
+  }
+
   private long intervalAtDeadlineNs() {
     window.begin(7, 1);
     return window.pollIntervalNs(1);
