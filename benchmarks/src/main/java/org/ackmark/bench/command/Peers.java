@@ -8,38 +8,48 @@ import org.ackmark.bench.process.Checkout;
 
 /**
  * Locates the optional module that benchmarks third-party logs. The module contains an adapter for
- * each log, and a benchmark profile named {@code peers}. The {@code ackmark} launcher script builds
- * the module when the user runs that profile.
+ * each log, and the benchmark profiles {@code peers} and {@code stores}. The {@code ackmark}
+ * launcher script builds the module when the user runs one of them.
  *
  * @param profile the path of the profile
  * @param logs the directory of the adapter jars
  */
 record Peers(String profile, Path logs) {
   private static final String NAME = "peers";
+  private static final String STORES = "stores";
 
   /**
-   * Returns the module if the profile is {@code peers}.
+   * Returns the module if the profile is one of its own.
    *
    * @throws UsageException if the module is not built
    */
   static Optional<Peers> asked(String profile) {
-    return NAME.equals(profile) ? Optional.of(required()) : Optional.empty();
+    return NAME.equals(profile) || STORES.equals(profile)
+        ? Optional.of(required(profile))
+        : Optional.empty();
   }
 
   /** Returns the module if it has been built in this checkout. */
   static Optional<Peers> built() {
+    return built(NAME);
+  }
+
+  private static Optional<Peers> built(String profile) {
     return Checkout.root()
         .map(root -> root.resolve("benchmarks").resolve(NAME))
         .map(part ->
-            new Peers(part.resolve("peers.yaml").toString(), part.resolve("target/launcher/lib")))
+            new Peers(
+                part.resolve(profile + ".yaml").toString(), part.resolve("target/launcher/lib")))
         .filter(peers -> Files.isDirectory(peers.logs));
   }
 
-  private static Peers required() {
-    return built()
+  private static Peers required(String profile) {
+    return built(profile)
         .orElseThrow(() ->
             new UsageException(
-                "the third-party log adapters are not built; run ./ackmark run peers in a source"
+                "the third-party log adapters are not built; run ./ackmark run "
+                    + profile
+                    + " in a source"
                     + " checkout (requires Maven)"));
   }
 }

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.ackmark.results.Cost;
 import org.ackmark.results.answer.StoreComparison;
+import org.ackmark.results.answer.StoreRace;
 import org.ackmark.results.verdict.CountedSyncs;
 
 /**
@@ -60,6 +61,8 @@ public enum ForkMetric {
   WARM_UP_CUT_SHORT("warmUpCutShort", "flag"),
   /** Bytes that the JVM read from devices. */
   READ_BYTES_PER_SECOND("readBytesPerSecond", "bytes/s"),
+  /** What an open store holds on and off the heap. */
+  MEMORY_BYTES(StoreRace.MEMORY_BYTES, "bytes"),
   /** Requests to replicas of registers for each operation. */
   REQUESTS_PER_OPERATION("requestsPerOperation", "requests/op"),
   /** Bytes between all replicas in both directions, without the headers of TCP and IP. */

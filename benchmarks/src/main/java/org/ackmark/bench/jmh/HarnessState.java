@@ -18,6 +18,7 @@ import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.subject.Handicap;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.OpenedLog;
+import org.ackmark.wal.store.StoreOptions;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.runner.IterationType;
@@ -67,13 +68,15 @@ class HarnessState {
     Assignment assignment = assignment(byHand);
     boolean store = loop.work().startsWith("store-");
     Disks disks = Handicap.GIVEN::disk;
+    StoreOptions options =
+        "1".equals(params.getParam("snapshots")) ? StoreOptions.BOUNDED : StoreOptions.DEFAULTS;
     table = assignment.turns() == null ? null : Path.of(assignment.turns());
     TrialRules rules = rules(assignment.log().spec(), params, store);
     trial =
         Trial.open(
             assignment,
             rules,
-            log -> store ? OpenedLog.store(log, disks) : OpenedLog.log(log, disks),
+            log -> store ? OpenedLog.store(log, disks, options) : OpenedLog.log(log, disks),
             loop);
     // Its messages make the compiler discard code, so it comes as early as warm code allows.
     forecastIsDue = !rules.warmUp().automatic();

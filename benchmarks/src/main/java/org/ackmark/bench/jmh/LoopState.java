@@ -33,7 +33,7 @@ public class LoopState extends HarnessState {
   @Param("1024")
   public int recordBytes;
 
-  /** The operation: commit, append, store-put, store-get, store-mix. */
+  /** The operation: commit, append, store-put, store-get, store-scan, store-mix. */
   @Param(ClosedLoop.COMMIT)
   public String work;
 
@@ -49,6 +49,10 @@ public class LoopState extends HarnessState {
 
   @Param("50")
   public int getPercent;
+
+  /** 1 if the store takes snapshots by itself. */
+  @Param("0")
+  public int snapshots;
 
   /** Protocol, N, R, W and level, such as log-3-2-2-synced; none for a single log. */
   @Param(Replication.NONE)

@@ -25,6 +25,12 @@ public final class MeterProfiler implements InternalProfiler {
   /** Static because JMH's profilers can't access a benchmark's state. */
   private static final AtomicReference<Sample> LAST = new AtomicReference<>();
 
+  private static final AtomicReference<Long> MEMORY_BYTES = new AtomicReference<>();
+
+  static void offerMemory(long bytes) {
+    MEMORY_BYTES.set(bytes);
+  }
+
   static void offer(Sample sample) {
     LAST.set(sample);
   }
@@ -44,7 +50,10 @@ public final class MeterProfiler implements InternalProfiler {
       BenchmarkParams benchmark, IterationParams params, IterationResult result) {
     Sample measured = LAST.getAndSet(null);
     if (measured == null) {
-      return List.of();
+      Long bytes = MEMORY_BYTES.getAndSet(null);
+      return bytes == null
+          ? List.of()
+          : List.of(result(Map.entry(ForkMetric.MEMORY_BYTES, bytes.doubleValue())));
     }
     if (params.getType() == IterationType.MEASUREMENT) {
       writeFiles(measured);

@@ -40,6 +40,10 @@ public class StoreBenchmark {
     @Param("50")
     public int getPercent;
 
+    /** 1 if the store takes snapshots by itself. */
+    @Param("0")
+    public int snapshots;
+
     @Setup(Level.Trial)
     public void open(BenchmarkParams params) throws Exception {
       openTrial(params, "store-", keys, getPercent);
@@ -63,6 +67,12 @@ public class StoreBenchmark {
 
   @Benchmark
   public void get(Store store, Caller caller, Control control) throws Exception {
+    store.once(caller.writer, control);
+  }
+
+  /** Reads 100 entries from a random key on. */
+  @Benchmark
+  public void scan(Store store, Caller caller, Control control) throws Exception {
     store.once(caller.writer, control);
   }
 

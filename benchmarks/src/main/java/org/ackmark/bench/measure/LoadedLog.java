@@ -71,8 +71,7 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
       if (opened.store() != null) {
         AtomicLong puts = new AtomicLong();
         watchdog.watch("put", puts::get);
-        new StoreKeys(assignment.keys())
-            .fill(opened.store(), group.records(), puts::incrementAndGet);
+        new StoreKeys(assignment.keys()).fill(opened, group.records(), puts::incrementAndGet);
       }
       return new LoadedLog(
           new Target(assignment, opened, rules.cleans(), group), group, watchdog, commits);

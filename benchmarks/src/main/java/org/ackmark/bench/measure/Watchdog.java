@@ -54,7 +54,7 @@ public final class Watchdog implements AutoCloseable {
   }
 
   /** Watches a step whose progress shows as a change of a number. */
-  void watch(String name, LongSupplier progress) {
+  public void watch(String name, LongSupplier progress) {
     step = new Step(name, progress, System.nanoTime());
   }
 

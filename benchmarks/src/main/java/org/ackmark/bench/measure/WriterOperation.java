@@ -13,7 +13,7 @@ import org.ackmark.wal.store.KeyValue;
 public interface WriterOperation {
   void once(Writer writer) throws IOException, InterruptedException;
 
-  /** Returns the operation commit, append, store-put, store-get or store-mix. */
+  /** Returns the operation commit, append, store-put, store-get, store-scan or store-mix. */
   static WriterOperation named(String work, Target target) {
     KeyValue store = target.opened().store();
     StoreKeys keys = new StoreKeys(target.assignment().keys());
@@ -22,6 +22,7 @@ public interface WriterOperation {
       case "append" -> append(target);
       case "store-put" -> put(store, keys);
       case "store-get" -> get(store, keys);
+      case "store-scan" -> scan(store, keys);
       case "store-mix" -> mix(store, keys, target.assignment().getPercent());
       default -> throw new IllegalArgumentException("work=" + work);
     };
@@ -60,6 +61,15 @@ public interface WriterOperation {
       Bytes key = keys.key(writer.choose(keys.count()));
       long start = System.nanoTime();
       requirePresent(store.get(key), key);
+      writer.operated(start, System.nanoTime());
+    };
+  }
+
+  private static WriterOperation scan(KeyValue store, StoreKeys keys) {
+    return writer -> {
+      int first = writer.choose(keys.count());
+      long start = System.nanoTime();
+      keys.scan(store, first, StoreKeys.SCANNED);
       writer.operated(start, System.nanoTime());
     };
   }

@@ -1,6 +1,7 @@
 package org.ackmark.bench.profile;
 
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.input.Label;
@@ -18,28 +19,38 @@ public enum Benchmark implements Label {
   APPEND,
   STORE_PUT,
   STORE_GET,
+  /** Reads 100 entries from a random key on. */
+  STORE_SCAN,
   /** Gets and puts in a fixed proportion. */
   STORE_MIX,
   /** Opens a log of a given size after a crash. */
   RECOVERY,
   /** Writes a snapshot of a store with a given number of keys. */
-  SNAPSHOT;
+  SNAPSHOT,
+  /** Opens a store with a given number of keys, and measures its memory. */
+  STORE_REOPEN;
 
   /** Returns whether a key of the workload applies to this benchmark. */
   public boolean reads(String key) {
     return switch (key) {
       case "benchmark", "variants" -> true;
       case "threadKind" -> hasWriters();
-      case "sync" -> usesStore();
+      case "thirdParty" -> this != RECOVERY && this != SNAPSHOT;
+      case "sync" -> replicates() && usesStore();
       case "reads", "hedging" -> this == STORE_GET || this == STORE_MIX;
       default ->
           Parameter.of(this).stream().anyMatch(each -> each.key().equals(key))
-              || ReplicationReader.ALL_KEYS.contains(key) && (this == COMMIT || usesStore());
+              || ReplicationReader.ALL_KEYS.contains(key) && replicates();
     };
   }
 
-  boolean usesStore() {
-    return this == STORE_PUT || this == STORE_GET || this == STORE_MIX;
+  /** Returns whether it runs on any key-value store. */
+  public boolean usesStore() {
+    return EnumSet.of(STORE_PUT, STORE_GET, STORE_SCAN, STORE_MIX, STORE_REOPEN).contains(this);
+  }
+
+  private boolean replicates() {
+    return this == COMMIT || this == STORE_PUT || this == STORE_GET || this == STORE_MIX;
   }
 
   boolean hasWriters() {
@@ -51,7 +62,7 @@ public enum Benchmark implements Label {
   }
 
   public boolean needsFiles() {
-    return this == RECOVERY || this == SNAPSHOT;
+    return this == RECOVERY || this == SNAPSHOT || this == STORE_REOPEN;
   }
 
   public List<Protocol> protocols() {

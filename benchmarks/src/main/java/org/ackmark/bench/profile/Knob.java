@@ -41,7 +41,7 @@ record Knob(String section, String key, String setting, Rule<?> rule, Set<Varian
               "bufferBytes",
               Rule.between("16KiB", "1GiB")
                   .demanding(bytes -> Long.bitCount(bytes) == 1, "must be a power of two")),
-          new Knob("group", "maxDelay", "groupDelayNs", Rule.between("0s", "1h"), GROUPING),
+          new Knob("group", "maxDelay", "groupDelayNs", Knob::delay, GROUPING),
           new Knob("group", "siblings", "groupSiblings", Rule.count(0, 65_536), GROUPING),
           new Knob("group", "maxBytes", "groupCapBytes", Rule.between("4KiB", "1GiB"), GROUPING),
           new Knob(
@@ -49,6 +49,10 @@ record Knob(String section, String key, String setting, Rule<?> rule, Set<Varian
           async("interval", "intervalNs", Rule.between("1ns", "1h")),
           async("maxLag", "lagNs", Rule.between("1ns", "1h")),
           async("maxLagBytes", "lagBytes", Rule.between("1B", "1TiB")));
+
+  private static Object delay(String text) {
+    return text.equalsIgnoreCase("auto") ? "auto" : Rule.between("0s", "1h").read(text);
+  }
 
   private static Knob log(String key, Rule<?> rule) {
     return new Knob("log", key, key, rule, WITH_FILES);

@@ -29,8 +29,8 @@ public final class KnobTexts {
 
   private static String text(Knob knob, WalOptions options) {
     Object value = knob.value(options);
-    if (knob.resolvedName().endsWith("Ns")) {
-      return Quantity.ofNs((Long) value);
+    if (knob.resolvedName().endsWith("Ns") && value instanceof Long ns) {
+      return Quantity.ofNs(ns);
     }
     return knob.resolvedName().endsWith("Bytes")
         ? Quantity.ofBytes((Long) value)

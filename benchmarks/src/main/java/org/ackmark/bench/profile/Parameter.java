@@ -75,6 +75,15 @@ public record Parameter(
           0,
           rate -> rate == 0 ? "" : "background-" + Quantity.ofBytes(rate));
 
+  /** 1 if Ackmark's store takes snapshots by itself, as with {@code StoreOptions.BOUNDED}. */
+  public static final Parameter SNAPSHOTS =
+      new Parameter(
+          "snapshots",
+          benchmark -> benchmark.usesStore() && benchmark.writesLog(),
+          Rule.choice(List.of(0L, 1L), value -> value == 0 ? "off" : "auto"),
+          0,
+          value -> value == 0 ? "" : "snapshots");
+
   /** Number of commits in flight at the same time. */
   public static final Parameter WRITERS =
       new Parameter(
@@ -82,10 +91,15 @@ public record Parameter(
 
   /** All parameters. Points are multiplied in this order, the last one changing fastest. */
   static final List<Parameter> ALL =
-      List.of(RECORD_BYTES, KEYS, GET_PERCENT, LOG_BYTES, BACKGROUND_WRITER, WRITERS);
+      List.of(RECORD_BYTES, KEYS, GET_PERCENT, LOG_BYTES, BACKGROUND_WRITER, SNAPSHOTS, WRITERS);
 
   static List<Parameter> of(Benchmark benchmark) {
     return ALL.stream().filter(each -> each.readers.test(benchmark)).toList();
+  }
+
+  /** Returns whether results omit it with these values, as those of released versions do. */
+  boolean isOmitted(List<Long> values) {
+    return equals(SNAPSHOTS) && values.equals(List.of(defaultValue));
   }
 
   /** Returns its name in results, which ends with the unit. */

@@ -2,6 +2,7 @@ package org.ackmark.bench.profile;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.ThreadKind;
@@ -71,7 +72,9 @@ public record Point(
     if (benchmark.hasWriters()) {
       parameters.put("threadKind", threadKind.label());
     }
-    Parameter.of(benchmark).forEach(each -> parameters.put(each.resultName(), value(each)));
+    Parameter.of(benchmark).stream()
+        .filter(each -> !each.isOmitted(List.of(value(each))))
+        .forEach(each -> parameters.put(each.resultName(), value(each)));
     log.replication().ifPresent(replicated -> parameters.putAll(replicated.parameters()));
     return parameters;
   }

@@ -36,8 +36,8 @@ import org.ackmark.wal.spi.LogProvider;
  * @param finalists if positive, the first round measures every configuration of every third-party
  *     log, and later rounds measure only this number of the fastest configurations for each
  *     workload. If 0, all rounds measure every third-party log in its default configuration
- * @param openLoadPercent the rate of an open-loop load test that follows the last round, as a
- *     percentage of the highest throughput of any third-party log; 0 to skip that test
+ * @param openLoadPercents the rates of an open-loop load test that follows the last round, as
+ *     percentages of the highest throughput of any third-party log; empty to skip that test
  * @param variants the log variants. Replication engines such as Apache Ratis are not listed here,
  *     but in the workloads that use them
  * @param leftOut the log variants and benchmarks that can't run with the given options, each with a
@@ -53,7 +53,7 @@ public record Profile(
     long keptWarmUpNs,
     long powerCutsNs,
     int finalists,
-    int openLoadPercent,
+    List<Integer> openLoadPercents,
     List<ProfileEntry> variants,
     List<Workload> workloads,
     Map<String, String> leftOut) {
@@ -124,9 +124,9 @@ public record Profile(
     return copy(seed, kept, left, reasons);
   }
 
-  /** Returns whether a workload can run on third-party logs. */
-  public boolean takesForeignLogs() {
-    return workloads.stream().anyMatch(Workload::takesForeignLogs);
+  /** Returns whether a workload can run on this third-party log, or on its store. */
+  public boolean takes(LogProvider log) {
+    return workloads.stream().anyMatch(workload -> workload.takes(log));
   }
 
   /** Returns a copy in which each workload that can run on third-party logs also runs on these. */
@@ -134,8 +134,8 @@ public record Profile(
     List<ProfileEntry> all = new ArrayList<>(variants);
     providers.forEach(
         each -> all.add(new ProfileEntry(LogSpec.of(each), ProfileEntry.DEFAULT_METRIC)));
-    List<String> names = providers.stream().map(LogProvider::name).toList();
-    return copy(seed, all, workloads.stream().map(w -> w.withForeignLogs(names)).toList(), leftOut);
+    return copy(
+        seed, all, workloads.stream().map(w -> w.withForeignLogs(providers)).toList(), leftOut);
   }
 
   private Profile copy(
@@ -153,7 +153,7 @@ public record Profile(
         keptWarmUpNs,
         powerCutsNs,
         finalists,
-        openLoadPercent,
+        openLoadPercents,
         newVariants,
         newWorkloads,
         newLeftOut);
@@ -184,8 +184,10 @@ public record Profile(
     if (finalists > 0) {
       tree.put("finalists", finalists);
     }
-    if (openLoadPercent > 0) {
-      tree.put("openLoadPercent", openLoadPercent);
+    if (!openLoadPercents.isEmpty()) {
+      tree.put(
+          "openLoadPercent",
+          openLoadPercents.size() == 1 ? openLoadPercents.getFirst() : openLoadPercents);
     }
     tree.put("variants", perLog(Profile::variant, Profile::engine));
     tree.put("workloads", workloads().stream().map(Profile::workload).toList());
@@ -263,7 +265,8 @@ public record Profile(
     if (benchmark.hasWriters()) {
       tree.put("threadKind", kinds);
     }
-    Parameter.of(benchmark)
+    Parameter.of(benchmark).stream()
+        .filter(each -> !each.isOmitted(workload.values().get(each)))
         .forEach(each -> tree.put(each.resultName(), each.resolved(workload.values().get(each))));
     if (workload.replicated()) {
       tree.put(

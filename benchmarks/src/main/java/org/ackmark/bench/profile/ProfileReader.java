@@ -137,7 +137,10 @@ public final class ProfileReader {
         observation.one("keptWarmUp", Rule.between("0s", "1h"), 0L),
         fields.one("powerCuts", Rule.between("0s", "1h"), 0L),
         fields.one("finalists", Rule.count(0, 1_000), 0),
-        fields.one("openLoadPercent", Rule.count(0, 100), 0),
+        fields.many("openLoadPercent", Rule.count(0, 100), List.of()).stream()
+            .filter(percent -> percent > 0)
+            .sorted()
+            .toList(),
         run(variants, workloads),
         workloads,
         leftOut);

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.wal.spi.LogProvider;
 
 /**
  * A workload in a benchmark profile: an operation and a list of values for each parameter. Every
@@ -18,17 +19,19 @@ import org.ackmark.results.ThreadKind;
  *
  * @param variants labels of the variants to measure, in the order of the profile
  * @param replications the replication settings to measure; an empty element means no replication
+ * @param thirdParty whether third-party logs and stores run it too, if they can
  */
 record Workload(
     Benchmark benchmark,
     List<String> variants,
     List<ThreadKind> threadKinds,
     Map<Parameter, List<Long>> values,
-    List<Optional<Replication>> replications) {
+    List<Optional<Replication>> replications,
+    boolean thirdParty) {
 
   static final List<String> KEYS =
       Stream.of(
-              Stream.of("benchmark", "variants", "threadKind"),
+              Stream.of("benchmark", "variants", "thirdParty", "threadKind"),
               Parameter.ALL.stream().map(Parameter::key),
               ReplicationReader.ALL_KEYS.stream())
           .flatMap(keys -> keys)
@@ -66,19 +69,22 @@ record Workload(
   }
 
   Workload withVariants(List<String> labels) {
-    return new Workload(benchmark, labels, threadKinds, values, replications);
+    return new Workload(benchmark, labels, threadKinds, values, replications, thirdParty);
   }
 
-  /** Returns a copy that also runs on these third-party logs, if it can. */
-  Workload withForeignLogs(List<String> names) {
-    return takesForeignLogs()
-        ? withVariants(Stream.concat(variants.stream(), names.stream()).toList())
-        : this;
+  /** Returns a copy that also runs on those of these third-party logs that can run it. */
+  Workload withForeignLogs(Collection<LogProvider> logs) {
+    Stream<String> added = logs.stream().filter(this::takes).map(LogProvider::name);
+    return withVariants(Stream.concat(variants.stream(), added).toList());
   }
 
-  /** Returns whether third-party logs can run it: it needs a single log and nothing else. */
-  boolean takesForeignLogs() {
-    return (benchmark == Benchmark.COMMIT || benchmark == Benchmark.APPEND) && !replicated();
+  /** Returns whether a third-party log, or its store, can run it. Neither can be replicated. */
+  boolean takes(LogProvider log) {
+    return thirdParty
+        && !replicated()
+        && (benchmark == Benchmark.COMMIT
+            || benchmark == Benchmark.APPEND
+            || (benchmark.usesStore() && log.store().isPresent()));
   }
 
   /**

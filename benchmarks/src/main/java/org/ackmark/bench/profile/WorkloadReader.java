@@ -30,13 +30,22 @@ record WorkloadReader(List<ProfileEntry> variants, Map<String, String> leftOut) 
     List<String> run = reachable(replications, fields, variants(benchmark, fields));
     Map<Parameter, List<Long>> values = new HashMap<>();
     Parameter.ALL.forEach(each -> values.put(each, each.read(fields)));
+    if (values.get(Parameter.SNAPSHOTS).contains(1L)
+        && (replications.stream().anyMatch(Optional::isPresent)
+            || run.stream().anyMatch(this::isWithoutFiles))) {
+      throw new UsageException(
+          fields.placeOf("snapshots"),
+          "'snapshots' needs a single log that has files; omit it, or 'quorum' and variant"
+              + " 'memory'");
+    }
     return new Workload(
         benchmark,
         keepers(run, replications),
         fields.many(
             "threadKind", Rule.constant(benchmark.threadKinds()), List.of(ThreadKind.PLATFORM)),
         values,
-        replications);
+        replications,
+        fields.one("thirdParty", Rule.choice(List.of(true, false), on -> on ? "on" : "off"), true));
   }
 
   /** Returns the labels of the variants, of engines, or of both, depending on the replications. */

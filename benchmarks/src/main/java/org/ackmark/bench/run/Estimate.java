@@ -169,7 +169,8 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
       double store = (double) point.value(Parameter.KEYS) * point.recordBytes();
       return switch (point.benchmark()) {
         case COMMIT, APPEND -> 0;
-        case STORE_PUT, STORE_GET, STORE_MIX -> store;
+        case STORE_PUT, STORE_GET, STORE_SCAN, STORE_MIX -> store;
+        case STORE_REOPEN -> 3 * store + LogSpace.overwrittenPageBytes(point);
         case RECOVERY -> point.value(Parameter.LOG_BYTES);
         case SNAPSHOT -> 2 * store;
       };

@@ -15,6 +15,7 @@ import org.ackmark.bench.jmh.LogBenchmark;
 import org.ackmark.bench.jmh.LoopBenchmark;
 import org.ackmark.bench.jmh.MeterProfiler;
 import org.ackmark.bench.jmh.RecoveryBenchmark;
+import org.ackmark.bench.jmh.ReopenBenchmark;
 import org.ackmark.bench.jmh.SnapshotBenchmark;
 import org.ackmark.bench.jmh.StoreBenchmark;
 import org.ackmark.bench.measure.Assignment;
@@ -117,6 +118,8 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
     APPEND(LogBenchmark.class, "append"),
     STORE_PUT(StoreBenchmark.class, "put"),
     STORE_GET(StoreBenchmark.class, "get"),
+    STORE_SCAN(StoreBenchmark.class, "scan"),
+    STORE_REOPEN(ReopenBenchmark.class, "open"),
     STORE_MIX(StoreBenchmark.class, "mix"),
     RECOVERY(RecoveryBenchmark.class, "open"),
     SNAPSHOT(SnapshotBenchmark.class, "snapshot"),
@@ -145,6 +148,7 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
       Map<String, Object> parameters = new LinkedHashMap<>();
       parameters.put("keys", point.value(Parameter.KEYS));
       parameters.put("getPercent", point.value(Parameter.GET_PERCENT));
+      parameters.put("snapshots", point.value(Parameter.SNAPSHOTS));
       parameters.put("logBytes", point.value(Parameter.LOG_BYTES));
       parameters.put("work", point.benchmark().label());
       parameters.put("threadKind", point.threadKind().label());

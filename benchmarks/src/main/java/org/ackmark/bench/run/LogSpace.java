@@ -27,6 +27,7 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
   private static final int GROWING_WARM_UP_SHARE = 4;
   private static final int COLD_REPLICAS_FACTOR = 10;
   private static final long BLOCK_BYTES = 4096;
+  private static final long PAGE_BYTES = 4096;
 
   /** The device may become this much faster than its last probe. */
   private static final double SYNC_RATE_MARGIN = 1.5;
@@ -45,9 +46,12 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
     Point point = subject.point();
     long logBytes = new LogSpace(point, limits, subject.arm() != null).maxBytes();
     long background = point.value(Parameter.BACKGROUND_WRITER) > 0 ? BACKGROUND_BYTES : 0;
+    long snapshots =
+        2 * point.value(Parameter.SNAPSHOTS) * storedBytes(point); // the old and the new
     return Stream.of(
         new LogFiles.Need(subject.folderName(), subject.files().neededBytes(logBytes)),
-        new LogFiles.Need("beside", background + (point.benchmark().needsFiles() ? logBytes : 0)));
+        new LogFiles.Need(
+            "beside", background + snapshots + (point.benchmark().needsFiles() ? logBytes : 0)));
   }
 
   /**
@@ -66,8 +70,17 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
         * (freshJvm && isCleaned(point) && point.log().syncs() ? COLD_REPLICAS_FACTOR : 1);
   }
 
+  /** A third-party store may write a page for each put that precedes its reopening. */
+  static long overwrittenPageBytes(Point point) {
+    return point.log().provider().isPresent() ? point.value(Parameter.KEYS) / 2 * PAGE_BYTES : 0;
+  }
+
+  private static long storedBytes(Point point) {
+    return point.value(Parameter.KEYS) * (point.recordBytes() + BYTES_BESIDE_VALUE);
+  }
+
   long maxBytes() {
-    long stored = point.value(Parameter.KEYS) * (point.recordBytes() + BYTES_BESIDE_VALUE);
+    long stored = storedBytes(point);
     long loaded = limits.bytes() + warmUpBytes(false);
     boolean cleaned = isCleaned(point) && !(compatible && point.log().syncsOnlyOnRequest());
     long inFlight = point.writers() * point.recordBytes();
@@ -77,7 +90,8 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
               ? Math.clamp(2 * inFlight, new LogFiles(point.log()).cleanedBytes(loaded), loaded)
               : loaded;
       case STORE_PUT, STORE_MIX -> loaded + stored;
-      case STORE_GET, SNAPSHOT -> stored;
+      case STORE_GET, STORE_SCAN, SNAPSHOT -> stored;
+      case STORE_REOPEN -> stored + stored / 2 + overwrittenPageBytes(point);
       case RECOVERY -> {
         long records = Math.max(1, point.value(Parameter.LOG_BYTES) / point.recordBytes());
         yield records * (point.recordBytes() + BYTES_BESIDE_VALUE);

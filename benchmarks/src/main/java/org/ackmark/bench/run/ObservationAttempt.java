@@ -22,7 +22,9 @@ import org.ackmark.results.Limit;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.answer.StoreRace;
 import org.ackmark.results.summary.HostBottleneck;
+import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.verdict.CountedSyncs;
 
 /**
@@ -158,7 +160,12 @@ record ObservationAttempt(
     if (result.count(ForkMetric.OPERATIONS) > 0) {
       double perSecond = result.count(ForkMetric.OPERATIONS) * NS_PER_SECOND / activeNs;
       builder.metric(
-          benchmark == Benchmark.APPEND ? "appendsPerSecond" : "getsPerSecond", perSecond);
+          switch (benchmark) {
+            case APPEND -> "appendsPerSecond";
+            case STORE_SCAN -> Throughput.SCANS_PER_SECOND;
+            default -> "getsPerSecond";
+          },
+          perSecond);
     }
   }
 
@@ -175,6 +182,9 @@ record ObservationAttempt(
     if (benchmark == Benchmark.RECOVERY) {
       double bytesPerSecond = subject.point().value(Parameter.LOG_BYTES) * NS_PER_SECOND / ns;
       builder.metric("recoveryNs", (double) ns).metric("bytesPerSecond", bytesPerSecond);
+    } else if (benchmark == Benchmark.STORE_REOPEN) {
+      builder.metric(StoreRace.REOPEN_NS, (double) ns);
+      builder.metric(StoreRace.MEMORY_BYTES, (double) result.count(ForkMetric.MEMORY_BYTES));
     } else {
       double keysPerSecond = subject.point().value(Parameter.KEYS) * NS_PER_SECOND / ns;
       builder.metric("snapshotNs", (double) ns).metric("keysPerSecond", keysPerSecond);

@@ -99,7 +99,8 @@ record PlannedObservation(int block, int position, Point point, String arm) {
 
   /** Starts an observation of this subject; {@code prepared} has the options that took effect. */
   ObservationBuilder observation(LogSpec prepared) {
-    return Observation.of(resultPoint(), block(), position).arm(arm()).knobs(prepared.knobs());
+    Parameters knobs = point.benchmark().usesStore() ? prepared.storeKnobs() : prepared.knobs();
+    return Observation.of(resultPoint(), block(), position).arm(arm()).knobs(knobs);
   }
 
   /** Returns a title such as {@code group callbacks-64 1KiB}, for the progress line. */

@@ -31,11 +31,15 @@ final class RaceLoad {
    * @param results the directory of the race
    */
   static Optional<LoadPlan> after(RunPlan race, ThirdPartyComparison rivals, Path results) {
-    int percent = race.profile().openLoadPercent();
-    return rivals.peak().filter(_ -> percent > 0).map(peak -> plan(race, peak, percent, results));
+    List<Integer> percents = race.profile().openLoadPercents();
+    return rivals
+        .peak()
+        .filter(_ -> !percents.isEmpty())
+        .map(peak -> plan(race, peak, percents, results));
   }
 
-  static LoadPlan plan(RunPlan race, ThirdPartyComparison.Peak peak, int percent, Path results) {
+  static LoadPlan plan(
+      RunPlan race, ThirdPartyComparison.Peak peak, List<Integer> percents, Path results) {
     List<LogSpec> logs =
         race.profile().logs().stream().filter(log -> peak.logs().contains(log.label())).toList();
     List<LogSpec> inTurn = new ArrayList<>();
@@ -46,7 +50,10 @@ final class RaceLoad {
     return new LoadPlan(
         inFolder(race.session(), results),
         inTurn,
-        List.of(LoadPlan.roundedRate(peak.perSecond() * percent / 100)),
+        percents.stream()
+            .map(percent -> LoadPlan.roundedRate(peak.perSecond() * percent / 100))
+            .distinct()
+            .toList(),
         Optional.empty(),
         limits.timeNs(),
         limits.warmUp(),

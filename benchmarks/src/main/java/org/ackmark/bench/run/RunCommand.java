@@ -30,6 +30,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.answer.Answers;
 import org.ackmark.results.answer.StoreComparison;
+import org.ackmark.results.answer.StoreRace;
 import org.ackmark.results.answer.ThirdPartyComparison;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.crash.CrashResult;
@@ -88,10 +89,11 @@ public class RunCommand extends RecordingCommand {
       arity = "0..1",
       paramLabel = "PROFILE",
       description =
-          "Profile to run: smoke, quick, gate, peers (third-party logs), quorum, quorum-peers"
-              + " (compared with Apache Ratis and etcd), quorum-ratis, quorum-faults,"
-              + " quorum-hedging, quorum-zones, standard, full, quorum-full, or a YAML file"
-              + " (default: quick; quorum for ackmark quorum run; quorum-ratis with --engine).")
+          "Profile to run: smoke, quick, gate, peers (third-party logs), stores (third-party"
+              + " stores), quorum, quorum-peers (compared with Apache Ratis and etcd),"
+              + " quorum-ratis, quorum-faults, quorum-hedging, quorum-zones, standard, full,"
+              + " quorum-full, or a YAML file (default: quick; quorum for ackmark quorum run;"
+              + " quorum-ratis with --engine).")
   private String profile;
 
   @Option(
@@ -202,8 +204,7 @@ public class RunCommand extends RecordingCommand {
         plan.session(),
         new LoadSession(plan),
         recorded -> {
-          long rate = plan.ratesPerSecond().getFirst();
-          notes().print(OpenLoadTable.render(recorded.observations(), rate, terminal.style()));
+          notes().print(OpenLoadTable.render(recorded.observations(), terminal.style()));
           Path results = recorded.results().path();
           boolean stopped = recorded.run().status() == RunStatus.INTERRUPTED;
           String state =
@@ -239,10 +240,13 @@ public class RunCommand extends RecordingCommand {
       ResultTable table =
           ResultTable.of(observations, losses.on(directory.findings())).with(ofReplicas);
       boolean race = plan.profile().finalists() > 0 && rivals.peak().isPresent();
+      StoreRace stores = StoreRace.of(observations);
+      race |= stores.tellsAll();
       if (verbose || !race) { // a race has a row for each tuning under each load
         print((verbose ? table : table.brief()).render(terminal.style()));
       }
       showOtherLogs(plan, rivals);
+      print(stores.render(terminal.style()));
       print(StoreComparison.of(observations).render(terminal.style()));
       if (race && !verbose) {
         notes()
@@ -292,7 +296,8 @@ public class RunCommand extends RecordingCommand {
   }
 
   private void showOtherLogs(RunPlan plan, ThirdPartyComparison rivals) {
-    if (!plan.foreign().isEmpty()) {
+    if (plan.profile().points().stream()
+        .anyMatch(point -> point.log().provider().isPresent() && !point.benchmark().usesStore())) {
       print(rivals.render(terminal.style()));
       MeasuredSystems measured = MeasuredSystems.in(SystemsCommand.folders());
       print(SystemsTable.losses(ListedLosses.of(plan.foreign(), measured), terminal.style()));

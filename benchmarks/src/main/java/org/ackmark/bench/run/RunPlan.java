@@ -8,9 +8,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.probe.Setting;
+import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
@@ -90,7 +92,7 @@ record RunPlan(
     for (String log : foreignLogs) {
       if (profile.points().stream().noneMatch(point -> point.log().name().equals(log))) {
         throw new UsageException(
-            "profile '%s' has no workload for log '%s'; third-party logs support only commit and append, without replication"
+            "profile '%s' has no workload for log '%s'; third-party logs support only commit and append, and the store benchmarks if they have a store, without replication"
                 .formatted(profile.name(), log));
       }
     }
@@ -150,7 +152,7 @@ record RunPlan(
         .flatMap(point -> point.log().missing().stream())
         .distinct()
         .forEach(why -> notes.add("skipped: " + why));
-    if (profile.openLoadPercent() > 0 && rivals().isEmpty()) {
+    if (!profile.openLoadPercents().isEmpty() && rivals().isEmpty()) {
       notes.add(
           "the open-loop test is skipped: its target rate depends on a third-party log's"
               + " throughput, and this run measures no third-party log");
@@ -160,6 +162,10 @@ record RunPlan(
 
   /** Returns what a reader must know about the logs of the compared builds. */
   List<String> notesOnBuilds() {
+    if (arms.stream().anyMatch(arm -> arm.against() != null)
+        && profile.points().stream().anyMatch(point -> point.value(Parameter.SNAPSHOTS) > 0)) {
+      return List.of("a build of Ackmark that lacks the key 'snapshots' takes no snapshots");
+    }
     if (arms.stream().anyMatch(arm -> arm.against() != null) && !foreign().isEmpty()) {
       return List.of("builds of Ackmark are compared; each plugin is the same in all arms");
     }
@@ -201,9 +207,9 @@ record RunPlan(
     int finalists = profile.finalists() > 0 ? profile.finalists() : foreign;
     int logs = profile.labels().size() - foreign + Math.min(finalists, foreign);
     long eachNs = profile.limits().warmUp().ns() + profile.limits().timeNs() + BESIDE_OPEN_LOAD_NS;
-    boolean loads = profile.openLoadPercent() > 0 && foreign > 0;
+    int rates = foreign > 0 ? profile.openLoadPercents().size() : 0;
     long cutsNs = powerCutsNs() + ReplicaPowerCuts.of(this).timeNs();
-    return cutsNs + (loads ? eachNs * logs * profile.blocks() : 0);
+    return cutsNs + eachNs * rates * logs * profile.blocks();
   }
 
   /** Returns the time for all simulated power cuts, if no earlier run has simulated them. */
@@ -258,10 +264,14 @@ record RunPlan(
       found.put(name, built.or(() -> Logs.foreign(name)).orElseThrow(() -> unknown(name)));
     }
     boolean open = found.isEmpty() || !variants.isEmpty();
-    if (open && profile.takesForeignLogs()) {
-      Logs.added().forEach(log -> found.put(log.name(), log));
-      builds.ifPresent(it ->
-          it.names().forEach(name -> found.put(name, it.candidate().log(name).orElseThrow())));
+    if (open) {
+      Stream<LogProvider> built =
+          builds.stream()
+              .flatMap(
+                  it -> it.names().stream().map(name -> it.candidate().log(name).orElseThrow()));
+      Stream.concat(Logs.added().stream(), built)
+          .filter(profile::takes)
+          .forEach(log -> found.put(log.name(), log));
     }
     if (profile.finalists() > 0) {
       List.copyOf(found.values()).stream()

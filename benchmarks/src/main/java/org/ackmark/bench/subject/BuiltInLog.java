@@ -82,6 +82,7 @@ record BuiltInLog(String name, WalOptions settings, Optional<Replication> replic
   public Parameters knobs() {
     Map<String, Object> all =
         Json.MAPPER.convertValue(settings, new TypeReference<TreeMap<String, Object>>() {});
+    all.replace("groupDelayNs", WalOptions.AUTO_DELAY, "auto");
     return Parameters.of(all).without(NOT_KNOBS);
   }
 

@@ -8,7 +8,9 @@ import java.util.function.Supplier;
 import org.ackmark.bench.process.PluginLoader;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
+import org.ackmark.wal.spi.ForeignStore;
 import org.ackmark.wal.spi.LogProvider;
+import org.ackmark.wal.spi.StoreProvider;
 
 /**
  * A plugin's provider, whose methods run with the plugin's loader as the thread's context class
@@ -72,6 +74,34 @@ record ContextProvider(LogProvider provider, PluginLoader loader) implements Log
   @Override
   public Optional<String> adapterWork() {
     return with(loader, provider::adapterWork);
+  }
+
+  @Override
+  public Optional<StoreProvider> store() {
+    return with(loader, provider::store).map(store -> new Store(store, loader));
+  }
+
+  /** Only the opening runs with the plugin's loader, and the threads that it starts. */
+  private record Store(StoreProvider store, PluginLoader loader) implements StoreProvider {
+    @Override
+    public ForeignStore open(Path directory) throws IOException {
+      ClassLoader before = ContextLog.enter(loader);
+      try {
+        return store.open(directory);
+      } finally {
+        ContextLog.enter(before);
+      }
+    }
+
+    @Override
+    public String settings() {
+      return with(loader, store::settings);
+    }
+
+    @Override
+    public String differences() {
+      return with(loader, store::differences);
+    }
   }
 
   @Override

@@ -149,6 +149,11 @@ public sealed interface LogSpec permits BuiltInLog, PluginLog, EngineLog {
   /** Returns the settings that an observation stores. */
   Parameters knobs();
 
+  /** Returns the settings that an observation of its store stores. */
+  default Parameters storeKnobs() {
+    return knobs();
+  }
+
   /**
    * Returns the cost without the values that this log does not count.
    *

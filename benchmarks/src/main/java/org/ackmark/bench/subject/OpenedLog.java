@@ -1,11 +1,16 @@
 package org.ackmark.bench.subject;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.replicas.Replicas;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
+import org.ackmark.wal.spi.ForeignStore;
+import org.ackmark.wal.spi.LogProvider;
+import org.ackmark.wal.spi.StoreProvider;
 import org.ackmark.wal.store.KeyValue;
 import org.ackmark.wal.store.LogOpener;
 import org.ackmark.wal.store.LogStore;
@@ -33,15 +38,22 @@ public record OpenedLog(Wal log, KeyValue store, Replicas replicas, Supplier<Wal
     return new OpenedLog(log, null, null, log::counters);
   }
 
-  /** Opens a store like {@link #log}. */
-  public static OpenedLog store(MeasuredLog measured, Disks disks)
+  /** Opens a store like {@link #log}. The options apply to Ackmark's store on a single log. */
+  public static OpenedLog store(MeasuredLog measured, Disks disks, StoreOptions options)
       throws IOException, InterruptedException {
     if (measured.replication() != null) {
       return onReplicas(measured, disks, true);
     }
+    Optional<StoreProvider> foreign = measured.spec().provider().flatMap(LogProvider::store);
+    if (foreign.isPresent()) {
+      ForeignStore store = foreign.get().open(Files.createDirectories(measured.folder()));
+      return new OpenedLog(null, store, null, () -> new WalCounters(store.puts(), 0, 0, 0, 0));
+    }
+    if (measured.foreignLog() != null) {
+      throw new IOException("log=" + measured.foreignLog() + " has no store in this build");
+    }
     LogStore store =
-        LogStore.open(
-            disks.in(measured.folder()), LogOpener.of(measured.options()), StoreOptions.DEFAULTS);
+        LogStore.open(disks.in(measured.folder()), LogOpener.of(measured.options()), options);
     return new OpenedLog(null, store, null, store::counters);
   }
 

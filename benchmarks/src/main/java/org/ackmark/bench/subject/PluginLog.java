@@ -5,11 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Parameters;
+import org.ackmark.results.answer.StoreRace;
 import org.ackmark.results.answer.ThirdPartyComparison;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.wal.Guarantee;
@@ -77,6 +79,19 @@ record PluginLog(LogProvider plugin, Optional<String> missing) implements LogSpe
     plugin.settings().ifPresent(text -> stated.put(ThirdPartyComparison.SETTINGS, text));
     plugin.adapterWork().ifPresent(text -> stated.put(ThirdPartyComparison.ADAPTER_WORK, text));
     stated.put(CrashedLog.CODE_VERSION, CodeVersion.of(plugin));
+    return Parameters.of(stated);
+  }
+
+  @Override
+  public Parameters storeKnobs() {
+    Map<String, Object> stated =
+        new TreeMap<>(knobs().without(Set.of(ThirdPartyComparison.ADAPTER_WORK)).values());
+    plugin
+        .store()
+        .ifPresent(store -> {
+          stated.put(ThirdPartyComparison.SETTINGS, store.settings());
+          stated.put(StoreRace.DIFFERENCES, store.differences());
+        });
     return Parameters.of(stated);
   }
 

@@ -67,7 +67,7 @@ enum SearchKnob {
 
   long value(WalOptions options) {
     return switch (this) {
-      case DELAY -> options.groupDelayNs();
+      case DELAY -> Math.max(0, options.groupDelayNs()); // a search from auto starts at no delay
       case IN_FLIGHT -> options.groupsInFlight();
       case LAG -> options.lagNs();
       case INTERVAL -> options.intervalNs();
@@ -90,6 +90,9 @@ enum SearchKnob {
 
   /** Returns its value in these options as people write it. */
   String text(WalOptions options) {
+    if (this == DELAY && options.groupDelayNs() == WalOptions.AUTO_DELAY) {
+      return "auto";
+    }
     return switch (this) {
       case DELAY, LAG, INTERVAL -> value(options) == 0 ? "0" : Quantity.ofNs(value(options));
       case IN_FLIGHT -> Long.toString(value(options));

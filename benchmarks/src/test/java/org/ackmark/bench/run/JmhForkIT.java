@@ -131,6 +131,22 @@ class JmhForkIT {
     assertTrue(result.count(ForkMetric.COMMITS) > 0, result::toString);
   }
 
+  @Test
+  void scansThatReadNothing() throws Exception {
+    ForkResult result =
+        run(point(Variant.MEMORY, Benchmark.STORE_SCAN, ThreadKind.PLATFORM, 1), LIMITS);
+    assertTrue(result.count(ForkMetric.OPERATIONS) > 0, result::toString);
+  }
+
+  @Test
+  void reopenedStoreThatTakesLessMemoryThanItsValuesOrFarMore() throws Exception {
+    Point point = point(Variant.GROUP, Benchmark.STORE_REOPEN, ThreadKind.PLATFORM, 1);
+    ForkResult result = run(point.with(Parameter.KEYS, 30_000), LIMITS);
+    double buffersBytes = 9 << 20;
+    double ratio = (result.count(ForkMetric.MEMORY_BYTES) - buffersBytes) / (30_000 * 1024);
+    assertTrue(ratio > 0.95 && ratio < 1.6, result::toString);
+  }
+
   /** The syncs of all replicas are counted. */
   @Test
   void replicasThatDoNotSync() throws Exception {

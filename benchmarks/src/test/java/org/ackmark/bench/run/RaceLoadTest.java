@@ -37,12 +37,12 @@ class RaceLoadTest {
             OptionalLong.of(1));
     ThirdPartyComparison.Peak peak =
         new ThirdPartyComparison.Peak(200_000, 1024, Set.of("group", "group-growing"));
-    return RaceLoad.plan(race, peak, 50, RESULTS);
+    return RaceLoad.plan(race, peak, List.of(10, 50), RESULTS);
   }
 
   @Test
   void shouldLoadEachLogInEachBlockAtItsShareOfThePeak() {
-    assertEquals(List.of(100_000L), load().ratesPerSecond());
+    assertEquals(List.of(20_000L, 100_000L), load().ratesPerSecond());
     assertEquals(
         List.of("group", "group-growing", "group-growing", "group"),
         load().subjects().stream().map(LogSpec::label).toList());

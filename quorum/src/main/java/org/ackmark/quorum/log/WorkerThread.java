@@ -46,7 +46,9 @@ final class WorkerThread implements Executor, AutoCloseable {
     }
   }
 
-  /** Allocates nothing: an error here would end the thread while others still queue tasks for it. */
+  /**
+   * Allocates nothing: an error here would end the thread while others still queue tasks for it.
+   */
   private synchronized Runnable next() {
     var _ = Thread.interrupted(); // a task's interrupt must not reach the next one
     if (tasks.isEmpty() && !closing) {

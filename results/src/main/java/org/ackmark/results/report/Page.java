@@ -80,6 +80,7 @@ public final class Page {
     if (measured) {
       if (runs.size() == 1) {
         ThirdPartySection.of(runs.getFirst()).ifPresent(shown::add);
+        ThirdPartySection.ofStores(runs.getFirst()).ifPresent(shown::add);
         ThirdPartySection.ofEngines(runs.getFirst()).ifPresent(shown::add);
       }
       shown.addAll(runs.size() == 1 ? rankings() : List.of(pairOfRankings()));

@@ -2,6 +2,7 @@ package org.ackmark.results.report;
 
 import java.util.Optional;
 import org.ackmark.results.answer.StoreComparison;
+import org.ackmark.results.answer.StoreRace;
 import org.ackmark.results.answer.ThirdPartyComparison;
 import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.report.view.RunView;
@@ -30,6 +31,20 @@ final class ThirdPartySection {
     ThirdPartyComparison.describe(run.observations())
         .forEach((name, said) -> Html.fact(facts, name, said));
     return Optional.of(section.add(facts));
+  }
+
+  /** Returns the section on key-value stores on one machine; empty if the run compared none. */
+  static Optional<Element> ofStores(RunView run) {
+    StoreRace stores = StoreRace.of(run.observations());
+    if (stores.isEmpty()) {
+      return Optional.empty();
+    }
+    Columns<?> columns = stores.columns();
+    Element section =
+        Html.section("stores", StoreRace.TITLE, stores.answer().orElse("Speed and memory"))
+            .add(Html.table(columns.heads(), columns.cells(), "Medians over the blocks"));
+    stores.differences().forEach(said -> section.add(Html.text("p", "quiet", said)));
+    return Optional.of(section);
   }
 
   /** Returns the section on other replicated stores; empty if the run compared none. */

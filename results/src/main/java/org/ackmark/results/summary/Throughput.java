@@ -5,14 +5,16 @@ import org.ackmark.results.Cost;
 import org.ackmark.results.Observation;
 
 /**
- * Extracts the throughput of a benchmark: commits per second, or gets per second for a read-only
- * workload.
+ * Extracts the throughput of a benchmark: commits per second, or gets or scans per second for a
+ * read-only workload.
  */
 public final class Throughput {
   public static final String COMMITS = "commits/s";
 
   public static final String GETS = "gets/s";
 
+  public static final String SCANS = "scans/s";
+  public static final String SCANS_PER_SECOND = "scansPerSecond";
   private static final String GETS_PER_SECOND = "getsPerSecond";
 
   private Throughput() {}
@@ -28,15 +30,19 @@ public final class Throughput {
   }
 
   private static Double of(Cost cost, Map<String, Double> metrics) {
-    return cost.commitsPerSecond() == null ? metrics.get(GETS_PER_SECOND) : cost.commitsPerSecond();
+    return cost.commitsPerSecond() == null
+        ? metrics.getOrDefault(GETS_PER_SECOND, metrics.get(SCANS_PER_SECOND))
+        : cost.commitsPerSecond();
   }
 
   public static boolean ofReads(Summary summary) {
-    return summary.cost().commitsPerSecond() == null
-        && summary.metrics().containsKey(GETS_PER_SECOND);
+    return summary.cost().commitsPerSecond() == null && of(summary) != null;
   }
 
   public static String unit(Summary summary) {
-    return ofReads(summary) ? GETS : COMMITS;
+    if (!ofReads(summary)) {
+      return COMMITS;
+    }
+    return summary.metrics().containsKey(SCANS_PER_SECOND) ? SCANS : GETS;
   }
 }

@@ -36,7 +36,7 @@ public record MetricColumn(
 
   /** These columns are kept on a narrow terminal; the others are dropped from the right. */
   private static final Set<String> NEEDED =
-      Set.of(Throughput.COMMITS, Throughput.GETS, Quantile.P99.label());
+      Set.of(Throughput.COMMITS, Throughput.GETS, Throughput.SCANS, Quantile.P99.label());
 
   private static final List<MetricColumn> ALL =
       List.of(
@@ -48,14 +48,8 @@ public record MetricColumn(
               row -> row.cost().commitsPerSecond(),
               Quantities::rate,
               _ -> "this workload is not measured in commits"),
-          new MetricColumn(
-              "",
-              Throughput.GETS,
-              false,
-              "Reads per second, of all readers together.",
-              row -> Throughput.ofReads(row) ? Throughput.of(row) : null,
-              Quantities::rate,
-              _ -> "this workload is not measured in reads"),
+          ofReads(Throughput.GETS, "Reads per second, of all readers together."),
+          ofReads(Throughput.SCANS, "Scans of 100 entries per second, of all readers together."),
           ofTime(
               Quantile.P50,
               "Median commit latency, from submission to acknowledgement.",
@@ -111,6 +105,17 @@ public record MetricColumn(
           row -> row.cost().cpuNsPerCommit(),
           Quantities::time,
           _ -> "CPU time was not recorded");
+
+  private static MetricColumn ofReads(String unit, String meaning) {
+    return new MetricColumn(
+        "",
+        unit,
+        false,
+        meaning,
+        row -> Throughput.unit(row).equals(unit) ? Throughput.of(row) : null,
+        Quantities::rate,
+        _ -> "this workload is not measured in reads");
+  }
 
   private static MetricColumn ofTime(
       Quantile quantile, String meaning, Function<Latency, Long> percentile) {

@@ -2,6 +2,7 @@ package org.ackmark.results.table;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
@@ -12,6 +13,7 @@ import org.ackmark.results.text.TableStyle;
 
 /** Renders the response times of several logs under the same open-loop load, lowest p99 first. */
 public final class OpenLoadTable {
+  private static final String RATE = "ratePerSecond";
   private static final String P50 = "responseP50Ns";
   private static final String P99 = "responseP99Ns";
 
@@ -51,11 +53,16 @@ public final class OpenLoadTable {
     return ns == null ? Quantities.NONE : Quantities.time(ns);
   }
 
-  /** Returns a table for a terminal; empty if there are no observations. */
-  public static String render(List<Observation> observations, long perSecond, TableStyle style) {
-    if (observations.isEmpty()) {
-      return "";
-    }
+  /** Returns a table for each rate, for a terminal; empty if there are no observations. */
+  public static String render(List<Observation> observations, TableStyle style) {
+    return Groups.by(observations, o -> (Number) o.point().params().value(RATE).orElseThrow())
+        .entrySet()
+        .stream()
+        .map(rate -> render(rate.getValue(), rate.getKey().longValue(), style))
+        .collect(Collectors.joining());
+  }
+
+  private static String render(List<Observation> observations, long perSecond, TableStyle style) {
     List<Row> rows =
         Groups.by(observations, Observation::point).values().stream()
             .map(all -> new Row(Summary.of(all).getFirst(), all))

@@ -133,7 +133,7 @@ public final class ResultTable {
 
     /** The metric columns that tables of quorums also have. */
     private static final Set<String> OF_QUORUMS =
-        Set.of(Throughput.COMMITS, Throughput.GETS, "p50", "p99");
+        Set.of(Throughput.COMMITS, Throughput.GETS, Throughput.SCANS, "p50", "p99");
 
     private Legend() {}
 

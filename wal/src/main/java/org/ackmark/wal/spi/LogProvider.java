@@ -66,6 +66,11 @@ public interface LogProvider {
     return Optional.empty();
   }
 
+  /** Returns the project's key-value store; empty if it takes part only in benchmarks of logs. */
+  default Optional<StoreProvider> store() {
+    return Optional.empty();
+  }
+
   /**
    * Returns whether this log is an experimental control that only validates the measurement. A
    * control is measured only when {@code --log} names it, and is not treated as a competing

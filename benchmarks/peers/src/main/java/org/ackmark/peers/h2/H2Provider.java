@@ -9,6 +9,7 @@ import org.ackmark.peers.JarVersion;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
+import org.ackmark.wal.spi.StoreProvider;
 import org.h2.mvstore.MVStore;
 
 /**
@@ -49,6 +50,11 @@ public final class H2Provider implements LogProvider {
   @Override
   public Optional<String> adapterWork() {
     return Optional.of(GroupedLog.WORK);
+  }
+
+  @Override
+  public Optional<StoreProvider> store() {
+    return Optional.of(MvStoreEngine.PROVIDER);
   }
 
   @Override

@@ -9,6 +9,7 @@ import org.ackmark.peers.JarVersion;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
+import org.ackmark.wal.spi.StoreProvider;
 import org.lmdbjava.Env;
 import org.lmdbjava.EnvFlags;
 
@@ -44,6 +45,11 @@ public final class LmdbProvider implements LogProvider {
   @Override
   public Optional<String> adapterWork() {
     return Optional.of(GroupedLog.WORK + " in a transaction");
+  }
+
+  @Override
+  public Optional<StoreProvider> store() {
+    return Optional.of(LmdbEngine.PROVIDER);
   }
 
   @Override

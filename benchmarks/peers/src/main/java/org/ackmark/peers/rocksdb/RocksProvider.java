@@ -10,6 +10,7 @@ import org.ackmark.peers.JarVersion;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
+import org.ackmark.wal.spi.StoreProvider;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
@@ -51,6 +52,11 @@ public final class RocksProvider implements LogProvider {
   public Optional<String> adapterWork() {
     return Optional.of(
         GroupedLog.WORK + " in a WriteBatch; in benchmarks fills a log to be recycled");
+  }
+
+  @Override
+  public Optional<StoreProvider> store() {
+    return Optional.of(RocksEngine.PROVIDER);
   }
 
   @Override

@@ -1,0 +1,273 @@
+package org.ackmark.results.answer;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Replication;
+import org.ackmark.results.Status;
+import org.ackmark.results.summary.Groups;
+import org.ackmark.results.summary.Summary;
+import org.ackmark.results.summary.Throughput;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.TableStyle;
+
+/**
+ * Compares key-value stores on one machine, Ackmark's and those of other projects: puts, gets,
+ * scans, reopening and memory. A row is a store with a number of keys. Immutable.
+ */
+public final class StoreRace {
+  public static final String TITLE = "Key-value stores";
+
+  /** The names of the metrics of {@code store-reopen}. */
+  public static final String REOPEN_NS = "reopenNs";
+
+  public static final String MEMORY_BYTES = "memoryBytes";
+
+  /** The name of the knob in which a provider says how its store differs from Ackmark's. */
+  public static final String DIFFERENCES = "differences";
+
+  private static final String PUT = "store-put";
+  private static final String REOPEN = "store-reopen";
+  private static final List<String> SHOWN = List.of(PUT, "store-get", "store-scan", REOPEN);
+
+  /** A put's record holds a key and its lengths beside the value. */
+  private static final int BESIDE_VALUE_BYTES = 32;
+
+  private static final Comparator<List<CandidateLog>> HEAVIEST =
+      Comparator.comparing((List<CandidateLog> alike) -> alike.getFirst().load())
+          .thenComparing(alike -> load(alike.getFirst()).toString());
+  private static final Comparator<CandidateLog> BEST =
+      Comparator.comparing(CandidateLog::guarantee).thenComparingDouble(CandidateLog::perSecond);
+
+  private final List<CandidateLog> points;
+  private final List<Row> rows;
+
+  /** The points of one store with one size, at most one for each benchmark. */
+  private record Row(String store, long keys, int valueBytes, Map<String, CandidateLog> points) {
+    String cell(String benchmark, Function<Summary, Number> value, Function<Number, String> words) {
+      CandidateLog point = points.get(benchmark);
+      Number number = point == null ? null : value.apply(point.summary());
+      return number == null
+          ? Quantities.NONE
+          : point.summary().mark().sign().strip() + words.apply(number);
+    }
+
+    Optional<CandidateLog> puts() {
+      return Optional.ofNullable(points.get(PUT)).filter(it -> Throughput.of(it.summary()) != null);
+    }
+  }
+
+  private StoreRace(List<CandidateLog> points, List<Row> rows) {
+    this.points = points;
+    this.rows = rows;
+  }
+
+  /**
+   * Finds the stores of a run. There are none unless it has reopened one or measured a third-party
+   * store. Of several loads of a benchmark, the rows show one with the most writers.
+   */
+  public static StoreRace of(List<Observation> observations) {
+    List<Observation> single =
+        observations.stream()
+            .filter(each -> each.arm() == null && Replication.of(each.point()).isEmpty())
+            .toList();
+    List<CandidateLog> points =
+        Groups.by(single, Observation::point).values().stream()
+            .map(all -> new CandidateLog(Summary.of(all).getFirst(), all))
+            .toList();
+    List<CandidateLog> stores =
+        points.stream().filter(it -> SHOWN.contains(benchmark(it))).toList();
+    if (stores.stream().noneMatch(it -> isForeign(it) || benchmark(it).equals(REOPEN))) {
+      return new StoreRace(List.of(), List.of());
+    }
+    Map<List<Object>, Row> rows = new HashMap<>();
+    for (List<CandidateLog> alike : Groups.by(stores, StoreRace::benchmark).values()) {
+      for (CandidateLog point :
+          Groups.by(alike, StoreRace::load).values().stream().max(HEAVIEST).orElseThrow()) {
+        int valueBytes = point.summary().point().recordBytes();
+        rows.computeIfAbsent(
+                List.of(point.variant(), keys(point), valueBytes),
+                _ -> new Row(point.variant(), keys(point), valueBytes, new TreeMap<>()))
+            .points
+            .put(benchmark(point), point);
+      }
+    }
+    Comparator<Row> order =
+        Comparator.comparingInt(Row::valueBytes)
+            .thenComparingLong(Row::keys)
+            .thenComparing(row -> row.points.values().stream().anyMatch(StoreRace::isForeign))
+            .thenComparing(Row::store);
+    return new StoreRace(points, rows.values().stream().sorted(order).toList());
+  }
+
+  private static String benchmark(CandidateLog point) {
+    return point.summary().point().benchmark();
+  }
+
+  private static long keys(CandidateLog point) {
+    return ((Number) point.summary().point().params().value("keys").orElse(0)).longValue();
+  }
+
+  /** All that two points must share, besides their size, to stand in one column. */
+  private static List<Object> load(CandidateLog point) {
+    return List.of(point.load(), point.summary().point().params().without(Set.of("keys")));
+  }
+
+  private static Optional<String> knob(CandidateLog point, String name) {
+    return point.all().getFirst().knobs().value(name).map(String::valueOf);
+  }
+
+  private static boolean isForeign(CandidateLog point) {
+    return knob(point, DIFFERENCES).isPresent();
+  }
+
+  public boolean isEmpty() {
+    return rows.isEmpty();
+  }
+
+  /** Returns whether it shows every point of the run, and none of them has failed. */
+  public boolean tellsAll() {
+    Set<CandidateLog> shown = new HashSet<>();
+    rows.forEach(row -> shown.addAll(row.points.values()));
+    ownPuts().flatMap(this::bareLog).ifPresent(shown::add);
+    return !isEmpty()
+        && points.stream()
+            .allMatch(it ->
+                shown.contains(it)
+                    && it.summary().measured()
+                    && it.summary().worst() != Status.FAILED);
+  }
+
+  public Columns<?> columns() {
+    boolean sizes = rows.stream().map(Row::valueBytes).distinct().count() > 1;
+    return Columns.of(rows)
+        .number(
+            "keys",
+            row ->
+                Quantities.number(row.keys)
+                    + (sizes ? " × " + Quantities.size(row.valueBytes) : ""))
+        .text("store", Row::store)
+        .number("puts/s", row -> row.cell(PUT, Throughput::of, Quantities::rate))
+        .number("p99.9", row -> row.cell(PUT, it -> it.latency().p999Ns(), Quantities::time))
+        .number("gets/s", row -> row.cell("store-get", Throughput::of, Quantities::rate))
+        .number("scans/s", row -> row.cell("store-scan", Throughput::of, Quantities::rate))
+        .number(
+            "reopen", row -> row.cell(REOPEN, it -> it.metrics().get(REOPEN_NS), Quantities::time))
+        .number(
+            "memory",
+            row -> row.cell(REOPEN, it -> it.metrics().get(MEMORY_BYTES), Quantities::size));
+  }
+
+  /** The puts of Ackmark's fastest store with the strongest guarantee, at the largest size. */
+  private Optional<CandidateLog> ownPuts() {
+    return putsOfLargest().filter(it -> !isForeign(it) && it.valid()).max(BEST);
+  }
+
+  private Stream<CandidateLog> putsOfLargest() {
+    return rows.stream()
+        .filter(
+            row -> row.keys == rows.getLast().keys && row.valueBytes == rows.getLast().valueBytes)
+        .flatMap(row -> row.puts().stream());
+  }
+
+  /** The same log under the same load, with records that are about as long as a put's. */
+  private Optional<CandidateLog> bareLog(CandidateLog own) {
+    int valueBytes = own.summary().point().recordBytes();
+    return points.stream()
+        .filter(it -> benchmark(it).equals("commit") && it.variant().equals(own.variant()))
+        .filter(it -> it.load().equals(own.load()) && it.valid())
+        .filter(
+            it -> Math.abs(it.summary().point().recordBytes() - valueBytes) <= BESIDE_VALUE_BYTES)
+        .findFirst();
+  }
+
+  /** Returns how Ackmark's puts compare; empty if nothing with a like guarantee was measured. */
+  public Optional<String> answer() {
+    return ownPuts()
+        .flatMap(own -> {
+          Optional<String> toOther =
+              putsOfLargest()
+                  .filter(StoreRace::isForeign)
+                  .max(BEST)
+                  .filter(other -> other.guarantee().compareTo(own.guarantee()) <= 0)
+                  .map(other ->
+                      times(own, other)
+                          + " those of "
+                          + other.variant()
+                          + ", the fastest other store that was measured");
+          Optional<String> toLog =
+              bareLog(own).map(log -> times(own, log) + " the commits of its bare log");
+          return Stream.concat(toOther.stream(), toLog.stream())
+              .reduce((first, second) -> first + ", and " + second)
+              .map(ratios ->
+                  "With %s keys and %s, the store on %s makes %s puts/s: %s."
+                      .formatted(
+                          Quantities.number(keys(own)),
+                          Quantities.count(own.load().writers(), "writer"),
+                          own.variant(),
+                          Quantities.rate(own.perSecond()),
+                          ratios));
+        });
+  }
+
+  private static String times(CandidateLog own, CandidateLog other) {
+    boolean repeated = !own.once() && !other.once() && other.valid();
+    boolean clear = repeated && (own.leads(other) || other.leads(own));
+    return Quantities.ratio(own.perSecond() / other.perSecond())
+        + (clear ? " times" : " times (inconclusive)");
+  }
+
+  /** Returns a paragraph on how to read the table, and one on each store in it. */
+  public List<String> differences() {
+    Map<String, String> others = new TreeMap<>();
+    for (CandidateLog point : points) {
+      knob(point, DIFFERENCES)
+          .ifPresent(text ->
+              others.put(
+                  point.variant(),
+                  "%s (%s; survives: %s): %s Settings: %s."
+                      .formatted(
+                          point.variant(),
+                          knob(point, ThirdPartyComparison.VERSION).orElse("version unknown"),
+                          point.guarantee().label(),
+                          text,
+                          knob(point, ThirdPartyComparison.SETTINGS).orElse("defaults"))));
+    }
+    String legend =
+        "A scan reads 100 entries. Reopening starts with an empty page cache and ends with the"
+            + " first read. Memory is on and off the heap, once every key was read. "
+            + (rows.stream()
+                    .flatMap(row -> row.points.values().stream())
+                    .allMatch(it -> it.summary().mark() == Status.OK)
+                ? ""
+                : "A mark means that a measurement was disturbed or has failed. ")
+            + "Ackmark's store must fit into memory, and loads all of it when it opens.";
+    return Stream.concat(Stream.of(legend), others.values().stream()).toList();
+  }
+
+  /** Returns the comparison for a terminal; empty if there is none. */
+  public String render(TableStyle style) {
+    if (isEmpty()) {
+      return "";
+    }
+    Paragraphs text = new Paragraphs(style);
+    answer().ifPresent(text::paragraph);
+    text.line("");
+    text.table(columns());
+    for (String paragraph : differences()) {
+      text.line("");
+      text.paragraph(paragraph);
+    }
+    return "\n" + style.strong(TITLE) + "\n" + text.shown();
+  }
+}

@@ -1,0 +1,94 @@
+package org.ackmark.results.answer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Observation;
+import org.ackmark.results.ObservationBuilder;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.Point;
+import org.ackmark.results.Samples;
+import org.ackmark.results.ThreadKind;
+import org.junit.jupiter.api.Test;
+
+class StoreRaceTest {
+  private static ObservationBuilder of(
+      String benchmark, String store, Guarantee guarantee, int block) {
+    Parameters params =
+        benchmark.equals("commit") ? Parameters.none() : Parameters.of(Map.of("keys", 1000L));
+    Point point = new Point(benchmark, store, guarantee, 64, ThreadKind.VIRTUAL, 100, params);
+    boolean own = store.equals("group") || store.equals("async");
+    return Samples.observation(point, block)
+        .knobs(
+            own ? Parameters.none() : Parameters.of(Map.of(StoreRace.DIFFERENCES, "Has no log.")));
+  }
+
+  private static List<Observation> rates(String benchmark, String store, long... rates) {
+    Guarantee guarantee = store.equals("async") ? Guarantee.PROCESS_CRASH : Guarantee.POWER_LOSS;
+    return IntStream.range(0, rates.length)
+        .mapToObj(block ->
+            of(benchmark, store, guarantee, block)
+                .cost(Cost.counted(rates[block], (double) rates[block], 0.1))
+                .ok())
+        .toList();
+  }
+
+  private static StoreRace race(List<List<Observation>> points) {
+    return StoreRace.of(points.stream().flatMap(List::stream).toList());
+  }
+
+  @Test
+  void shouldCompareWithTheFastestOtherStoreAndTheBareLogButNotFromAWeakerGuarantee() {
+    StoreRace race =
+        race(
+            List.of(
+                rates("store-put", "group", 59_000, 61_000),
+                rates("store-put", "async", 900_000, 900_000),
+                rates("store-put", "lmdb", 10_000, 10_000),
+                rates("store-put", "rocksdb", 20_000, 60_000),
+                rates("commit", "group", 100_000, 100_000)));
+    assertEquals(
+        "With 1,000 keys and 64 writers, the store on group makes 60,000 puts/s: 1.50 times"
+            + " (inconclusive) those of rocksdb, the fastest other store that was measured, and"
+            + " 0.60 times the commits of its bare log.",
+        race.answer().orElseThrow());
+    assertTrue(race.tellsAll());
+    assertTrue(String.join(" ", race.differences()).contains("Has no log."));
+  }
+
+  @Test
+  void shouldClaimNothingForAStoreThatPromisesLessThanTheOthers() {
+    StoreRace race =
+        race(List.of(rates("store-put", "async", 900_000), rates("store-put", "lmdb", 9)));
+    assertEquals(Optional.empty(), race.answer());
+  }
+
+  @Test
+  void shouldNotHideAStoreThatHasFailed() {
+    Observation failed =
+        of("store-put", "lmdb", Guarantee.POWER_LOSS, 0).failed("the disk is full");
+    StoreRace race = race(List.of(rates("store-put", "group", 60_000), List.of(failed)));
+    assertFalse(race.tellsAll());
+    assertEquals(Optional.empty(), race.answer());
+  }
+
+  @Test
+  void shouldShowOnlyRunsWithAnotherStoreOrAReopening() {
+    assertTrue(race(List.of(rates("store-put", "group", 60_000))).isEmpty());
+    Observation reopened =
+        of("store-reopen", "group", Guarantee.POWER_LOSS, 0)
+            .metric(StoreRace.REOPEN_NS, 2e9)
+            .metric(StoreRace.MEMORY_BYTES, (double) (150 << 20))
+            .ok();
+    assertEquals(
+        List.of(List.of("1,000", "group", "n/a", "n/a", "n/a", "n/a", "2.00 s", "150 MiB")),
+        StoreRace.of(List.of(reopened)).columns().cells());
+  }
+}
