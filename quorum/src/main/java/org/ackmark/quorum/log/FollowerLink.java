@@ -177,8 +177,8 @@ final class FollowerLink {
       trouble = "the replica has promised term=" + promised + " to a start that has not succeeded";
     } else {
       meetings++;
+      feed = new FollowerFeed(lead, this); // first, so that no error leaves a session without one
       session = lead.admit(node, found, finding);
-      feed = new FollowerFeed(lead, this);
     }
   }
 

@@ -95,11 +95,15 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
 
   /** Runs a step of attempt {@code present}; does nothing if another attempt has begun. */
   private void take(int present, Runnable step) {
-    steps.take(() -> {
-      if (present == attempt) {
-        step.run();
-      }
-    });
+    try {
+      steps.take(() -> {
+        if (present == attempt) {
+          step.run();
+        }
+      });
+    } catch (Error e) { // nobody would take the step again
+      over(e);
+    }
   }
 
   private void later(long delayNs, Runnable step) {
@@ -117,7 +121,8 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
     }
     long leftNs = progressNs + cluster.options().timeout().toNanos() - cluster.timer().nowNs();
     if (leftNs > 0) {
-      deadline = cluster.timer().schedule(leftNs, () -> steps.take(this::giveUpIfStalled));
+      Runnable check = this::giveUpIfStalled;
+      deadline = cluster.timer().schedule(leftNs, () -> steps.take(check));
     } else if (leadership != null) {
       abandon(
           TooFewReplicasException.atStart(cluster, cluster.quorum().w(), leadership.troubles()));
@@ -137,7 +142,8 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
 
   private void tickLater() {
     if (!steps.isOver()) {
-      nextTick = cluster.runLater(() -> steps.take(this::tick));
+      Runnable tick = this::tick; // made within a step, where an error ends the start
+      nextTick = cluster.runLater(() -> steps.take(tick));
     }
   }
 
@@ -217,7 +223,11 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
     Replier replier =
         message -> {
           LogReply reply = LogReply.of(message); // a wrong one ends the connection, not the start
-          take(present, () -> answered.accept(reply));
+          try {
+            take(present, () -> answered.accept(reply));
+          } catch (Error e) {
+            over(e);
+          }
         };
     if (node.equals(cluster.self())) {
       own.handle(node, request, replier);
@@ -315,9 +325,10 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
     }
     cut = cut.map(made -> made.continuedIn(term));
     int present = attempt;
+    Runnable succeed = () -> steps.succeed(leadership);
     Leadership.Events during =
         new Leadership.Events(
-            () -> take(present, () -> steps.succeed(leadership)),
+            () -> take(present, succeed),
             events.moved(),
             this::progressed,
             outranked -> outranked(present, outranked),
