@@ -6,7 +6,8 @@ package org.ackmark.wal;
  * @param appends records appended
  * @param writes writes of records and of the log's control entries, by system call or through a
  *     memory mapping
- * @param writtenBytes bytes of those writes, including headers and padding
+ * @param writtenBytes bytes of those writes, including headers and padding, but not zeros that the
+ *     next entries overwrite
  * @param syncs sync calls for records and control entries; with O_DSYNC, each write also counts as
  *     a sync
  * @param rolls number of times that the log switched to a new segment file

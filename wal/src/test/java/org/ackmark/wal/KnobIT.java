@@ -74,7 +74,9 @@ class KnobIT {
     assertEquals(10, wal.counters().appends());
     assertEquals(10, wal.counters().writes());
     assertEquals(variant.fileMethod().syncsOnWrite() ? 10 : syncs, wal.counters().syncs());
-    long bytes = trace.of(Kind.WRITE).stream().mapToLong(Operation::lengthBytes).sum();
+    List<Operation> writes = trace.of(Kind.WRITE); // without the zeros that the next one overwrites
+    long bytes =
+        writes.getLast().offset() + writes.getLast().lengthBytes() - writes.getFirst().offset();
     assertEquals(bytes, wal.counters().writtenBytes());
     assertEquals(10L * (variant.fileMethod().direct() ? 4096 : ENTRY_BYTES), bytes);
     long blocks = trace.of(Kind.WRITE).stream().map(op -> op.offset() / 4096).distinct().count();

@@ -3,12 +3,14 @@ package org.ackmark.wal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.ackmark.wal.Harness.Trace;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
@@ -34,6 +36,27 @@ class WholePagesTest {
   void shouldNotExtendAFileThatGrowsWithEachWrite() throws Exception {
     WalOptions options = Harness.lazy(Variant.GROUP).withPreallocation(Preallocation.APPEND, 0);
     assertTrue(pagesBegunInPart(options) > 0);
+  }
+
+  @Test
+  void shouldReadASpareBeforeItIsMappedAndOutliveAFailureOfThatRead() throws Exception {
+    WalOptions options =
+        Harness.lazy(Variant.MMAP_GROUP).withPreallocation(Preallocation.PREPARED, 4);
+    AtomicInteger reads = new AtomicInteger();
+    try (Wal wal = Wal.open(disk, options)) {
+      disk.hook(operation -> {
+        if (operation.kind() == Operation.Kind.READ) {
+          reads.incrementAndGet();
+          throw new IOException("planned: Input/output error");
+        }
+      });
+      for (int segment = 0; segment < 2; segment++) {
+        wal.commit(Harness.append(wal, seed, 1, Harness.SEGMENT_BYTES * 2 / 3));
+      }
+      Harness.await("no spare is read", () -> reads.get() > 0);
+      wal.commit(Harness.append(wal, seed, 3, Harness.SEGMENT_BYTES * 2 / 3));
+      assertEquals(5, wal.durableLsn());
+    }
   }
 
   private int pagesBegunInPart(WalOptions given) throws Exception {

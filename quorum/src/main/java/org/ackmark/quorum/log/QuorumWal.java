@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service;
 import org.ackmark.wal.AckListener;
+import org.ackmark.wal.AcknowledgesByWatermark;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.RecordVisitor;
@@ -55,7 +56,7 @@ import org.ackmark.wal.store.LogOpener;
  * closes the log without waiting, and other blocking calls throw an {@link IllegalStateException}.
  * Thread-safe.
  */
-public final class QuorumWal implements Wal, Backup.Identified {
+public final class QuorumWal implements Wal, AcknowledgesByWatermark, Backup.Identified {
   /** The maximum number of bytes of a request that brings one record, without the record. */
   private static final int MAX_REQUEST_HEAD_BYTES = 1 << 10;
 

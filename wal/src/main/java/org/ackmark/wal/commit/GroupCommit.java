@@ -199,7 +199,8 @@ final class GroupCommit implements CommitPolicy {
       linger.ended(acknowledged, waiting, endNs - startNs, endNs);
     }
     expectedLsn = progress.appendedLsn() + acknowledged;
-    if ((blocked && linger.budgetNs() > 0 || inline) && delay.delayNs() == 0) {
+    // A delay that is shorter than a sync has passed before the writers can return.
+    if ((blocked && linger.budgetNs() > 0 || inline) && delay.delayNs() <= endNs - startNs) {
       reunion.begin(expectedLsn, endNs + Math.max(endNs - startNs, linger.budgetNs()));
       if (!reunion.isWatched()) {
         committer.signal();

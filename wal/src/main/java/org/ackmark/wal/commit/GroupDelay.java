@@ -54,7 +54,7 @@ final class GroupDelay {
         oldestNs = System.nanoTime();
       }
       if (sleeper != null && isFull()) {
-        LockSupport.unpark(sleeper);
+        wake();
       }
     }
   }
@@ -63,7 +63,14 @@ final class GroupDelay {
   void end() {
     if (isSet()) {
       ended = true;
-      LockSupport.unpark(sleeper);
+      wake();
+    }
+  }
+
+  private void wake() {
+    Thread thread = sleeper;
+    if (thread != null) {
+      LockSupport.unpark(thread);
     }
   }
 
@@ -119,6 +126,9 @@ final class GroupDelay {
 
   /** Notes that a group is durable. */
   void synced(Begun group) {
+    if (isSet() && progress.appendedLsn() <= progress.durableLsn()) {
+      oldestNs = NONE; // a commit may have come after its record was taken
+    }
     if (group != null) {
       long nowNs = System.nanoTime();
       lastEndNs = nowNs;

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.ackmark.wal.AckListener;
+import org.ackmark.wal.AcknowledgesByWatermark;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
@@ -25,7 +26,7 @@ import org.ackmark.wal.segment.Recovery;
  * exception, such as a {@link StackOverflowError}, the log is marked as permanently failed, because
  * other threads may depend on the unfinished operation.
  */
-public final class SegmentedLog implements Wal {
+public final class SegmentedLog implements Wal, AcknowledgesByWatermark {
   private static final int MAX_CLOSING_ATTEMPTS = 100;
 
   private final WalOptions options;

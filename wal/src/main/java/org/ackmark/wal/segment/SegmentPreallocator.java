@@ -149,6 +149,8 @@ final class SegmentPreallocator implements Closeable {
     }
     try (cached) {
       cacheWhileReady(cached);
+    } catch (IOException e) {
+      // nobody needs these bytes, and a device that has failed also fails the writes
     }
   }
 

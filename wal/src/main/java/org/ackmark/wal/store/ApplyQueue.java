@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import org.ackmark.wal.AcknowledgesByWatermark;
+import org.ackmark.wal.Wal;
 
 /**
  * Queues key-value writes that have been appended to the log, and applies them to the visible state
@@ -13,10 +15,10 @@ import java.util.concurrent.locks.LockSupport;
  * that is also writing to the store. So a write enters the queue first and gets its LSN afterwards.
  * As a result, queue order can differ slightly from LSN order.
  *
- * <p>The first thread that receives an acknowledgement takes a lock, applies every write that the
- * log has acknowledged, and publishes one new state. The other threads of a group commit find their
- * write applied, and take no lock; nor do readers. If applying fails, nothing is published, and the
- * next thread starts again.
+ * <p>The first thread that receives an acknowledgement takes a lock, applies every write that is
+ * durable or before its own, and publishes one new state. The other threads of a group commit find
+ * their write applied, and take no lock; nor do readers. If applying fails, nothing is published,
+ * and the next thread starts again.
  */
 final class ApplyQueue {
   /** In place of an LSN, until the log has returned. */
@@ -37,7 +39,8 @@ final class ApplyQueue {
   /** The last writer of a group starts its sync, and must not be the one that prepares. */
   private static final int LATER_WRITERS = 3;
 
-  private final Acknowledgement acknowledgement;
+  private final Wal log;
+  private final boolean byWatermark;
   private final AtomicReference<PendingWrite> entered = new AtomicReference<>(); // newest first
   private final PendingWrite head = new PendingWrite(); // before the oldest; guarded by this
   private PendingWrite newest = head; // guarded by this
@@ -46,8 +49,9 @@ final class ApplyQueue {
   private volatile long lastGroup; // the number of writes that became visible last
   private StoreState prepared; // the visible state or a later one; guarded by this
 
-  ApplyQueue(Acknowledgement acknowledgement, StoreState recovered) {
-    this.acknowledgement = acknowledgement;
+  ApplyQueue(Wal log, StoreState recovered) {
+    this.log = log;
+    this.byWatermark = log instanceof AcknowledgesByWatermark;
     this.visible = recovered;
     this.prepared = recovered;
   }
@@ -69,7 +73,7 @@ final class ApplyQueue {
       write.next = entered.get();
     } while (!entered.compareAndSet(write.next, write));
     try {
-      write.lsn = acknowledgement.log().append(record);
+      write.lsn = log.append(record);
     } catch (Throwable e) {
       write.lsn = REFUSED;
       forgetRefused(); // a log that refuses may never acknowledge again
@@ -108,22 +112,31 @@ final class ApplyQueue {
     }
   }
 
+  // Later writes count only if they are durable: a failure of the log revokes a lower level.
   private synchronized void applyAcknowledged(long ownLsn) {
-    StoreState before = visible;
-    if (before.lsn() >= ownLsn) {
+    if (visible.lsn() >= ownLsn) {
       return;
     }
     applying = true;
     try {
-      long lastLsn = sort(ownLsn, Math.max(ownLsn, acknowledgement.reachedLsn()));
-      visible = applied(prepared.lsn() <= lastLsn ? prepared : before, lastLsn);
-      prepared = prepared.lsn() <= lastLsn ? visible : prepared;
-      lastGroup = lastLsn - before.lsn();
-      for (long i = 0; i < lastGroup; i++) {
-        unlinkAfter(head);
+      publish(sort(ownLsn, Math.max(ownLsn, byWatermark ? log.durableLsn() : 0)));
+    } catch (OutOfMemoryError e) { // a group needs both its old and its new entries at once
+      prepared = visible;
+      while (visible.lsn() < ownLsn) {
+        publish(sort(visible.lsn() + 1, visible.lsn() + 1));
       }
     } finally {
       applying = false;
+    }
+  }
+
+  private void publish(long lastLsn) {
+    long count = lastLsn - visible.lsn();
+    visible = applied(prepared.lsn() <= lastLsn ? prepared : visible, lastLsn);
+    prepared = prepared.lsn() <= lastLsn ? visible : prepared;
+    lastGroup = count;
+    for (long i = 0; i < count; i++) {
+      unlinkAfter(head);
     }
   }
 
@@ -133,7 +146,7 @@ final class ApplyQueue {
    * append and the wait for its acknowledgement.
    */
   void prepare(PendingWrite write) {
-    long group = lastGroup;
+    long group = byWatermark ? lastGroup : 0;
     if (group >= MIN_PREPARED && write.lsn - visible.lsn() == group - LATER_WRITERS && !applying) {
       prepareUpTo(write.lsn);
     }
@@ -144,6 +157,8 @@ final class ApplyQueue {
     try {
       long lastLsn = sort(0, ownLsn);
       prepared = lastLsn > prepared.lsn() ? applied(prepared, lastLsn) : prepared;
+    } catch (OutOfMemoryError e) { // the group is applied when it is acknowledged, with less memory
+      prepared = visible;
     } finally {
       applying = false;
     }

@@ -64,7 +64,7 @@ public final class LogStore implements KeyValue {
     this.readOnly = readOnly;
     this.acknowledgement = new Acknowledgement(log, options.level().orElse(log.level()));
     this.recovery = how;
-    this.queue = new ApplyQueue(acknowledgement, recovered);
+    this.queue = new ApplyQueue(log, recovered);
     this.backlog = new Backlog(acknowledgement);
     this.snapshots = new Snapshots(log, queue, files, options, durableSnapshotLsn);
     this.housekeeper = readOnly ? Optional.empty() : Housekeeper.start(queue, snapshots, options);

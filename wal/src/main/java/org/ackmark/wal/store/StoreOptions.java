@@ -34,7 +34,7 @@ public record StoreOptions(
 
   /**
    * A value for {@code snapshotEveryBytes}: as many bytes as the store holds, but at least 64 MiB.
-   * Snapshots then write no more than the log does, however large the store is.
+   * Snapshots then write about as much as the log does, however large the store is.
    */
   public static final long AS_MANY_AS_STORED = Long.MIN_VALUE;
 

@@ -26,6 +26,8 @@ final class LogScenario implements Scenario {
   /** The more threads call, the likelier one of them makes up for a wake-up that was lost. */
   private static final int[] CALLERS = {2, 2, 2, 3, 3, 4};
 
+  private static final long[] DELAYS_NS = {1_000_000, WalOptions.AUTO_DELAY, 0, 0, 0, 0};
+
   /** Every variant with a file; those with more threads or steps of their own more often. */
   private static final List<Variant> VARIANTS = variants();
 
@@ -65,7 +67,7 @@ final class LogScenario implements Scenario {
         .withSegmentBytes(variant.fileMethod().direct() ? 24 << 10 : 16 << 10)
         .withPreallocation(prepared ? Preallocation.PREPARED : Preallocation.RECYCLED, spares)
         .withBufferBytes(16 << 10)
-        .withGroup(4 << 10 << random.nextInt(3), random.nextInt(6) == 0 ? 1_000_000 : 0, 1)
+        .withGroup(4 << 10 << random.nextInt(3), DELAYS_NS[random.nextInt(DELAYS_NS.length)], 1)
         .withGroupsInFlight(1 + random.nextInt(3))
         .withInterval(4_000_000, 10_000_000, 8 << 10)
         .withIdleMarkNs(random.nextInt(4) == 0 ? 3_000_000 : 100_000_000);

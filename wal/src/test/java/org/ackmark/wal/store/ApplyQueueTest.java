@@ -8,7 +8,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.ackmark.wal.Level;
+import org.ackmark.wal.AcknowledgesByWatermark;
 import org.ackmark.wal.Seeds;
 import org.ackmark.wal.Wal;
 import org.junit.jupiter.api.Test;
@@ -19,22 +19,29 @@ class ApplyQueueTest {
 
   private long appendedLsn;
   private long durableLsn;
+  private boolean shortOfMemory;
   private final List<ApplyQueue.PendingWrite> writes = new ArrayList<>();
-  private final ApplyQueue queue =
-      new ApplyQueue(new Acknowledgement(log(), Level.SYNCED), StoreState.EMPTY);
+  private ApplyQueue queue =
+      new ApplyQueue(log(Wal.class, AcknowledgesByWatermark.class), StoreState.EMPTY);
 
-  private Wal log() {
+  private Wal log(Class<?>... types) {
     return (Wal)
         Proxy.newProxyInstance(
             Wal.class.getClassLoader(),
-            new Class<?>[] {Wal.class},
+            types,
             (_, method, _) ->
                 switch (method.getName()) {
-                  case "level" -> Level.SYNCED;
                   case "append" -> ++appendedLsn;
-                  case "durableLsn" -> durableLsn;
+                  case "durableLsn" -> durableLsn();
                   default -> throw new UnsupportedOperationException(method.getName());
                 });
+  }
+
+  private long durableLsn() {
+    if (shortOfMemory) {
+      throw new OutOfMemoryError("planned, for whoever asks for a whole group");
+    }
+    return durableLsn;
   }
 
   /** Each version is given twice, so only every other write of a key takes effect. */
@@ -60,6 +67,24 @@ class ApplyQueueTest {
     durableLsn = 20;
     assertTrue(queue.acknowledged(writes.getFirst()));
     assertEquals(20, queue.visible().lsn());
+  }
+
+  @Test
+  void shouldNotRunAheadOfAWrapperThatAcknowledgesLaterThanItsLog() throws IOException {
+    queue = new ApplyQueue(log(Wal.class), StoreState.EMPTY);
+    append(30);
+    durableLsn = 20;
+    assertTrue(queue.acknowledged(writes.get(1)));
+    assertEquals(2, queue.visible().lsn());
+  }
+
+  @Test
+  void shouldApplyWritesOneByOneWhenMemoryIsTooShortForTheirGroup() throws IOException {
+    append(30);
+    durableLsn = 30;
+    shortOfMemory = true;
+    assertTrue(queue.acknowledged(writes.get(11)));
+    assertEquals(12, queue.visible().lsn());
   }
 
   @Test

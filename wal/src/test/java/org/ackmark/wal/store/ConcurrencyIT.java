@@ -40,8 +40,17 @@ class ConcurrencyIT {
   @ParameterizedTest
   @MethodSource("org.ackmark.wal.store.MachineKind#all")
   void shouldShowOnlyWhatIsAcknowledgedInTheOrderOfTheLog(MachineKind kind) throws Exception {
+    requireOrder(kind, new WatchedLog(kind.machine(directory)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.ackmark.wal.store.MachineKind#crashable")
+  void shouldShowOnlyWhatIsAcknowledgedWhenItAppliesWholeGroups(MachineKind kind) throws Exception {
+    requireOrder(kind, new WatchedLog(kind.machine(directory), true));
+  }
+
+  private void requireOrder(MachineKind kind, WatchedLog log) throws Exception {
     long seed = Seeds.of(ConcurrencyIT.class);
-    WatchedLog log = new WatchedLog(kind.machine(directory));
     Map<Bytes, Versioned> found = new TreeMap<>();
     try (LogStore store = log.machine().open();
         ExecutorService threads = Executors.newCachedThreadPool()) {

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.wal.AckListener;
+import org.ackmark.wal.AcknowledgesByWatermark;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 
@@ -23,7 +24,15 @@ final class WatchedLog {
   private final Map<Bytes, Long> lsns = new ConcurrentHashMap<>();
   private final AtomicLong acknowledgedLsn = new AtomicLong();
 
+  private final boolean byWatermark;
+
   WatchedLog(Machine watched) {
+    this(watched, false);
+  }
+
+  /** With {@code byWatermark}, the durable LSN notifies the store too. */
+  WatchedLog(Machine watched, boolean byWatermark) {
+    this.byWatermark = byWatermark;
     this.machine =
         new Machine(
             watched.disk(),
@@ -55,12 +64,15 @@ final class WatchedLog {
     return (Wal)
         Proxy.newProxyInstance(
             Wal.class.getClassLoader(),
-            new Class<?>[] {Wal.class},
+            byWatermark
+                ? new Class<?>[] {Wal.class, AcknowledgesByWatermark.class}
+                : new Class<?>[] {Wal.class},
             (proxy, method, arguments) -> {
               try {
                 return switch (method.getName()) {
                   case "append" -> append(log, (ByteBuffer) arguments[0]);
                   case "await" -> await(log, arguments);
+                  case "durableLsn" -> durableLsn(log);
                   default -> method.invoke(log, arguments);
                 };
               } catch (InvocationTargetException e) {
@@ -98,6 +110,12 @@ final class WatchedLog {
           });
     }
     return null;
+  }
+
+  private long durableLsn(Wal log) {
+    long lsn = log.durableLsn();
+    acknowledged(byWatermark ? lsn : 0);
+    return lsn;
   }
 
   private void acknowledged(long lsn) {

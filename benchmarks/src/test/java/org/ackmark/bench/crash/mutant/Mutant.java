@@ -181,11 +181,11 @@ enum Mutant {
   BATCH_BY_HALF(
       "replays a batch without its last change",
       Variant.GROUP,
-      in("store.LogStore", "lambda$replay$0").after("decode", Snippet::half)),
+      in("store.StoreReplay", "visit").after("cells", Snippet::half)),
   REPLAY_TOO_LATE(
       "replays from the second record after the snapshot",
       Variant.GROUP,
-      in("store.LogStore", "replay").number(2, 1).only(2, 2)),
+      in("store.LogStore", "recover").before("replay", Snippet::addOneBelow)),
   CLOSED_UNSYNCED(
       "closes a log without a sync",
       Variant.BUFFERED,

@@ -2,7 +2,7 @@ package org.ackmark.bench.crash.mutant;
 
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
-import java.util.List;
+import java.util.Arrays;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.ackmark.wal.Wal;
@@ -11,8 +11,6 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.ForwardingDisk;
 import org.ackmark.wal.io.ForwardingFile;
 import org.ackmark.wal.io.LogFile;
-import org.ackmark.wal.store.Batch;
-import org.ackmark.wal.store.Change;
 
 /** The methods that mutated code calls if a bug needs more than an omission. Stateless. */
 public final class Sabotage {
@@ -93,10 +91,7 @@ public final class Sabotage {
   }
 
   /** Returns a batch without its last change, if it has several. */
-  public static Batch half(Batch batch) {
-    List<Change> changes = batch.changes();
-    return changes.size() == 1
-        ? batch
-        : Batch.of(changes.subList(0, changes.size() - 1).toArray(Change[]::new));
+  public static byte[][] half(byte[][] batch) {
+    return Arrays.copyOf(batch, Math.max(1, batch.length - 1));
   }
 }

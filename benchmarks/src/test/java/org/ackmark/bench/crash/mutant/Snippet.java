@@ -72,10 +72,15 @@ final class Snippet {
     code.getfield(log("io.MappedLogFile"), "dirtyTo", CD_long).loadConstant(-4096L).land();
   }
 
-  /** Expects a batch. */
+  /** Expects the cells of a batch. */
   static void half(CodeBuilder code) {
-    ClassDesc batch = log("store.Batch");
+    ClassDesc batch = byte[][].class.describeConstable().orElseThrow();
     Edit.sabotage(code, "half", batch, batch);
+  }
+
+  /** Expects an LSN below a reference. */
+  static void addOneBelow(CodeBuilder code) {
+    code.dup_x2().pop().lconst_1().ladd().dup2_x1().pop2();
   }
 
   /** Expects the arguments up to a snapshot's state, which is then written. */
