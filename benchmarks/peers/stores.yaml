@@ -1,7 +1,7 @@
 description: The key-value store beside RocksDB, LMDB and MVStore; every put survives a power loss.
 blocks: 2
 observation:
-  time: 6s # most of the time between two snapshots of a million keys
+  time: 10s # a million keys are saved after each million puts
   bytes: 2GiB
   warmUpBytes: 1GiB
 # The stores of other projects join by themselves.

@@ -20,7 +20,8 @@ import org.ackmark.wal.store.StoreOptions;
  *
  * <p>DIR must not exist. BASE and OTHER are jars or directories with the classes of {@code wal}.
  * WORK is {@code recycling-N} or {@code growing-N} for a log with N records of 1 KiB in flight, or
- * {@code put}, {@code get} or {@code scan} for one thread on a store of a million keys.
+ * {@code put}, {@code get} or {@code scan} for one thread on a store of a million keys. {@code
+ * -Dvariant=NAME} chooses another log than {@code group}.
  */
 public final class Versions {
   private static final long TURN_NS = 200_000_000;
@@ -95,7 +96,7 @@ public final class Versions {
       this.work = work.split("-")[0];
       this.payload = new byte[work.contains("-") ? 1024 : 100];
       random.nextBytes(payload);
-      WalOptions options = WalOptions.of(Variant.GROUP).withSegmentBytes(16 << 20);
+      WalOptions options = WalOptions.of(Variant.labelled(System.getProperty("variant", "group")).orElseThrow()).withSegmentBytes(16 << 20);
       if (work.contains("-")) {
         inFlight = Integer.parseInt(work.split("-")[1]);
         log = Wal.open(directory, options.withPreallocation(work.startsWith("growing") ? Preallocation.ZERO_FILLED : Preallocation.RECYCLED, 8));

@@ -20,7 +20,8 @@ import org.ackmark.wal.store.Versioned;
  */
 public final class GroupedStore implements ForeignStore {
   /** The description of this adapter's work, for {@code StoreProvider.differences}. */
-  public static final String WORK = "Our adapter groups concurrent puts, which then share a sync.";
+  public static final String WORK =
+      "Our adapter groups concurrent puts, which then share a sync, and copies what is read twice.";
 
   /** A store that can make several puts with one sync. */
   public interface Engine extends AutoCloseable {
@@ -47,6 +48,7 @@ public final class GroupedStore implements ForeignStore {
 
   private final Engine engine;
   private final GroupedLog log;
+  private volatile boolean closed;
 
   /** Takes ownership of the engine, which is closed with this store. */
   public GroupedStore(Engine engine) {
@@ -104,7 +106,7 @@ public final class GroupedStore implements ForeignStore {
 
   @Override
   public Optional<Bytes> get(Bytes key) throws IOException {
-    return Optional.ofNullable(engine.get(key.toArray()));
+    return Optional.ofNullable(openEngine().get(key.toArray()));
   }
 
   @Override
@@ -114,7 +116,7 @@ public final class GroupedStore implements ForeignStore {
 
   @Override
   public List<Entry> scan(Bytes from, Bytes to, int limit) throws IOException {
-    List<Entry> found = engine.scan(from.toArray(), limit);
+    List<Entry> found = openEngine().scan(from.toArray(), limit);
     return to.sizeBytes() == 0
         ? found
         : found.stream().takeWhile(entry -> entry.key().compareTo(to) < 0).toList();
@@ -152,11 +154,22 @@ public final class GroupedStore implements ForeignStore {
 
   @Override
   public long nativeBytes() throws IOException {
-    return engine.nativeBytes();
+    return openEngine().nativeBytes();
   }
 
   @Override
   public void close() throws IOException {
-    log.close();
+    if (!closed) {
+      closed = true;
+      log.close();
+    }
+  }
+
+  /** A call to a closed native library would crash the JVM. Reads must not run during closing. */
+  private Engine openEngine() throws IOException {
+    if (closed) {
+      throw new IOException("the store is closed");
+    }
+    return engine;
   }
 }

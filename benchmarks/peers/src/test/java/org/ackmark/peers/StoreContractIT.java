@@ -3,6 +3,7 @@ package org.ackmark.peers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,5 +65,8 @@ class StoreContractIT {
       assertEquals(Optional.empty(), store.get(number(KEYS + 1)));
       assertEquals(!name.equals("h2"), store.nativeBytes() > 0);
     }
+    ForeignStore closed = open(name);
+    closed.close();
+    assertThrows(IOException.class, () -> closed.get(number(1)));
   }
 }

@@ -18,6 +18,7 @@ import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.subject.Handicap;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.OpenedLog;
+import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
@@ -40,6 +41,8 @@ class HarnessState {
   private Path table; // socket of the time slice coordinator; null if there are no turns
   private Trial trial;
   private TimeSliceRunner turns; // null unless the next or current iteration runs in turns
+  private boolean snapshots;
+  private long snapshotLsn; // when the iteration began
   private boolean warmingUp;
   private boolean forecastIsDue;
 
@@ -68,8 +71,8 @@ class HarnessState {
     Assignment assignment = assignment(byHand);
     boolean store = loop.work().startsWith("store-");
     Disks disks = Handicap.GIVEN::disk;
-    StoreOptions options =
-        "1".equals(params.getParam("snapshots")) ? StoreOptions.BOUNDED : StoreOptions.DEFAULTS;
+    snapshots = params != null && "1".equals(params.getParam("snapshots"));
+    StoreOptions options = snapshots ? StoreOptions.BOUNDED : StoreOptions.DEFAULTS;
     table = assignment.turns() == null ? null : Path.of(assignment.turns());
     TrialRules rules = rules(assignment.log().spec(), params, store);
     trial =
@@ -107,11 +110,19 @@ class HarnessState {
     long durationNs = params.getTime().convertTo(TimeUnit.NANOSECONDS);
     warmingUp = params.getType() == IterationType.WARMUP;
     trial.begin(durationNs, warmingUp);
+    snapshotLsn = presentSnapshotLsn();
     if (turns == null) {
       trial.resume(load, durationNs);
     } else {
       turns.start(slicesOf(load));
     }
+  }
+
+  /** Returns −1 unless the store is Ackmark's and takes snapshots. */
+  private long presentSnapshotLsn() {
+    return snapshots && trial.target().opened().store() instanceof LogStore store
+        ? store.snapshotLsn()
+        : -1;
   }
 
   private TimeSliceRunner.Slices slicesOf(Load load) {
@@ -142,6 +153,9 @@ class HarnessState {
       turns = null;
     }
     MeterProfiler.offer(trial.finish());
+    if (!warmingUp && snapshotLsn >= 0 && snapshotLsn == presentSnapshotLsn()) {
+      trial.leaveRemark("no snapshot fell into the measurement; raise observation.time");
+    }
     if (warmingUp && forecastIsDue) {
       trial.forecast();
     }

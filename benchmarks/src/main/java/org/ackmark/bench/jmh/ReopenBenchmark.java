@@ -15,7 +15,6 @@ import org.ackmark.bench.subject.Handicap;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.bench.subject.OpenedLog;
 import org.ackmark.wal.spi.ForeignStore;
-import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -68,7 +67,7 @@ public class ReopenBenchmark {
     private OpenedLog opened;
     private long closedBytes;
 
-    /** Writes the store. Ackmark's has a snapshot from before the overwrites. */
+    /** Writes the store. Each takes snapshots or flushes when its own rules say so. */
     @Setup(Level.Trial)
     public void write(BenchmarkParams params) throws Exception {
       Assignment assignment =
@@ -89,15 +88,12 @@ public class ReopenBenchmark {
       Records values = new Records(recordBytes, false);
       try (OpenedLog first = open()) {
         new StoreKeys(keys).fill(first, values, progress::incrementAndGet);
-        if (first.store() instanceof LogStore own) {
-          own.snapshot();
-        }
         new StoreKeys(keys).overwrite(first, keys / 2, values, progress::incrementAndGet);
       }
     }
 
     private OpenedLog open() throws IOException, InterruptedException {
-      return OpenedLog.store(log, Handicap.GIVEN::disk, StoreOptions.DEFAULTS);
+      return OpenedLog.store(log, Handicap.GIVEN::disk, StoreOptions.BOUNDED);
     }
 
     /** Reads every key, which also shows that none is lost, and reports the memory. */

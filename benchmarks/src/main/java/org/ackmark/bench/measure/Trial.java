@@ -83,6 +83,11 @@ public final class Trial implements AutoCloseable {
     return log.group();
   }
 
+  /** See {@link Assignment#leaveRemark}. */
+  public void leaveRemark(String sentence) {
+    assignment.leaveRemark(sentence);
+  }
+
   /** Returns the watchdog, for steps that the caller performs on the log. */
   public Watchdog watchdog() {
     return watchdog;

@@ -138,6 +138,9 @@ final class Warmer {
   }
 
   private void inMemory(long deadlineNs, Stage stage) throws InterruptedException {
+    if (!isBuiltIn() && kind.name().startsWith("store-")) {
+      return; // it may write a page for each put, and so fill the memory
+    }
     String likelyBytes =
         System.setProperty(Logs.LIKELY_BYTES, Long.toString(ScratchLog.GROWING_BYTES));
     boolean cleaned = rules.cleans() && isBuiltIn();

@@ -92,7 +92,7 @@ record RunPlan(
     for (String log : foreignLogs) {
       if (profile.points().stream().noneMatch(point -> point.log().name().equals(log))) {
         throw new UsageException(
-            "profile '%s' has no workload for log '%s'; third-party logs support only commit and append, and the store benchmarks if they have a store, without replication"
+            "profile '%s' has no workload for log '%s'; third-party logs support only commit and append, without replication; only those with a store run the store benchmarks"
                 .formatted(profile.name(), log));
       }
     }

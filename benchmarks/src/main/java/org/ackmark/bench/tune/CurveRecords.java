@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.tune.KnobCurve;
+import org.ackmark.wal.WalOptions;
 
 /**
  * Converts the tuner's load test results into curves that show how response time depends on each
@@ -46,8 +47,12 @@ record CurveRecords(TrialTable table, Candidate chosen) {
 
   private KnobCurve curve(SearchKnob knob, List<Candidate> tried) {
     List<KnobCurve.Point> points = new ArrayList<>();
+    boolean numeric =
+        knob.isNumeric()
+            && tried.stream()
+                .noneMatch(each -> knob.value(each.options()) == WalOptions.AUTO_DELAY);
     for (Candidate each : tried) {
-      Long value = knob.isNumeric() ? knob.value(each.options()) : null;
+      Long value = numeric ? knob.value(each.options()) : null;
       points.add(point(each, knob.text(each.options()), value));
     }
     return new KnobCurve(knob.key(), tried.getFirst().titleWithout(knob), rate(tried), points);

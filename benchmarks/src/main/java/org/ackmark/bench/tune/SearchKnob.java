@@ -67,7 +67,7 @@ enum SearchKnob {
 
   long value(WalOptions options) {
     return switch (this) {
-      case DELAY -> Math.max(0, options.groupDelayNs()); // a search from auto starts at no delay
+      case DELAY -> options.groupDelayNs();
       case IN_FLIGHT -> options.groupsInFlight();
       case LAG -> options.lagNs();
       case INTERVAL -> options.intervalNs();

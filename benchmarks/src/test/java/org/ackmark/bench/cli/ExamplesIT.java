@@ -121,7 +121,7 @@ class ExamplesIT {
     boolean needsProfile =
         parsed.matchedPositionals().stream()
             .flatMap(parameter -> parameter.originalStringValues().stream())
-            .anyMatch(profile -> profile.equals("peers") || profile.endsWith(".yaml"));
+            .anyMatch(profile -> profile.matches("peers|stores") || profile.endsWith(".yaml"));
     return parsed.commandSpec().findOption("--dry-run") != null
         && !needsFile
         && !needsProfile

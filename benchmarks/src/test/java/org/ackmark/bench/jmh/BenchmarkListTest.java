@@ -28,6 +28,7 @@ class BenchmarkListTest {
               "LogBenchmark",
               "LoopBenchmark",
               "RecoveryBenchmark",
+              "ReopenBenchmark",
               "SnapshotBenchmark",
               "StoreBenchmark"),
           names);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -172,8 +173,9 @@ class EmbeddedProfileTest {
   }
 
   @Test
-  void fullRunsEveryBenchmarkThreadKindAndABackgroundWriter() {
-    List<Point> points = ProfileReader.read("full").points();
+  void fullAndStoresRunEveryBenchmarkThreadKindAndABackgroundWriter() {
+    List<Point> points = new ArrayList<>(ProfileReader.read("full").points());
+    points.addAll(ProfileReader.read("peers/stores.yaml").points());
     assertEquals(
         List.of(Benchmark.values()),
         points.stream().map(Point::benchmark).distinct().sorted().toList());

@@ -132,6 +132,13 @@ class JmhForkIT {
   }
 
   @Test
+  void windowWithoutASnapshotThatCountsAsOneWithSnapshots() throws Exception {
+    Point point = point(Variant.GROUP, Benchmark.STORE_PUT, ThreadKind.PLATFORM, 1);
+    ForkResult result = run(point.with(Parameter.SNAPSHOTS, 1), LIMITS);
+    assertTrue(String.valueOf(result.remark()).startsWith("no snapshot"), result::toString);
+  }
+
+  @Test
   void scansThatReadNothing() throws Exception {
     ForkResult result =
         run(point(Variant.MEMORY, Benchmark.STORE_SCAN, ThreadKind.PLATFORM, 1), LIMITS);

@@ -251,7 +251,8 @@ public final class StoreRace {
                     .allMatch(it -> it.summary().mark() == Status.OK)
                 ? ""
                 : "A mark means that a measurement was disturbed or has failed. ")
-            + "Ackmark's store must fit into memory, and loads all of it when it opens.";
+            + "Ackmark's store must fit into memory, loads all of it when it opens, and returns"
+            + " values without a copy.";
     return Stream.concat(Stream.of(legend), others.values().stream()).toList();
   }
 

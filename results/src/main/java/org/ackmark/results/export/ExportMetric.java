@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
+import org.ackmark.results.answer.StoreRace;
 
 /**
  * A metric that can be exported to other benchmark tools, with its unit and whether higher is
@@ -50,7 +51,10 @@ record ExportMetric(String field, String counted, String per) {
 
   /** Returns a further metric of an observation; empty unless it is a rate, a time or a cost. */
   static Optional<ExportMetric> ofMetric(String name) {
-    return name.endsWith(PER_SECOND) || name.endsWith(NS) || name.equals(Cost.WIRE_BYTES_PER_COMMIT)
+    return name.endsWith(PER_SECOND)
+            || name.endsWith(NS)
+            || name.equals(Cost.WIRE_BYTES_PER_COMMIT)
+            || name.equals(StoreRace.MEMORY_BYTES)
         ? Optional.of(named(name))
         : Optional.empty();
   }

@@ -7,6 +7,7 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.answer.StoreRace;
 import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.report.view.Words;
@@ -26,10 +27,15 @@ public record RankedPoints(Work work, List<PointResult> points, RunView run) {
   private static final double TIMES = 2;
 
   /**
-   * Returns one ranking for each workload. Points with an offered rate or a fault are not ranked.
+   * Returns one ranking for each workload. Points with an offered rate or a fault are not ranked,
+   * nor the reopening of a store.
    */
   public static List<RankedPoints> of(RunView view) {
-    List<PointResult> points = view.withoutFaults().stream().filter(p -> !p.offered()).toList();
+    List<PointResult> points =
+        view.withoutFaults().stream()
+            .filter(p -> !p.offered())
+            .filter(p -> !p.summary().metrics().containsKey(StoreRace.REOPEN_NS))
+            .toList();
     return Groups.by(points, point -> Work.of(point.summary())).entrySet().stream()
         .map(entry -> new RankedPoints(entry.getKey(), ranked(entry.getValue(), view), view))
         .filter(ranking -> !ranking.points.isEmpty())
