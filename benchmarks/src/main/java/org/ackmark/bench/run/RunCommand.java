@@ -252,7 +252,9 @@ public class RunCommand extends RecordingCommand {
         notes()
             .println("For the results of all logs and workloads, see the report or use --verbose.");
       }
-      print(answers.render(terminal.style()));
+      if (!stores.tellsAll()) { // its bare log is only a yardstick
+        print(answers.render(terminal.style()));
+      }
     } else {
       print(WorkingVariants.render(observations, terminal.style()));
     }

@@ -185,7 +185,7 @@ public final class StoreRace {
     int valueBytes = own.summary().point().recordBytes();
     return points.stream()
         .filter(it -> benchmark(it).equals("commit") && it.variant().equals(own.variant()))
-        .filter(it -> it.load().equals(own.load()) && it.valid())
+        .filter(it -> it.load().equals(own.load()) && Throughput.of(it.summary()) != null)
         .filter(
             it -> Math.abs(it.summary().point().recordBytes() - valueBytes) <= BESIDE_VALUE_BYTES)
         .findFirst();
