@@ -69,7 +69,8 @@ class StoreRaceTest {
         of("commit", "group", Guarantee.POWER_LOSS, 0)
             .cost(Cost.counted(100, 100.0, 0.1))
             .disturbed("the host paused");
-    Observation reopened = of("store-reopen", "group", Guarantee.POWER_LOSS, 0).ok();
+    Observation reopened =
+        of("store-reopen", "group", Guarantee.POWER_LOSS, 0).metric(StoreRace.REOPEN_NS, 1.0).ok();
     StoreRace race =
         race(List.of(rates("store-put", "group", 50, 50), List.of(disturbed, reopened)));
     assertTrue(race.answer().orElseThrow().contains("0.50 times (inconclusive) the commits"));
