@@ -102,11 +102,18 @@ final class Node {
     return -first - 1;
   }
 
-  /** Unlike those of a binary search, these reads do not wait for each other or for a branch. */
+  /**
+   * Finds the cache line, and then the place in it. Unlike those of a binary search, the reads of
+   * each loop do not wait for each other or for a branch.
+   */
   private int headsBelow(long head) {
-    int count = 0;
-    for (long each : heads) {
-      count += each < head ? 1 : 0;
+    int from = 0;
+    for (int last = HEADS_PER_CACHE_LINE - 1; last < heads.length; last += HEADS_PER_CACHE_LINE) {
+      from += heads[last] < head ? HEADS_PER_CACHE_LINE : 0;
+    }
+    int count = from;
+    for (int i = from, to = Math.min(heads.length, from + HEADS_PER_CACHE_LINE); i < to; i++) {
+      count += heads[i] < head ? 1 : 0;
     }
     return count;
   }
