@@ -51,7 +51,10 @@ record Knob(String section, String key, String setting, Rule<?> rule, Set<Varian
           async("maxLagBytes", "lagBytes", Rule.between("1B", "1TiB")));
 
   private static Object delay(String text) {
-    return text.equalsIgnoreCase("auto") ? "auto" : Rule.between("0s", "1h").read(text);
+    if (text.matches("\\p{L}+")) {
+      return Rule.choice(List.of("auto"), word -> word).read(text);
+    }
+    return Rule.between("0s", "1h").read(text);
   }
 
   private static Knob log(String key, Rule<?> rule) {

@@ -69,7 +69,10 @@ final class Choices {
       answers.add(answer(promise, choices));
     }
     if (once) {
-      notes.add("Each log was measured only once, so small differences may be noise.");
+      notes.add(
+          contenders.stream().allMatch(each -> each.all().size() == 1)
+              ? "Each log was measured only once, so small differences may be noise."
+              : "A chosen log has only one valid measurement, so small differences may be noise.");
     }
     leftOut().ifPresent(notes::add);
 

@@ -115,10 +115,13 @@ public final class LogStore implements KeyValue {
           "the log ends before the snapshot at lsn=" + syncedLsn + ", so log records are missing");
     }
     List<CorruptSnapshotException> refused = new ArrayList<>();
-    StoreReplay replay = new StoreReplay(files.newest(log.firstLsn(), refused));
-    long loadedLsn = replay.lastLsn();
-    log.replay(loadedLsn + 1, replay);
-    StoreState replayed = replay.state();
+    long loadedLsn;
+    StoreState replayed;
+    try (StoreReplay replay = new StoreReplay(files.newest(log.firstLsn(), refused))) {
+      loadedLsn = replay.lastLsn();
+      log.replay(loadedLsn + 1, replay);
+      replayed = replay.state();
+    }
     boolean ofReplica = disk.list().contains(ReplicaDirectory.TERMS);
     boolean readOnly = ofReplica && refusesChanges(log);
     long durableSnapshotLsn = loadedLsn;

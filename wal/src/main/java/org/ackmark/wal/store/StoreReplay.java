@@ -8,16 +8,22 @@ import org.ackmark.wal.RecordVisitor;
 
 /**
  * Applies the records of a log to the state of a snapshot. No reader sees the states between, so
- * all records change one table in place, and what they overwrite is garbage at once. Not
- * thread-safe.
+ * all records change one table in place, and what they overwrite is garbage at once. A long log is
+ * applied by a second thread while this one reads on. Not thread-safe.
  */
-final class StoreReplay implements RecordVisitor {
-  /** Large records gain nothing from waiting, and would take memory. */
-  private static final int MAX_WAITING_BYTES = 1 << 20;
+final class StoreReplay implements RecordVisitor, AutoCloseable {
+  /** A part is handed over when it has so many bytes, which take a few milliseconds to apply. */
+  private static final int PART_BYTES = 256 << 10;
+
+  /** A larger part would take much memory while it waits. */
+  private static final int MAX_WAITING_PART_BYTES = 4 * PART_BYTES;
+
+  private static final String THREAD = "ackmark-replay";
 
   private final TableEditor editor;
-  private final List<byte[][]> waiting = new ArrayList<>(); // batches that are prefetched together
-  private long waitingBytes;
+  private SecondThread applier = new SecondThread(THREAD);
+  private List<byte[][]> part = new ArrayList<>();
+  private long partBytes;
   private long lastLsn;
   private long logBytes;
 
@@ -37,26 +43,48 @@ final class StoreReplay implements RecordVisitor {
       throw new CorruptRecordException(
           lsn, 0, "the record is out of sequence; previous lsn=" + lastLsn);
     }
-    waiting.add(cells);
-    waitingBytes += record.remaining();
-    if (!editor.expect(cells[0]) || waitingBytes > MAX_WAITING_BYTES) {
-      applyWaiting();
+    part.add(cells);
+    partBytes += record.remaining();
+    if (partBytes >= PART_BYTES) {
+      handOver();
     }
     lastLsn = lsn;
     logBytes += record.remaining();
   }
 
-  private void applyWaiting() {
-    if (!waiting.isEmpty()) {
+  private void handOver() {
+    if (partBytes > MAX_WAITING_PART_BYTES) {
+      applier.finish();
+      applier = new SecondThread(THREAD); // which runs its first task at once
+    }
+    List<byte[][]> full = part;
+    applier.run(() -> apply(full));
+    part = new ArrayList<>();
+    partBytes = 0;
+  }
+
+  private void apply(List<byte[][]> batches) {
+    for (int from = 0; from < batches.size(); from += Prefetcher.KEYS) {
+      int to = Math.min(batches.size(), from + Prefetcher.KEYS);
+      for (int i = from; i < to; i++) {
+        editor.expect(batches.get(i)[0]);
+      }
       editor.prefetch();
-      waiting.forEach(editor::apply);
-      waiting.clear();
-      waitingBytes = 0;
+      for (int i = from; i < to; i++) {
+        editor.apply(batches.get(i));
+      }
     }
   }
 
+  /** Blocks until all records are applied. Call it once, after the last. */
   StoreState state() {
-    applyWaiting();
+    applier.finish();
+    apply(part);
     return new StoreState(lastLsn, logBytes, editor.table());
+  }
+
+  @Override
+  public void close() {
+    applier.close();
   }
 }
