@@ -30,6 +30,7 @@ import java.util.TreeMap;
  * @param conditions the state of the machine just before, during and just after it
  * @param limit its bottleneck; absent if that was not examined. Since 1.3
  * @param hosts what each host did, the leader first; absent unless replicas ran on hosts. Since 1.4
+ * @param breakdown its times by record size and beside background I/O. Since 1.5
  * @param knobs the effective value of every log setting
  * @param metrics further metrics; each name carries its unit, as in {@code responseP99Ns}
  * @param histogram base name of its histogram files; absent if there are none
@@ -51,6 +52,7 @@ public record Observation(
     @JsonUnwrapped Conditions conditions,
     Limit limit,
     List<HostUse> hosts,
+    @JsonUnwrapped Breakdown breakdown,
     Parameters knobs,
     SortedMap<String, Double> metrics,
     String histogram) {
@@ -68,6 +70,7 @@ public record Observation(
     latency = latency == null ? Latency.none() : latency;
     conditions = conditions == null ? Conditions.unknown() : conditions;
     hosts = hosts == null || hosts.isEmpty() ? null : List.copyOf(hosts);
+    breakdown = breakdown == null ? Breakdown.NONE : breakdown;
     knobs = knobs == null ? Parameters.none() : knobs;
     metrics = checked(metrics);
     checkReasons(status, reason, skipped);
@@ -110,6 +113,7 @@ public record Observation(
         conditions,
         limit,
         hosts,
+        breakdown,
         knobs,
         metrics,
         histogram);

@@ -25,6 +25,7 @@ public final class ObservationBuilder {
   private Conditions conditions = Conditions.unknown();
   private Limit limit;
   private List<HostUse> hosts = List.of();
+  private Breakdown breakdown = Breakdown.NONE;
   private Parameters knobs = Parameters.none();
   private String histogram;
 
@@ -76,6 +77,11 @@ public final class ObservationBuilder {
 
   public ObservationBuilder hosts(List<HostUse> hosts) {
     this.hosts = hosts;
+    return this;
+  }
+
+  public ObservationBuilder breakdown(Breakdown breakdown) {
+    this.breakdown = breakdown;
     return this;
   }
 
@@ -131,8 +137,9 @@ public final class ObservationBuilder {
         probeBeforeP50Ns,
         probeAfterP50Ns,
         conditions,
-        limit,
+        breakdown.explained(limit),
         hosts,
+        breakdown,
         knobs,
         metrics,
         histogram);

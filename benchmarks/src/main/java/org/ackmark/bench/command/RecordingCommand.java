@@ -46,8 +46,8 @@ public abstract class RecordingCommand extends ResultCommand {
       names = "--resume",
       paramLabel = "RUN",
       description =
-          "Resume an interrupted run with its original options. Only --dir, --ssh and a profile"
-              + " file must be specified again.")
+          "Resume an interrupted run with its original options. Only directories, --ssh and a"
+              + " profile file must be specified again.")
   private Path resume;
 
   @Option(names = "--seed", description = "Seed for all random choices.")
@@ -80,6 +80,7 @@ public abstract class RecordingCommand extends ResultCommand {
     words.addAll(words.indexOf(spec.name()) + 1, implied);
     return new SessionOptions(
         directory.path(),
+        Optional.empty(),
         Optional.ofNullable(out),
         Optional.ofNullable(resume),
         hosts,
@@ -162,7 +163,11 @@ public abstract class RecordingCommand extends ResultCommand {
         };
     notes().println(state + results);
     if (status == RunStatus.INTERRUPTED) {
-      String place = directory.given() ? " --dir " + directory.path() : "";
+      Path second =
+          spec.commandLine().getParseResult().matchedOptionValue(BackgroundOptions.DIRECTORY, null);
+      String place =
+          (directory.given() ? " --dir " + directory.path() : "")
+              + (second == null ? "" : " " + BackgroundOptions.DIRECTORY + " " + second);
       notes()
           .println(
               "To continue: ackmark "

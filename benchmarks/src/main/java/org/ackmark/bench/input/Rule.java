@@ -77,6 +77,11 @@ public interface Rule<T> {
     };
   }
 
+  /** Returns a rule that converts what this one accepts. */
+  default <R> Rule<R> map(Function<T, R> conversion) {
+    return text -> conversion.apply(read(text));
+  }
+
   /** Returns a rule with one more condition; {@code sentence} is its error message. */
   default Rule<T> demanding(Predicate<T> demand, String sentence) {
     return text -> {

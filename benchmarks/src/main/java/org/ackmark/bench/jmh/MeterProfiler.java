@@ -71,7 +71,7 @@ public final class MeterProfiler implements InternalProfiler {
     JvmAssignment.given(Assignment.class)
         .ifPresent(assignment -> {
           assignment.log().writeHistograms(measured.intervals());
-          assignment.leaveHosts(measured.hosts());
+          assignment.leave(new Assignment.Details(measured.hosts(), measured.breakdown()));
         });
   }
 }

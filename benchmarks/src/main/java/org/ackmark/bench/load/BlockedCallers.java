@@ -50,13 +50,15 @@ final class BlockedCallers implements InFlight.Callers {
     private final Records records;
     private Thread thread;
     private int inFront;
+    private int size;
     private volatile long intendedNs = NOTHING;
 
     Caller(Records records) {
       this.records = records;
     }
 
-    void give(long intended, int front) {
+    void give(long intended, int front, int itsSize) {
+      size = itsSize;
       inFront = front;
       intendedNs = intended;
       LockSupport.unpark(thread);
@@ -72,15 +74,16 @@ final class BlockedCallers implements InFlight.Callers {
         long sentNs = ticker.nowNs();
         IOException failure = committed();
         int front = inFront;
+        int sentSize = size;
         intendedNs = NOTHING;
         idle.add(this); // before the report: after it, the sender may need this caller
-        inFlight.completed(intended, sentNs, front, failure);
+        inFlight.completed(intended, sentNs, front, sentSize, failure);
       }
     }
 
     private IOException committed() {
       try {
-        target.log().commit(target.append(records.next()));
+        target.log().commit(target.append(records.next(size)));
         return null;
       } catch (IOException e) {
         return e;
@@ -93,13 +96,13 @@ final class BlockedCallers implements InFlight.Callers {
   }
 
   @Override
-  public void send(long intendedNs, int inFront) throws IOException {
+  public void send(long intendedNs, int inFront, int size) throws IOException {
     Caller caller = idle.poll();
     if (caller == null) {
       throw new IllegalStateException(
           "no writer thread is free to send the next record: callers=" + all.size());
     }
-    caller.give(intendedNs, inFront);
+    caller.give(intendedNs, inFront, size);
   }
 
   @Override

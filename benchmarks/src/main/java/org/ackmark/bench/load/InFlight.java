@@ -1,8 +1,11 @@
 package org.ackmark.bench.load;
 
 import java.io.IOException;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import org.ackmark.bench.machine.limit.LongestSpans;
 import org.ackmark.bench.machine.limit.SlowCommits;
+import org.ackmark.bench.measure.BreakdownRecorder;
 import org.ackmark.bench.measure.Records;
 import org.ackmark.bench.measure.Target;
 import org.ackmark.bench.measure.Writer;
@@ -28,8 +31,11 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
   private final Ticker ticker;
   private final int bound;
   private final Callers callers;
+  private final WriterGroup group;
+  private final BreakdownRecorder breakdown; // null for a plain load
 
   // used only by the sender
+  private IntSupplier sizes;
   private long sent;
   private long blockedSends;
   private long blockedNs;
@@ -44,12 +50,15 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
 
   private volatile long acknowledged; // written under this
   private volatile IOException failure;
-  private volatile long endNs;
+  private volatile LongSupplier endNs;
+  private volatile long clockOffsetNs; // of System.nanoTime from the ticker
 
   /** At most {@code bound} records are in flight at the same time. */
   InFlight(Target target, WriterGroup group, Ticker ticker, ThreadKind threads, int bound) {
     this.ticker = ticker;
     this.bound = bound;
+    this.group = group;
+    this.breakdown = group.breakdown();
     this.service = group.add();
     this.response = group.addResponses();
     this.givenUpTimes = group.addResponses();
@@ -68,7 +77,9 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
    * Resets all counts. No record may be in flight. Acknowledgements after the end of the window are
    * timed, but do not count for the rate.
    */
-  void begin(long windowEndNs) {
+  void begin(LongSupplier windowEndNs, long seed) {
+    sizes = group.draws(seed);
+    clockOffsetNs = System.nanoTime() - ticker.nowNs();
 
     givenUp = 0;
     sent = 0;
@@ -88,7 +99,7 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
     }
     throwIfFailed();
     sent++;
-    callers.send(intended, (int) front);
+    callers.send(intended, (int) front, sizes.getAsInt());
   }
 
   private void awaitRoom() throws IOException {
@@ -113,10 +124,11 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
    * @param intended time at which it was due
    * @param sentNs time at which it was appended
    * @param inFront number of records in flight at that time
+   * @param size index of its size
    * @param cause null if it was acknowledged
    */
   @SuppressWarnings("NonAtomicVolatileUpdate") // written under this lock alone
-  void completed(long intended, long sentNs, int inFront, IOException cause) {
+  void completed(long intended, long sentNs, int inFront, int size, IOException cause) {
     long nowNs = ticker.nowNs(); // before this thread waits for the lock
     synchronized (this) {
       if (cause == null) {
@@ -124,7 +136,10 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
         response.record(nowNs - intended);
         boolean sentLate = sentNs - intended > nowNs - sentNs && inFront < bound / 2;
         slowest.add(intended, nowNs, sentLate ? SlowCommits.SENT_LATE : inFront);
-        acknowledgedInTime += nowNs <= endNs ? 1 : 0;
+        acknowledgedInTime += nowNs <= endNs.getAsLong() ? 1 : 0;
+        if (breakdown != null) {
+          breakdown.record(size, intended + clockOffsetNs, nowNs + clockOffsetNs);
+        }
       } else if (failure == null) {
         failure = cause;
       }
@@ -178,7 +193,7 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
   /** Sends records to the log, and reports their acknowledgements. */
   interface Callers extends AutoCloseable {
     /** Sends one record. The caller keeps the number of records in flight within the bound. */
-    void send(long intendedNs, int inFront) throws IOException;
+    void send(long intendedNs, int inFront, int size) throws IOException;
 
     /** Ends the threads that it has started. No record may be in flight. */
     @Override
@@ -198,6 +213,7 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
     private final long[] intendedNs;
     private final long[] sentNs;
     private final int[] inFront;
+    private final int[] sizes;
     private final int mask;
 
     /** Creates a caller for a log that acknowledges in the order of LSNs. */
@@ -211,23 +227,25 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
       this.intendedNs = new long[slots];
       this.sentNs = new long[slots];
       this.inFront = new int[slots];
+      this.sizes = new int[slots];
     }
 
     @Override
-    public void send(long intended, int front) throws IOException {
+    public void send(long intended, int front, int size) throws IOException {
       long nowNs = ticker.nowNs();
-      long lsn = target.append(records.next());
+      long lsn = target.append(records.next(size));
       int slot = (int) lsn & mask;
       intendedNs[slot] = intended;
       sentNs[slot] = nowNs;
       inFront[slot] = front;
+      sizes[slot] = size;
       target.log().commit(lsn, this);
     }
 
     @Override
     public void completed(long lsn, IOException failure) {
       int slot = (int) lsn & mask;
-      load.completed(intendedNs[slot], sentNs[slot], inFront[slot], failure);
+      load.completed(intendedNs[slot], sentNs[slot], inFront[slot], sizes[slot], failure);
     }
 
     @Override

@@ -9,12 +9,14 @@ import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.command.ReplicationOptions;
+import org.ackmark.bench.command.ScenarioOptions;
 import org.ackmark.bench.command.TunedOption;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.command.WorkloadOption;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.ThreadKind;
@@ -45,6 +47,7 @@ import picocli.CommandLine.Option;
       "Example: ackmark load --dir /mnt/disk/ackmark-data --variant group",
       "         ackmark load --rate 20k/s --rate 40k/s --time 30s",
       "         ackmark load --slo 'p99<2ms,max<50ms'",
+      "         ackmark load --rate 5k/s --background checkpoint",
       "         ackmark load --quorum 3/2/2 --processes 3 --rate 5k/s"
     })
 public final class LoadCommand extends RecordingCommand {
@@ -54,6 +57,7 @@ public final class LoadCommand extends RecordingCommand {
   @Mixin private TunedOption tuned;
   @Mixin private ReplicationOptions replication;
   @Mixin private WorkloadOption workload;
+  @Mixin private ScenarioOptions shapes = new ScenarioOptions();
 
   @Option(
       names = "--variant",
@@ -169,8 +173,10 @@ public final class LoadCommand extends RecordingCommand {
     List<String> replicated = replication.overrides(tuned);
     List<String> own = logs.named(given);
     boolean beside = given.isEmpty() && own.isEmpty() && replicated.isEmpty();
+    Scenario scenario = shapes.scenario(taken);
     return new LoadPlan(
-        session(replication.source(), doctor, taken.options()),
+        session(replication.source(), doctor, taken.options())
+            .withSecondDirectory(shapes.directory(scenario)),
         LoadPlan.subjects(
             given.isEmpty() ? List.of("group") : given,
             settings,
@@ -183,11 +189,12 @@ public final class LoadCommand extends RecordingCommand {
         Optional.ofNullable(slo),
         duration,
         warmUp == null ? WarmUp.AUTO : WarmUp.fixed(warmUp),
-        Math.toIntExact(taken.recordBytes().orElse(recordBytes)),
+        scenario.meanRecordBytes(taken.recordBytes().orElse(recordBytes)),
         threads,
         LoadPlan.maxInFlight("--writers", writers, threads),
         seed().orElseGet(SessionOptions::newSeed),
-        /* cleansAll= */ true);
+        /* cleansAll= */ true,
+        scenario);
   }
 
   private ExitCode ended(LoadOutcome outcome) {

@@ -16,6 +16,9 @@ final class LoadJson {
     tree.put("status", outcome.status());
     tree.put("results", outcome.results().toString());
     tree.put("variants", outcome.variants().stream().map(LoadJson::variant).toList());
+    if (!outcome.background().isEmpty()) {
+      tree.put("background", outcome.background());
+    }
     tree.put("observations", outcome.observations());
     return JsonText.pretty(tree);
   }

@@ -69,7 +69,7 @@ final class LoadMain {
       OpenLoad load = (OpenLoad) trial.load();
       trial.warmUpReplicas(new WatchedLoad(load));
       trial.measure(new WatchedLoad(load), request.rules.warmUp().lastIterationNs(), true);
-      load.endWarmUp();
+      load.endWarmUp(trial::backgroundEndNs);
       WatchedLoad watched = new WatchedLoad(load);
       Sample sample = trial.measure(watched, request.windowNs, false);
       if (request.offer.ratePerSecond() > 0) {
@@ -124,7 +124,7 @@ final class LoadMain {
       String remark =
           sample.counters() == null
               ? request.assignment.remark()
-              : HostUse.problems(sample.hosts()).orElse(null);
+              : HostUse.problems(sample.hosts()).or(sample.breakdown()::problem).orElse(null);
       InFlight inFlight = load.inFlight();
       LatencyHistogram service = sample.times(Timing.SERVICE);
       LatencyHistogram response = sample.times(Timing.RESPONSE);
@@ -145,7 +145,7 @@ final class LoadMain {
       return new LoadResult(
           null,
           startedAtMs,
-          request.windowNs,
+          load.windowNs(),
           load.loop().offered(),
           inFlight.acknowledgedInTime(),
           sample.work().commits(),
@@ -156,13 +156,14 @@ final class LoadMain {
           counted.writtenBytes(),
           sample.deviceFlushes().isPresent() ? sample.deviceFlushes().getAsLong() : null,
           sample.perSecond().stream()
-              .limit(TimeUnit.NANOSECONDS.toSeconds(request.windowNs))
+              .limit(TimeUnit.NANOSECONDS.toSeconds(load.windowNs()))
               .toList(),
           counts,
           new LoadEvidence(seen.use(), calls, slow),
           sample.warmth(),
           remark,
-          sample.hosts());
+          sample.hosts(),
+          sample.breakdown());
     }
 
     /**

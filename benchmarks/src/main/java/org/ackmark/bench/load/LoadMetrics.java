@@ -101,6 +101,7 @@ record LoadMetrics(
         .probe(beforeNs, afterNs)
         .conditions(conditions)
         .hosts(result.hosts())
+        .breakdown(result.breakdown())
         .histogram(fileName(plan, subject, ratePerSecond, number));
     addResponse(builder);
     result.counts().forEach((name, count) -> add(builder, name, count));
@@ -175,6 +176,7 @@ record LoadMetrics(
   static Point point(LoadPlan plan, LogSpec subject, long ratePerSecond) {
     Map<String, Object> params = new HashMap<>();
     subject.replication().map(Replication::parameters).ifPresent(params::putAll);
+    params.putAll(plan.scenario().parameters());
     params.put("arrival", plan.arrival().label());
     if (ratePerSecond != 0) {
       params.put(RateTrial.RATE, ratePerSecond);
@@ -216,7 +218,8 @@ record LoadMetrics(
   private Cost withUsage(Cost cost) {
     MachineUse machine = result.evidence().machine();
     double secondsEach = machine.elapsedNs() / 1e9 / result.acknowledged();
-    double bytesPerSecond = subject.syncs() ? machine.deviceBytesPerSecond() : 0;
+    double bytesPerSecond =
+        subject.syncs() && plan.scenario().running().isEmpty() ? machine.deviceBytesPerSecond() : 0;
     double cpus = machine.usedCpus() == null ? 0 : machine.usedCpus();
     return cost.withUsage(
         bytesPerSecond == 0 ? null : bytesPerSecond * secondsEach,

@@ -7,6 +7,7 @@ import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.answer.BackgroundComparison;
 
 /**
  * The results of an {@code ackmark load} run, for all measured logs.
@@ -19,7 +20,8 @@ record LoadOutcome(
     RunStatus status,
     Path results,
     List<VariantOutcome> variants,
-    List<Observation> observations) {
+    List<Observation> observations,
+    List<BackgroundComparison> background) {
 
   /** Returns whether the log missed a rate that the user had given. */
   boolean missedGivenRate() {

@@ -3,6 +3,7 @@ package org.ackmark.bench.load;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.ackmark.bench.replicas.ReplicaHosts;
 import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.Disturbance;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogFiles;
@@ -25,6 +27,7 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.Run;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.answer.SeparateDisk;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.spi.LogProvider;
 
@@ -44,6 +47,7 @@ import org.ackmark.wal.spi.LogProvider;
  * @param seed the random seed for the send times of the records
  * @param cleansAll whether every log is truncated during the test; if false, only logs that recycle
  *     their segment files are truncated, as in {@code ackmark run}
+ * @param scenario has the place in which background I/O runs while an objective is judged
  */
 public record LoadPlan(
     SessionOptions session,
@@ -58,7 +62,8 @@ public record LoadPlan(
     ThreadKind threads,
     int bound,
     long seed,
-    boolean cleansAll) {
+    boolean cleansAll,
+    Scenario scenario) {
   /**
    * The embedded profile that contains every variant. Its segments are as small as in other runs.
    */
@@ -83,6 +88,9 @@ public record LoadPlan(
 
   /** Room for the commits that the JIT compiler needs, if they can't be made in memory. */
   private static final long SMALL_GROUPS_BYTES = 256L << 20;
+
+  /** Without a rate or an objective, background I/O is compared at this share of the capacity. */
+  static final int COMPARED_PERCENT = 25;
 
   private static final int MAX_OUTSTANDING = 1 << 20;
   private static final int MAX_THREADS = 4096;
@@ -113,7 +121,26 @@ public record LoadPlan(
         threads,
         bound,
         seed,
-        cleansAll);
+        cleansAll,
+        Scenario.PLAIN);
+  }
+
+  public LoadPlan with(Scenario other) {
+    return new LoadPlan(
+        session,
+        subjects,
+        overrides,
+        arrival,
+        ratesPerSecond,
+        slo,
+        windowNs,
+        warmUp,
+        recordBytes,
+        threads,
+        bound,
+        seed,
+        cleansAll,
+        other);
   }
 
   /** Rounds a rate to three significant digits; at least 1. */
@@ -230,22 +257,50 @@ public record LoadPlan(
   }
 
   Rates rates(long capacityPerSecond) {
-    if (!needsCapacity()) {
-      return GivenRates.of(ratesPerSecond);
+    if (searches()) {
+      return new Search(capacityPerSecond);
     }
-    return slo.isPresent() ? new Search(capacityPerSecond) : GivenRates.sweep(capacityPerSecond);
+    if (!compares()) {
+      return needsCapacity() ? GivenRates.sweep(capacityPerSecond) : GivenRates.of(ratesPerSecond);
+    }
+    List<Long> compared =
+        needsCapacity()
+            ? List.of(roundedRate(capacityPerSecond * COMPARED_PERCENT / 100.0))
+            : ratesPerSecond;
+    return GivenRates.of(
+        compared.stream()
+            .flatMap(rate -> Collections.nCopies(SeparateDisk.MIN_BLOCKS, rate).stream())
+            .toList());
   }
 
-  /** Returns how many rates are tried on one variant: exactly, at most, or about. */
+  boolean searches() {
+    return needsCapacity() && slo.isPresent();
+  }
+
+  /** Returns whether it compares loads alone and beside background I/O. */
+  boolean compares() {
+    return scenario.background() != null;
+  }
+
+  /** Returns the loads that one compared rate takes; 1 if nothing is compared. */
+  private int loadsPerRate() {
+    return compares() ? SeparateDisk.MIN_BLOCKS * session.backgroundPlaces().size() : 1;
+  }
+
+  /** Returns how many loads one variant gets: exactly, at most, or about. */
   int ratesPerVariant() {
     if (!needsCapacity()) {
-      return ratesPerSecond.size();
+      return ratesPerSecond.size() * loadsPerRate();
+    }
+    if (compares()) {
+      return loadsPerRate() + (searches() ? SEARCH_LENGTH : 0);
     }
     return slo.isPresent() ? SEARCH_LENGTH : GivenRates.SWEEP_LENGTH;
   }
 
   public long neededBytes(long probeBytes) {
-    return LogFiles.totalBytes(subjects.stream().map(this::need), probeBytes);
+    return scenario.occupiedBytes()
+        + LogFiles.totalBytes(subjects.stream().map(this::need), probeBytes);
   }
 
   private LogFiles.Need need(LogSpec log) {
@@ -260,7 +315,7 @@ public record LoadPlan(
     long fewest = 2 * VariantOutcome.MIN_COMMITS; // so few random arrivals vary widely
     long values = slo.map(bounds -> Math.max(fewest, bounds.minCount())).orElse(0L);
     long neededNs = (long) (1.1e9 * values / ratePerSecond);
-    return Math.clamp(neededNs, windowNs, MAX_WINDOWS * windowNs);
+    return scenario.windowNs(Math.clamp(neededNs, windowNs, MAX_WINDOWS * windowNs));
   }
 
   long logBytes(double records) {
@@ -293,8 +348,8 @@ public record LoadPlan(
     long firstNs = warmUp.expectedNs(log, true) - warmUp.expectedNs(log, false);
     long windowsNs =
         needsCapacity()
-            ? ESTIMATE_NS + besideNs + ratesPerVariant() * windowNs
-            : ratesPerSecond.stream().mapToLong(this::windowNs).sum();
+            ? ESTIMATE_NS + besideNs + ratesPerVariant() * scenario.windowNs(windowNs)
+            : loadsPerRate() * ratesPerSecond.stream().mapToLong(this::windowNs).sum();
     return firstNs + windowsNs + ratesPerVariant() * besideNs;
   }
 
@@ -303,8 +358,17 @@ public record LoadPlan(
     if (needsCapacity()) {
       return OptionalLong.empty();
     }
+    long ofLogs =
+        subjects.stream().mapToLong(log -> log.replicas() * bytesAtRates(log).sum()).sum();
+    long inEachPlace =
+        scenario.occupiedBytes()
+            + (long) subjects.size()
+                * SeparateDisk.MIN_BLOCKS
+                * ratesPerSecond.stream()
+                    .mapToLong(rate -> scenario.backgroundBytes(windowNs(rate)))
+                    .sum();
     return OptionalLong.of(
-        subjects.stream().mapToLong(log -> log.replicas() * bytesAtRates(log).sum()).sum());
+        loadsPerRate() * ofLogs + (session.backgroundPlaces().size() - 1) * inEachPlace);
   }
 
   boolean replicated() {
@@ -334,6 +398,7 @@ public record LoadPlan(
     tree.put("durationNs", windowNs);
     warmUp.putInto(tree, "warmUp");
     tree.put("recordBytes", recordBytes);
+    tree.putAll(scenario.parameters());
     if (threads != ThreadKind.CALLBACKS) {
       tree.put("threads", threads.label());
     }

@@ -3,6 +3,7 @@ package org.ackmark.bench.load;
 import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.measure.WarmUpStats;
+import org.ackmark.results.Breakdown;
 import org.ackmark.results.HostUse;
 import org.ackmark.results.Latency;
 
@@ -42,7 +43,8 @@ record LoadResult(
     LoadEvidence evidence,
     WarmUpStats warmth,
     String remark,
-    List<HostUse> hosts) {
+    List<HostUse> hosts,
+    Breakdown breakdown) {
   static LoadResult failed(String why) {
     return new LoadResult(
         why,
@@ -62,7 +64,8 @@ record LoadResult(
         null,
         null,
         null,
-        List.of());
+        List.of(),
+        Breakdown.NONE);
   }
 
   LoadResult with(List<HostUse> rows) {
@@ -84,7 +87,8 @@ record LoadResult(
         evidence,
         warmth,
         remark,
-        rows);
+        rows,
+        breakdown);
   }
 
   double achievedPerSecond() {

@@ -15,9 +15,12 @@ import org.ackmark.bench.session.ProgressLine;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.Finding;
 import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
+import org.ackmark.results.answer.BackgroundComparison;
+import org.ackmark.results.answer.SeparateDisk;
 import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.verdict.SyncDoubts;
 
@@ -31,6 +34,7 @@ public final class LoadSession implements Experiment {
   private final LoadPlan plan;
   private final BlockProbe probe;
   private final List<VariantOutcome> variants = new ArrayList<>();
+  private List<Finding> findings = List.of();
   private RateObserver observer; // null until the first observation can start
 
   public LoadSession(LoadPlan plan) {
@@ -43,7 +47,13 @@ public final class LoadSession implements Experiment {
     List<Observation> observations = observations();
     UsualConditions usual = UsualConditions.of(observations);
     List<VariantOutcome> judged = variants.stream().map(each -> each.marked(usual)).toList();
-    return new LoadOutcome(plan, status, results, judged, observations);
+    return new LoadOutcome(
+        plan,
+        status,
+        results,
+        judged,
+        observations,
+        BackgroundComparison.in(observations, findings));
   }
 
   @Override
@@ -62,6 +72,11 @@ public final class LoadSession implements Experiment {
   }
 
   @Override
+  public long neededSecondBytes() {
+    return plan.scenario().occupiedBytes();
+  }
+
+  @Override
   public List<String> announcement() {
     return List.of(LoadText.announcement(plan));
   }
@@ -73,11 +88,11 @@ public final class LoadSession implements Experiment {
 
   @Override
   public ExperimentEnd measure(Recording recording) throws IOException, InterruptedException {
-    boolean searches = plan.needsCapacity() && plan.slo().isPresent();
-    int rates = searches ? 0 : plan.subjects().size() * plan.ratesPerVariant();
+    int rates = plan.searches() ? 0 : plan.subjects().size() * plan.ratesPerVariant();
     ProgressLine progress = new ProgressLine(recording.console(), rates, plan.timeNs());
     observer = new RateObserver(plan, probe, recording, progress);
-    Optional<Gap> dropped = SyncDoubts.of(recording.results().findings()).dropped();
+    findings = recording.results().findings();
+    Optional<Gap> dropped = SyncDoubts.of(findings).dropped();
     try (RateObserver _ = observer) {
       for (LogSpec subject : plan.subjects()) {
         OptionalLong capacity = observer.capacity(subject);
@@ -100,8 +115,11 @@ public final class LoadSession implements Experiment {
     List<RateTrial> trials = new ArrayList<>();
     OptionalLong rate = rates.next();
     while (rate.isPresent()) {
+      long windowNs = plan.windowNs(rate.getAsLong());
       RateTrial trial =
-          observer.observe(subject, rate.getAsLong(), capacity, plan.windowNs(rate.getAsLong()));
+          plan.compares() && !plan.searches()
+              ? observer.compare(subject, trials.size(), rate.getAsLong(), capacity, windowNs)
+              : observer.observe(subject, rate.getAsLong(), capacity, windowNs);
       trials.add(trial);
       rates.ended(trial.passed(slo));
       // after each rate, so that an interrupted load has the outcome so far
@@ -112,6 +130,16 @@ public final class LoadSession implements Experiment {
       // a failed log would fail at other rates too
       boolean failed = trial.observation().status() == Status.FAILED;
       rate = failed && plan.needsCapacity() ? OptionalLong.empty() : rates.next();
+    }
+    if (plan.compares()
+        && plan.searches()
+        && trials.getLast().observation().status() != Status.FAILED) {
+      // If no rate meets the objective, a tiny one would have too few commits to say why.
+      long compared =
+          rates.found().orElse(LoadPlan.roundedRate(capacity * LoadPlan.COMPARED_PERCENT / 100.0));
+      for (int block = 0; block < SeparateDisk.MIN_BLOCKS; block++) {
+        observer.compare(subject, block, compared, capacity, plan.windowNs(compared));
+      }
     }
   }
 }

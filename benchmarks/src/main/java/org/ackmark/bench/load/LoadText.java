@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Cost;
@@ -15,6 +17,8 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.answer.BackgroundComparison;
+import org.ackmark.results.answer.SizeLatencies;
 import org.ackmark.results.summary.HostBottleneck;
 import org.ackmark.results.table.HostTable;
 import org.ackmark.results.text.Columns;
@@ -33,9 +37,9 @@ final class LoadText {
             Quantities.count(
                 Set.copyOf(plan.subjects()).size(),
                 plan.replicated() ? "replicated log" : "variant"),
-            open ? plan.slo().isPresent() ? "about " : "up to " : "",
-            Quantities.count(rates, "rate"),
-            Quantities.exactTime(plan.windowNs()),
+            plan.searches() ? "about " : open && !plan.compares() ? "up to " : "",
+            Quantities.count(rates, plan.compares() ? "load" : "rate"),
+            Quantities.exactTime(plan.scenario().windowNs(plan.windowNs())),
             rates == 1 ? "" : " each",
             Quantities.duration(plan.timeNs()),
             plan.maxBytes().isPresent()
@@ -58,7 +62,9 @@ final class LoadText {
     }
     return plan.slo().isPresent()
         ? "maximum throughput, then the highest rate with " + plan.slo().get()
-        : "maximum throughput, then rates from 10 % to 110 % of it";
+        : plan.compares()
+            ? "maximum throughput, then " + LoadPlan.COMPARED_PERCENT + " % of it"
+            : "maximum throughput, then rates from 10 % to 110 % of it";
   }
 
   static String capacity(LoadPlan plan, LogSpec subject, long perSecond) {
@@ -88,6 +94,10 @@ final class LoadText {
                 .append(": ")
                 .append(o.why())
                 .append(System.lineSeparator()));
+    if (!outcome.background().isEmpty()) {
+      text.append(BackgroundComparison.render(outcome.background(), style).stripLeading())
+          .append(System.lineSeparator());
+    }
     return text.toString();
   }
 
@@ -107,6 +117,7 @@ final class LoadText {
     String render() {
       addTable();
       addHosts();
+      addSizes();
       addRemarks();
       addVerdicts();
       addLimits();
@@ -124,9 +135,17 @@ final class LoadText {
       text.paragraph(
           String.join(
               style.dot(),
-              "records of " + Quantities.size(plan.recordBytes()),
+              "records of "
+                  + (plan.scenario().sizes() == null ? "" : "on average ")
+                  + Quantities.size(plan.recordBytes()),
               plan.arrival().label() + " arrivals",
               "at most " + Quantities.number(plan.bound()) + inFlight()));
+      Optional.ofNullable(plan.scenario().bursts())
+          .ifPresent(bursts -> text.paragraph("bursts: " + bursts));
+      plan.scenario()
+          .running()
+          .ifPresent(io ->
+              text.paragraph("background: " + io + " (" + plan.scenario().place().words() + ")"));
       text.table(
           Columns.of(outcome.trials())
               .marked(trial -> trial.observation().status().sign())
@@ -139,6 +158,29 @@ final class LoadText {
               .number("service", "p99", trial -> Quantities.time(serviceP99Ns(trial)))
               .number("syncs/", "commit", trial -> Quantities.ratio(cost(trial).syncsPerCommit()))
               .leastNeeded("syncs/commit", "service p99", "max", "p99.9"));
+    }
+
+    /** Shows the sizes at the highest rate that was sustained, or else at the lowest. */
+    private void addSizes() {
+      List<RateTrial> mixed =
+          outcome.trials().stream()
+              .filter(trial -> trial.observation().breakdown().sizes() != null)
+              .toList();
+      mixed.stream()
+          .filter(trial -> trial.passed(plan.slo().orElse(null)))
+          .map(RateTrial::ratePerSecond)
+          .max(Long::compare)
+          .or(() -> mixed.stream().map(RateTrial::ratePerSecond).min(Long::compare))
+          .ifPresent(rate -> {
+            text.line("");
+            text.paragraph("response time by record size at " + Quantities.number(rate) + "/s");
+            List<Observation> atRate =
+                mixed.stream()
+                    .filter(trial -> trial.ratePerSecond() == rate)
+                    .map(RateTrial::observation)
+                    .toList();
+            text.table(SizeLatencies.of(atRate).columns(UnaryOperator.identity()));
+          });
     }
 
     /** Shows the hosts at the highest rate. */

@@ -6,6 +6,7 @@ import org.ackmark.bench.machine.TimerSlack;
 import org.ackmark.bench.measure.Load;
 import org.ackmark.bench.measure.Target;
 import org.ackmark.bench.measure.WriterGroup;
+import org.ackmark.bench.scenario.Bursts;
 import org.ackmark.results.ThreadKind;
 
 /** An open-loop load generator: a dedicated thread sends records at scheduled times. */
@@ -21,8 +22,19 @@ final class OpenLoad implements Load {
    *
    * @param bound largest number of records in flight
    * @param ratePerSecond 0 for as many as the bound allows, which makes it a closed loop
+   * @param bursts null for none; the warm-up has none
    */
-  record Offer(ThreadKind threads, int bound, Arrival arrival, long ratePerSecond, long seed) {
+  record Offer(
+      ThreadKind threads,
+      int bound,
+      Arrival arrival,
+      long ratePerSecond,
+      long seed,
+      Bursts bursts) {
+    Offer(ThreadKind threads, int bound, Arrival arrival, long ratePerSecond, long seed) {
+      this(threads, bound, arrival, ratePerSecond, seed, null);
+    }
+
     Load.Kind by(Ticker ticker) {
       Offer small =
           new Offer(threads, Math.min(bound, 4 * FEW_WRITERS), arrival, WARM_UP_PER_SECOND, seed);
@@ -48,6 +60,8 @@ final class OpenLoad implements Load {
   private boolean measured;
   private OpenLoop loop;
   private Thread sender;
+  private LongSupplier backgroundEndNs = () -> Long.MIN_VALUE;
+  private long windowNs;
 
   private OpenLoad(Target target, WriterGroup group, Offer offer, Ticker ticker) {
     this.group = group;
@@ -56,8 +70,13 @@ final class OpenLoad implements Load {
     this.inFlight = new InFlight(target, group, ticker, offer.threads, offer.bound);
   }
 
-  /** From now on, the arrivals are those of the seed, and late records are still sent. */
-  void endWarmUp() {
+  /**
+   * From now on, the arrivals are those of the seed, and late records are still sent.
+   *
+   * @param backgroundEnd the time by {@link System#nanoTime} before which no window ends
+   */
+  void endWarmUp(LongSupplier backgroundEnd) {
+    backgroundEndNs = backgroundEnd;
     measured = true;
     // Only now, so that the code for a full list of slow commits was compiled in the warm-up.
     inFlight.slowest().clear();
@@ -78,13 +97,26 @@ final class OpenLoad implements Load {
       LongSupplier arrivals =
           offer.ratePerSecond == 0
               ? () -> ticker.nowNs() - startNs
-              : offer.arrival.at(offer.ratePerSecond, seed);
-      inFlight.begin(startNs + durationNs);
-      loop.run(arrivals, startNs, startNs + durationNs, measured ? SEND_TIMEOUT_NS : 0);
+              : inBursts(offer.arrival.at(offer.ratePerSecond, seed));
+      long systemStartNs = System.nanoTime();
+      LongSupplier end =
+          () ->
+              startNs
+                  + Math.max(systemStartNs + durationNs, backgroundEndNs.getAsLong())
+                  - systemStartNs;
+      inFlight.begin(end, seed);
+      loop.run(arrivals, startNs, end, measured ? SEND_TIMEOUT_NS : 0);
+      windowNs = end.getAsLong() - startNs;
       inFlight.drain();
     } catch (IOException | RuntimeException | Error e) {
       group.fail(e);
     }
+  }
+
+  private LongSupplier inBursts(LongSupplier even) {
+    return offer.bursts == null || !measured
+        ? even
+        : () -> (long) offer.bursts.timeOf((double) even.getAsLong());
   }
 
   @Override
@@ -95,6 +127,11 @@ final class OpenLoad implements Load {
   /** Returns the loop of the last start. Read it, like the next, when the load is drained. */
   OpenLoop loop() {
     return loop;
+  }
+
+  /** Returns the length of the last window, which a burst of background I/O may have extended. */
+  long windowNs() {
+    return windowNs;
   }
 
   InFlight inFlight() {

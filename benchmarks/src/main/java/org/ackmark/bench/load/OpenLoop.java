@@ -32,8 +32,14 @@ final class OpenLoop {
    * {@code timeoutNs} after the end are given up.
    */
   void run(LongSupplier arrivals, long startNs, long endNs, long timeoutNs) throws IOException {
+    run(arrivals, startNs, () -> endNs, timeoutNs);
+  }
+
+  /** Does the same with an end that may move, but never into the past. */
+  void run(LongSupplier arrivals, long startNs, LongSupplier end, long timeoutNs)
+      throws IOException {
     long nextNs = startNs + arrivals.getAsLong();
-    while (nextNs < endNs) {
+    for (long endNs = end.getAsLong(); nextNs < endNs; endNs = end.getAsLong()) {
       long nowNs = ticker.nowNs();
       if (nowNs < nextNs) {
         ticker.awaitNs(nextNs);
@@ -48,7 +54,7 @@ final class OpenLoop {
         nextNs = startNs + arrivals.getAsLong();
       }
     }
-    ticker.awaitNs(endNs);
+    ticker.awaitNs(end.getAsLong());
   }
 
   long offered() {

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Observation;
 
 /**
@@ -26,12 +27,20 @@ final class PastTrials {
 
   /** Returns whether the next observation is of this log, at any rate. Drops all if not. */
   boolean continueWith(LogSpec subject) {
-    return !isEmpty() && continueWith(subject, RateTrial.ratePerSecond(next()));
+    return !isEmpty()
+        && continueWith(
+            subject,
+            RateTrial.ratePerSecond(next()),
+            plan.compares() ? BackgroundPlace.of(next().point()) : BackgroundPlace.ALONE);
   }
 
   /** Returns whether the next observation is of this log at this rate. Drops all if not. */
-  boolean continueWith(LogSpec subject, long ratePerSecond) {
-    if (!isEmpty() && !next().point().equals(LoadMetrics.point(plan, subject, ratePerSecond))) {
+  boolean continueWith(LogSpec subject, long ratePerSecond, BackgroundPlace place) {
+    if (!isEmpty()
+        && !next()
+            .point()
+            .equals(
+                LoadMetrics.point(plan.with(plan.scenario().in(place)), subject, ratePerSecond))) {
       left.clear();
     }
     return !isEmpty();

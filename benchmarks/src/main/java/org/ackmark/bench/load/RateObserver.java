@@ -2,16 +2,22 @@ package org.ackmark.bench.load;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.ackmark.bench.input.Label;
 import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.ProgressLine;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
@@ -68,7 +74,10 @@ public final class RateObserver implements AutoCloseable {
     }
     progress.pause(title(subject) + ": measuring its capacity");
     String name = subject.label().replace(' ', '_') + "_capacity";
-    LoadResult estimate = runner.run(subject, 0, LoadPlan.ESTIMATE_NS, name).result();
+    LoadResult estimate =
+        runner
+            .run(subject, plan.scenario().in(BackgroundPlace.ALONE), 0, LoadPlan.ESTIMATE_NS, name)
+            .result();
     recording.throwIfStopped();
     if (estimate.failure() != null) {
       keep(LoadMetrics.withoutRate(plan, subject, record.size()).failed(estimate.failure()));
@@ -116,21 +125,53 @@ public final class RateObserver implements AutoCloseable {
   public RateTrial observe(
       LogSpec subject, long ratePerSecond, long capacityPerSecond, long windowNs)
       throws IOException, InterruptedException {
-    if (past.continueWith(subject, ratePerSecond)) {
+    return observe(subject, plan.scenario().place(), ratePerSecond, capacityPerSecond, windowNs);
+  }
+
+  /**
+   * Measures one rate with the background I/O in each place, in an order that turns with the number
+   * of the block. Returns the load in the place of the plan.
+   */
+  public RateTrial compare(
+      LogSpec subject, int block, long ratePerSecond, long capacityPerSecond, long windowNs)
+      throws IOException, InterruptedException {
+    List<BackgroundPlace> places = new ArrayList<>(plan.session().backgroundPlaces());
+    Collections.rotate(places, block);
+    Map<BackgroundPlace, RateTrial> trials = new EnumMap<>(BackgroundPlace.class);
+    for (BackgroundPlace place : places) {
+      trials.put(place, observe(subject, place, ratePerSecond, capacityPerSecond, windowNs));
+    }
+    return trials.get(plan.scenario().place());
+  }
+
+  private RateTrial observe(
+      LogSpec subject,
+      BackgroundPlace place,
+      long ratePerSecond,
+      long capacityPerSecond,
+      long windowNs)
+      throws IOException, InterruptedException {
+    Scenario scenario = plan.scenario().in(place);
+    if (past.continueWith(subject, ratePerSecond, place)) {
       progress.skip();
       return new RateTrial(past.take(), false);
     }
-    String title = title(subject) + " " + Quantities.number(ratePerSecond) + "/s";
+    String title =
+        title(subject)
+            + " "
+            + Quantities.number(ratePerSecond)
+            + "/s"
+            + (plan.compares() ? ", " + place.words() : "");
     progress.begin(title);
     Floors before = before();
     int number = record.size();
     Instant startedAt = Instant.now();
     String name = LoadMetrics.fileName(plan, subject, ratePerSecond, number);
-    RateRunner.Ended ended = runner.run(subject, ratePerSecond, windowNs, name);
+    RateRunner.Ended ended = runner.run(subject, scenario, ratePerSecond, windowNs, name);
     recording.throwIfStopped();
     LoadMetrics metrics =
         new LoadMetrics(
-            plan,
+            plan.with(scenario),
             ended.log(),
             ratePerSecond,
             capacityPerSecond,

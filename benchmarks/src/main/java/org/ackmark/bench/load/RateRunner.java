@@ -17,6 +17,7 @@ import org.ackmark.bench.measure.Worker;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.replicas.HostMeter;
 import org.ackmark.bench.replicas.Replicas;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
@@ -55,7 +56,7 @@ final class RateRunner implements AutoCloseable {
   /**
    * Runs one load; a rate of 0 stands for as many as the bound allows, and writes no histograms.
    */
-  Ended run(LogSpec log, long ratePerSecond, long windowNs, String name)
+  Ended run(LogSpec log, Scenario scenario, long ratePerSecond, long windowNs, String name)
       throws IOException, InterruptedException {
 
     long expectedBytes =
@@ -88,9 +89,15 @@ final class RateRunner implements AutoCloseable {
                     ? assignment.withWarmUpBytes(
                         log.replicas() * plan.warmUpBytes(log, ratePerSecond))
                     : assignment,
-                TrialRules.of(plan.warmUp(), !plan.grows(log)),
+                TrialRules.of(plan.warmUp(), !plan.grows(log))
+                    .with(scenario, plan.seed(), recording.backgroundFolder(scenario)),
                 new OpenLoad.Offer(
-                    plan.threads(), plan.bound(), plan.arrival(), ratePerSecond, plan.seed()),
+                    plan.threads(),
+                    plan.bound(),
+                    plan.arrival(),
+                    ratePerSecond,
+                    plan.seed(),
+                    scenario.bursts()),
                 windowNs,
                 Math.min(expectedBytes, MAX_PREPARED_BYTES)));
     Double lostPercent =

@@ -121,7 +121,11 @@ record VariantOutcome(
                   lostIn(confirmations())
                       .map(which -> new Gap(which, "repeat the load when all hosts answer"));
             },
-        confirmations().size() > 1 ? "measured twice" : "measured once");
+        switch (confirmations().size()) {
+          case 0, 1 -> "measured once";
+          case 2 -> "measured twice";
+          default -> "measured " + confirmations().size() + " times";
+        });
   }
 
   private static Optional<String> lostIn(List<RateTrial> some) {

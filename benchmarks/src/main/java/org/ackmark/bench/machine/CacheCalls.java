@@ -16,12 +16,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Wraps posix_fadvise(2) and mincore(2) on 64-bit Linux, to evict a whole file from the page cache
- * and verify the eviction. Thread-safe.
+ * Wraps posix_fadvise(2), mincore(2) and sync_file_range(2) on 64-bit Linux, to evict a whole file
+ * from the page cache, verify the eviction, and start write-back. Thread-safe.
  */
 final class CacheCalls {
   private static final int O_RDONLY_CLOEXEC = 0x80000;
   private static final int POSIX_FADV_DONTNEED = 4;
+  private static final int SYNC_FILE_RANGE_WRITE = 2;
   private static final int MIN_PAGE_BYTES = 4096;
 
   private final MethodHandle open =
@@ -36,6 +37,11 @@ final class CacheCalls {
           FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
   private final MethodHandle mincore =
       function("mincore", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG, ADDRESS));
+
+  private final MethodHandle syncFileRange =
+      function(
+          "sync_file_range",
+          FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
 
   private CacheCalls() {}
 
@@ -56,6 +62,19 @@ final class CacheCalls {
         call(fadvise, fd, 0L, 0L, POSIX_FADV_DONTNEED);
         call(close, fd);
       }
+    }
+  }
+
+  /** Starts to write a file's dirty pages, and returns whether that worked. */
+  boolean startWriteBack(Path file) {
+    try (Arena arena = Arena.ofConfined()) {
+      int fd = call(open, arena.allocateFrom(file.toString()), O_RDONLY_CLOEXEC);
+      if (fd < 0) {
+        return false;
+      }
+      int result = call(syncFileRange, fd, 0L, 0L, SYNC_FILE_RANGE_WRITE);
+      call(close, fd);
+      return result == 0;
     }
   }
 

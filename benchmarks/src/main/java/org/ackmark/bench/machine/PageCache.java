@@ -11,14 +11,29 @@ import java.util.stream.Stream;
 import org.ackmark.bench.process.DirectoryTrees;
 
 /**
- * Drops files from the kernel's page cache, as a reboot would. Does not require root privileges.
- * Thread-safe.
+ * Drops files from the kernel's page cache, as a reboot would, or starts their write-back. Does not
+ * require root privileges. Thread-safe.
  */
 public final class PageCache {
   /** These live in memory, or have a cache of their own that mincore(2) does not see. */
   private static final Set<String> ALWAYS_CACHED = Set.of("tmpfs", "ramfs", "zfs");
 
+  private static final Optional<CacheCalls> CALLS = CacheCalls.link();
+
   private PageCache() {}
+
+  /**
+   * Starts to write the dirty pages of a file. Makes nothing durable, and blocks only while the
+   * device's queue is full.
+   *
+   * @throws IOException if the call failed, or can't be made without foreign functions
+   */
+  public static void startWriteBack(Path file) throws IOException {
+    if (CALLS.isEmpty() || !CALLS.get().startWriteBack(file)) {
+      throw new IOException(
+          "sync_file_range " + file + (CALLS.isEmpty() ? " can't be called here" : " failed"));
+    }
+  }
 
   /**
    * Syncs all files in and below a directory, and drops their data from the page cache. Blocks
@@ -31,14 +46,13 @@ public final class PageCache {
   public static boolean evict(Path folder) throws IOException {
     Path real = folder.toRealPath(); // a walk does not follow a link
     DirectoryTrees.sync(real, true); // the kernel does not drop dirty pages
-    Optional<CacheCalls> calls = CacheCalls.link();
-    if (calls.isEmpty()) {
+    if (CALLS.isEmpty()) {
       return false;
     }
     boolean gone = !ALWAYS_CACHED.contains(MeasuredDirectory.of(real).fileSystem());
     for (Path file : files(real)) {
-      calls.get().drop(file);
-      gone &= !calls.get().mayBeCached(file);
+      CALLS.get().drop(file);
+      gone &= !CALLS.get().mayBeCached(file);
     }
     return gone;
   }

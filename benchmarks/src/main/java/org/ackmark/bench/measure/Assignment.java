@@ -7,8 +7,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.results.Breakdown;
 import org.ackmark.results.HostUse;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
@@ -113,29 +115,45 @@ public record Assignment(
     return Files.exists(remarkFile()) ? Files.readString(remarkFile()) : null;
   }
 
-  /** Saves the rows of the hosts for the process that records the observation, like a warning. */
-  public void leaveHosts(List<HostUse> hosts) {
+  /** What a benchmark JVM has measured beside numbers. */
+  public record Details(List<HostUse> hosts, Breakdown breakdown) {}
+
+  /** Saves details for the process that records the observation, like a warning. */
+  public void leave(Details details) {
     try {
-      if (!hosts.isEmpty()) {
-        Files.write(hostsFile(), JSON.writeValueAsBytes(hosts));
+      if (!details.hosts.isEmpty()) { // the released form
+        Files.write(hostsFile(), JSON.writeValueAsBytes(details.hosts));
+      }
+      if (!details.breakdown.equals(Breakdown.NONE)) {
+        Files.write(breakdownFile(), JSON.writeValueAsBytes(details.breakdown));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** Returns the rows that the benchmark JVM saved, and removes them; empty if there are none. */
-  public List<HostUse> takeHosts() throws IOException {
-    if (!Files.exists(hostsFile())) {
-      return List.of();
+  /** Returns the details that the benchmark JVM saved, and removes them. */
+  public Details takeDetails() throws IOException {
+    return new Details(
+        take(hostsFile(), HostUse[].class).map(List::of).orElse(List.of()),
+        take(breakdownFile(), Breakdown.class).orElse(Breakdown.NONE));
+  }
+
+  private static <T> Optional<T> take(Path file, Class<T> type) throws IOException {
+    if (!Files.exists(file)) {
+      return Optional.empty();
     }
-    HostUse[] hosts = JSON.readValue(Files.readAllBytes(hostsFile()), HostUse[].class);
-    Files.delete(hostsFile());
-    return List.of(hosts);
+    T value = JSON.readValue(Files.readAllBytes(file), type);
+    Files.delete(file);
+    return Optional.of(value);
   }
 
   private Path hostsFile() {
     return Path.of(log.directory()).resolve("hosts.json");
+  }
+
+  private Path breakdownFile() {
+    return Path.of(log.directory()).resolve("breakdown.json");
   }
 
   private Path remarkFile() {

@@ -40,7 +40,9 @@ final class CallbackLoad implements Load {
   public void start(long durationNs) throws IOException {
     outstanding.set(slots.size());
     for (Slot slot : slots) {
-      slot.submit(firstRecords.next());
+      ByteBuffer record = firstRecords.next();
+      slot.size = firstRecords.lastSize();
+      slot.submit(record);
     }
   }
 
@@ -52,13 +54,15 @@ final class CallbackLoad implements Load {
   }
 
   /** Counts a commit, and returns the next record. */
-  private ByteBuffer count(long startNs, long endNs) {
-    writer.committed(startNs, endNs);
-    return writer.record();
+  private ByteBuffer count(Slot slot, long endNs) {
+    writer.committed(slot.size, slot.startNs, endNs);
+    ByteBuffer next = writer.record();
+    slot.size = writer.lastSize();
+    return next;
   }
 
-  private synchronized ByteBuffer countLocked(long startNs, long endNs) {
-    return count(startNs, endNs).slice();
+  private synchronized ByteBuffer countLocked(Slot slot, long endNs) {
+    return count(slot, endNs).slice();
   }
 
   /**
@@ -66,6 +70,7 @@ final class CallbackLoad implements Load {
    */
   private final class Slot implements AckListener {
     private long startNs;
+    private int size; // its index
 
     void submit(ByteBuffer record) throws IOException {
       startNs = System.nanoTime();
@@ -79,7 +84,7 @@ final class CallbackLoad implements Load {
         return;
       }
       ByteBuffer record =
-          concurrent ? countLocked(startNs, System.nanoTime()) : count(startNs, System.nanoTime());
+          concurrent ? countLocked(this, System.nanoTime()) : count(this, System.nanoTime());
       if (group.isOpen()) {
         next(record);
       } else {

@@ -1,6 +1,7 @@
 package org.ackmark.bench.measure;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -59,11 +60,14 @@ final class EventLoopLoad implements Load {
   /** One commit in flight. The queue orders the accesses to its fields. */
   private final class Slot implements AckListener.Brief {
     private long startNs;
+    private int size;
     private IOException failure;
 
     void submit(long nowNs) throws IOException {
       startNs = nowNs;
-      target.log().commit(target.append(writer.record()), this);
+      ByteBuffer record = writer.record();
+      size = writer.lastSize();
+      target.log().commit(target.append(record), this);
     }
 
     @Override
@@ -78,7 +82,7 @@ final class EventLoopLoad implements Load {
         throw failure;
       }
       long nowNs = System.nanoTime();
-      writer.committed(startNs, nowNs);
+      writer.committed(size, startNs, nowNs);
       boolean goesOn = group.isOpen();
       if (goesOn) {
         submit(nowNs);

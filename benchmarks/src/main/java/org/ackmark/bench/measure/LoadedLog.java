@@ -56,15 +56,23 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
    * Opens a log; or a store, and puts a value under each key.
    *
    * @param commits counts the operations of all loads of this kind in the JVM
+   * @param maxRecordBytes the size to which records of mixed sizes are cut
    */
   static LoadedLog open(
       Assignment assignment,
       TrialRules rules,
       Trial.Opener opener,
       Watchdog watchdog,
-      AtomicLong commits)
+      AtomicLong commits,
+      int maxRecordBytes)
       throws IOException, InterruptedException {
-    WriterGroup group = new WriterGroup(assignment.log().recordBytes(), rules.compatible());
+    WriterGroup group =
+        new WriterGroup(
+            assignment.log().recordBytes(),
+            rules.compatible(),
+            rules.scenario(),
+            rules.seed(),
+            maxRecordBytes);
     watchdog.watch("open");
     OpenedLog opened = opener.open(assignment.log());
     try {

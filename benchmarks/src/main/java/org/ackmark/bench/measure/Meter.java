@@ -21,6 +21,7 @@ import org.ackmark.bench.replicas.Replicas;
 import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.results.Breakdown;
 import org.ackmark.wal.WalCounters;
 
 /**
@@ -39,18 +40,23 @@ final class Meter {
   private final MeasuredDirectory directory;
   private final Optional<SyncCounter> syncs;
   private final Double loneSyncedShare; // null if unknown
+  private final boolean sharesDisk;
   private final UsageMeter usage;
   private final LostCpu lostCpu = new LostCpu(KernelFiles.live());
   private Iteration iteration; // null between iterations
 
-  Meter(LoadedLog loaded) {
+  /**
+   * The device's counts say nothing about a log that {@code sharesDisk} with bursts of other I/O.
+   */
+  Meter(LoadedLog loaded, boolean sharesDisk) {
+    this.sharesDisk = sharesDisk;
     this.target = loaded.target();
     this.group = loaded.group();
-    this.syncs = loaded.syncs();
+    this.syncs = loaded.syncs().filter(_ -> !sharesDisk);
     this.loneSyncedShare = loaded.loneSyncedShare();
     this.log = target.assignment().log();
     this.directory = MeasuredDirectory.of(Path.of(log.directory()));
-    this.usage = UsageMeter.of(target.assignment());
+    this.usage = UsageMeter.of(target.assignment(), sharesDisk);
   }
 
   /** Begins an iteration; {@code fault} says whether a replica is slowed or stopped in it. */
@@ -134,7 +140,8 @@ final class Meter {
   }
 
   /** Ends the iteration. Call it before closing the log, whose last sync must not count. */
-  Sample finish(WarmUpStats warmUp, Forecast forecast, Outage outage) throws IOException {
+  Sample finish(WarmUpStats warmUp, Forecast forecast, Outage outage, Breakdown breakdown)
+      throws IOException {
     Iteration ended = iteration;
     iteration = null;
     long allocatedByWatch = ended.watch.stop();
@@ -177,7 +184,8 @@ final class Meter {
         forecast,
         outage,
         ended.client == null ? null : ended.client.percent(),
-        ended.hosts == null ? List.of() : ended.hosts.finish(ended.work.activeNs(), forecast));
+        ended.hosts == null ? List.of() : ended.hosts.finish(ended.work.activeNs(), forecast),
+        breakdown);
   }
 
   /** Ends an iteration that has failed, if there is one. */
@@ -189,7 +197,7 @@ final class Meter {
 
   /** The log counts the syncs of all hosts, and the kernel only the flushes of this one. */
   private OptionalLong flushes() {
-    return log.hosts() == null ? directory.syncFlushes() : OptionalLong.empty();
+    return log.hosts() == null && !sharesDisk ? directory.syncFlushes() : OptionalLong.empty();
   }
 
   /** A replica that restarts compiles its code again, which is part of the fault. */

@@ -1,6 +1,8 @@
 package org.ackmark.bench.measure;
 
 import java.nio.ByteBuffer;
+import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
 import org.ackmark.bench.machine.RandomBytes;
 import org.ackmark.bench.subject.Handicap;
 import org.ackmark.wal.store.Bytes;
@@ -10,24 +12,43 @@ import org.ackmark.wal.store.Bytes;
  * thread-safe.
  */
 public final class Records {
-  private final RandomBytes random;
+  private final RandomBytes[] bySize;
+  private final IntSupplier draws;
   private final ByteBuffer repeated; // null unless the rules are compatible
   private final Bytes repeatedValue;
+  private int lastSize;
 
   /** Creates records of one size: each different, or one that is repeated. */
   public Records(int sizeBytes, boolean repeats) {
-    this.random = new RandomBytes(sizeBytes);
-    this.repeated = repeats ? random.next() : null;
+    this(new int[] {sizeBytes}, () -> 0, repeats);
+  }
+
+  /** Creates records of several sizes; {@code draws} gives the index of each next one. */
+  Records(int[] sizesBytes, IntSupplier draws, boolean repeats) {
+    this.bySize = IntStream.of(sizesBytes).mapToObj(RandomBytes::new).toArray(RandomBytes[]::new);
+    this.draws = draws;
+    this.repeated = repeats ? bySize[0].next() : null;
     this.repeatedValue = repeats ? Bytes.of(repeated.duplicate()) : null;
   }
 
   /** Returns a buffer that holds the next record until the next call. */
   public ByteBuffer next() {
-    return Handicap.GIVEN.carried(repeated == null ? random.next() : repeated);
+    lastSize = draws.getAsInt();
+    return next(lastSize);
+  }
+
+  /** Like {@link #next()}, with the size of this index. */
+  public ByteBuffer next(int size) {
+    return Handicap.GIVEN.carried(repeated == null ? bySize[size].next() : repeated);
+  }
+
+  /** Returns the index of the size that {@link #next()} drew last. */
+  int lastSize() {
+    return lastSize;
   }
 
   /** Returns a new value, as a program would allocate one for each put. */
   Bytes nextValue() {
-    return Handicap.GIVEN.carried(repeated == null ? Bytes.of(random.next()) : repeatedValue);
+    return Handicap.GIVEN.carried(repeated == null ? Bytes.of(bySize[0].next()) : repeatedValue);
   }
 }

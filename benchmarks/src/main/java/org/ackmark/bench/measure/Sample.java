@@ -5,6 +5,7 @@ import java.util.OptionalLong;
 import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.replicas.Forecast;
 import org.ackmark.bench.replicas.Outage;
+import org.ackmark.results.Breakdown;
 import org.ackmark.results.HostUse;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.LatencyInterval;
@@ -49,7 +50,8 @@ public record Sample(
     Forecast forecast,
     Outage outage,
     Double clientCpuPercent,
-    List<HostUse> hosts) {
+    List<HostUse> hosts,
+    Breakdown breakdown) {
 
   /** Returns the times of all intervals. */
   public LatencyHistogram times(Timing timing) {

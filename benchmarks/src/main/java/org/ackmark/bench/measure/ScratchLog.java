@@ -23,7 +23,7 @@ record ScratchLog(Assignment assignment) implements AutoCloseable {
   private static final String PREFIX = "ackmark-warm-up-";
   private static final long SEGMENT_BYTES = 4L << 20;
   private static final int SPARE_SEGMENTS = 8;
-  private static final int MAX_RECORD_BYTES = 1024;
+  static final int MAX_RECORD_BYTES = 1024;
   private static final int MAX_KEYS = 10_000;
   private static final long MAX_GROUP_DELAY_NS = 20_000;
 

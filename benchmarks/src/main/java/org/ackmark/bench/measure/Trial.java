@@ -1,7 +1,6 @@
 package org.ackmark.bench.measure;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import org.ackmark.bench.replicas.Forecast;
 import org.ackmark.bench.replicas.Outage;
 import org.ackmark.bench.replicas.Replicas;
@@ -30,7 +29,8 @@ public final class Trial implements AutoCloseable {
   private final LoadedLog log;
   private final Replicas replicas; // null for a single log
   private final Meter meter;
-  private final BackgroundWriter backgroundWriter; // null for none
+  private final TrialBackground background;
+  private long windowNs; // of this iteration; 0 once its writers have worked
   private boolean warmingUp;
   private WarmUpStats warmth;
   private Outage outage; // of this iteration; null if no fault is planned
@@ -47,16 +47,11 @@ public final class Trial implements AutoCloseable {
     this.rules = rules;
     this.watchdog = watchdog;
     this.warmer = warmer;
+    BackgroundWriter bursts = TrialBackground.prepare(assignment, rules); // holds no open file yet
     this.log = warmer.open();
     this.replicas = log.target().opened().replicas();
-    this.meter = new Meter(log);
-    this.backgroundWriter =
-        assignment.backgroundBytesPerSecond() == 0
-            ? null
-            : new BackgroundWriter(
-                Path.of(assignment.log().directory(), "background"),
-                assignment.backgroundBytesPerSecond(),
-                log.group()::isOpen);
+    this.meter = new Meter(log, bursts != null);
+    this.background = TrialBackground.of(assignment, log.group(), bursts);
   }
 
   /**
@@ -88,6 +83,13 @@ public final class Trial implements AutoCloseable {
     assignment.leaveRemark(sentence);
   }
 
+  /**
+   * Returns until when a window must last to hold the last burst of background I/O. Thread-safe.
+   */
+  public long backgroundEndNs() {
+    return background.endNs();
+  }
+
   /** Returns the watchdog, for steps that the caller performs on the log. */
   public Watchdog watchdog() {
     return watchdog;
@@ -104,6 +106,7 @@ public final class Trial implements AutoCloseable {
     begin(durationNs, warmUp);
     resume(load, durationNs);
     log.await(durationNs, () -> false);
+    log.await(MAX_EXTENSION_NS, () -> !background.isUnfinished());
     restore();
     pause(load);
     return finish();
@@ -126,6 +129,7 @@ public final class Trial implements AutoCloseable {
   public void begin(long durationNs, boolean warmUp) throws InterruptedException {
     ByteLimit limit = ByteLimit.of(assignment, target().spec(), warmUp);
     warmingUp = warmUp;
+    windowNs = durationNs;
     warmth = warmer.warmth();
     outage = replicas == null || warmUp ? null : replicas.outage(durationNs).orElse(null);
     meter.begin(
@@ -143,6 +147,10 @@ public final class Trial implements AutoCloseable {
   /** Starts a load, unless the iteration has reached its byte limit. Does not wait for it. */
   public void resume(Load load, long durationNs) throws IOException, InterruptedException {
     if (meter.resume()) {
+      if (windowNs > 0) {
+        background.begin(windowNs, warmingUp);
+        windowNs = 0;
+      }
       log.start(load, durationNs);
     }
   }
@@ -163,12 +171,12 @@ public final class Trial implements AutoCloseable {
     }
   }
 
-  /** Ends the iteration. Blocks while a window with too few operations is extended. */
+  /** Ends the iteration. Blocks while a window is extended, for more operations or for a burst. */
   public Sample finish() throws IOException, InterruptedException {
     if (!warmingUp && outage == null) {
       extend();
     }
-    Sample sample = meter.finish(warmth, forecast, outage);
+    Sample sample = meter.finish(warmth, forecast, outage, background.finish());
     if (warmingUp) {
       warmer.add(sample);
     }
@@ -177,6 +185,11 @@ public final class Trial implements AutoCloseable {
 
   /** A window that could not get enough operations in time stays as it is. */
   private void extend() throws IOException, InterruptedException {
+    if (background.isUnfinished() && !meter.isFull()) { // JMH's clock does not wait for a burst
+      resume(load(), MAX_EXTENSION_NS);
+      log.await(MAX_EXTENSION_NS, () -> !background.isUnfinished());
+      pause(load());
+    }
     long endNs = System.nanoTime() + MAX_EXTENSION_NS;
     for (WorkInterval work = meter.work();
         work.timed() < rules.minOperations() && !meter.isFull();
@@ -207,7 +220,7 @@ public final class Trial implements AutoCloseable {
   public void close() throws IOException {
     try (watchdog;
         log;
-        backgroundWriter) {
+        background) {
       meter.abandon();
     }
   }

@@ -1,6 +1,8 @@
 package org.ackmark.bench.measure;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.nio.file.Path;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.latency.Quantile;
 
@@ -16,12 +18,45 @@ import org.ackmark.results.latency.Quantile;
  *     records are identical. The benchmark adds no syncs of its own, and recovery is measured with
  *     the log files in the page cache
  * @param stuckAfterNs how long the log may make no progress before it is considered hung
+ * @param seed the seed of mixed record sizes
+ * @param backgroundFolder an existing directory for the scenario's background I/O; null if none
+ *     runs
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record TrialRules(
-    WarmUp warmUp, boolean cleans, long minOperations, boolean compatible, long stuckAfterNs) {
+    WarmUp warmUp,
+    boolean cleans,
+    long minOperations,
+    boolean compatible,
+    long stuckAfterNs,
+    Scenario scenario,
+    long seed,
+    String backgroundFolder) {
   /** The system property that passes the rules to a JVM of JMH. */
   public static final String PROPERTY = "ackmark.rules";
+
+  public TrialRules {
+    scenario = scenario == null ? Scenario.PLAIN : scenario; // older builds send none
+  }
+
+  /** Creates the rules of a plain load. */
+  public TrialRules(
+      WarmUp warmUp, boolean cleans, long minOperations, boolean compatible, long stuckAfterNs) {
+    this(warmUp, cleans, minOperations, compatible, stuckAfterNs, Scenario.PLAIN, 0, null);
+  }
+
+  /** Returns a copy for a scenario; {@code folder} is null unless its background I/O runs. */
+  public TrialRules with(Scenario other, long itsSeed, Path folder) {
+    return new TrialRules(
+        warmUp,
+        cleans,
+        minOperations,
+        compatible,
+        stuckAfterNs,
+        other,
+        itsSeed,
+        folder == null ? null : folder.toString());
+  }
 
   /** Returns the rules for windows of exactly the requested length. */
   public static TrialRules of(WarmUp warmUp, boolean cleans) {
@@ -36,6 +71,14 @@ public record TrialRules(
 
   /** Returns a copy whose windows are extended until they have a 99th percentile. */
   public TrialRules withP99() {
-    return new TrialRules(warmUp, cleans, Quantile.P99.minCount(), compatible, stuckAfterNs);
+    return new TrialRules(
+        warmUp,
+        cleans,
+        Quantile.P99.minCount(),
+        compatible,
+        stuckAfterNs,
+        scenario,
+        seed,
+        backgroundFolder);
   }
 }

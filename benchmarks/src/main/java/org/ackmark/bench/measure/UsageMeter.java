@@ -41,7 +41,7 @@ final class UsageMeter {
   }
 
   /** Returns the meter for a log that is open, so that the processes of its replicas exist. */
-  static UsageMeter of(Assignment assignment) {
+  static UsageMeter of(Assignment assignment, boolean sharesDisk) {
     MeasuredLog log = assignment.log();
     Replication replication = log.replication();
     if (replication != null && replication.placement() == Placement.HOSTS) {
@@ -49,7 +49,7 @@ final class UsageMeter {
     }
     UsageCounter all =
         UsageCounter.of(MeasuredDirectory.of(Path.of(log.directory()))).withDescendants();
-    UsageCounter counter = ownsDeviceBytes(assignment) ? all : all.withoutDevice();
+    UsageCounter counter = ownsDeviceBytes(assignment) && !sharesDisk ? all : all.withoutDevice();
     boolean writesBack = counter.deviceBytes().isPresent() && assignment.turns() == null;
     return new UsageMeter(
         counter::read,

@@ -125,7 +125,8 @@ final class Warmer {
     } else {
       System.setProperty(Logs.EXPECTED_BYTES, Long.toString(which.warmUpBytes() + which.bytes()));
     }
-    return LoadedLog.open(which, rules, opener, watchdog, commits);
+    int maxRecordBytes = which.equals(assignment) ? Integer.MAX_VALUE : ScratchLog.MAX_RECORD_BYTES;
+    return LoadedLog.open(which, rules, opener, watchdog, commits, maxRecordBytes);
   }
 
   private boolean isBuiltIn() {

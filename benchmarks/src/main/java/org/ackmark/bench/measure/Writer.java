@@ -18,18 +18,25 @@ public final class Writer {
   private final AtomicLong completed = new AtomicLong();
   private final SplittableRandom random;
 
+  private final BreakdownRecorder breakdown; // null for a plain load
   private long commits;
   private long operations;
   private long firstStartNs = Long.MAX_VALUE;
   private long lastEndNs;
 
-  Writer(Records records, int number) {
+  Writer(Records records, int number, BreakdownRecorder breakdown) {
+    this.breakdown = breakdown;
     this.records = records;
     this.random = new SplittableRandom(number);
   }
 
   public ByteBuffer record() {
     return records.next();
+  }
+
+  /** Returns the index of the size of the last {@link #record}. */
+  int lastSize() {
+    return records.lastSize();
   }
 
   Bytes value() {
@@ -54,6 +61,14 @@ public final class Writer {
     commits++;
     timed(startNs, endNs);
     recorder.record(endNs - startNs);
+  }
+
+  /** Records a commit of a closed loop, whose record had the size of this index. */
+  void committed(int size, long startNs, long endNs) {
+    committed(startNs, endNs);
+    if (breakdown != null) {
+      breakdown.record(size, startNs, endNs);
+    }
   }
 
   /** Records an operation without a commit, and its time. */

@@ -4,7 +4,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntSupplier;
+import org.ackmark.bench.scenario.Scenario;
+import org.ackmark.bench.scenario.SizeMix;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.LatencyRecorder;
 import org.ackmark.results.latency.Timing;
@@ -14,7 +18,10 @@ import org.ackmark.results.latency.Timing;
  * stops them, and the first failure. Thread-safe.
  */
 public final class WriterGroup {
-  private final int recordBytes;
+  private final int[] sizesBytes;
+  private final SizeMix sizes; // null if all records have one size
+  private final AtomicLong seeds;
+  private final BreakdownRecorder breakdown; // null for a plain load
   private final boolean repeatsRecord;
   private final List<Writer> writers = new CopyOnWriteArrayList<>();
   private final List<LatencyRecorder> responses = new CopyOnWriteArrayList<>();
@@ -23,13 +30,27 @@ public final class WriterGroup {
 
   /** Creates a closed group without writers. */
   public WriterGroup(int recordBytes, boolean repeatsRecord) {
-    this.recordBytes = recordBytes;
+    this(recordBytes, repeatsRecord, Scenario.PLAIN, 0, Integer.MAX_VALUE);
+  }
+
+  /** Mixed sizes replace {@code recordBytes}, but are cut to {@code maxBytes}. */
+  WriterGroup(int recordBytes, boolean repeatsRecord, Scenario scenario, long seed, int maxBytes) {
+    this.sizes = scenario.sizes();
+    this.sizesBytes =
+        sizes == null
+            ? new int[] {recordBytes}
+            : sizes.sizes().stream()
+                .mapToInt(size -> (int) Math.min(size.bytes(), maxBytes))
+                .toArray();
+    this.seeds = new AtomicLong(seed);
+    this.breakdown =
+        sizes == null && scenario.background() == null ? null : new BreakdownRecorder(scenario);
     this.repeatsRecord = repeatsRecord;
   }
 
   /** Adds a writer, whose times are service times. */
   public synchronized Writer add() {
-    Writer writer = new Writer(records(), writers.size() + 1);
+    Writer writer = new Writer(records(), writers.size() + 1, breakdown);
     writers.add(writer);
     return writer;
   }
@@ -43,7 +64,17 @@ public final class WriterGroup {
 
   /** Returns records for a thread that sends, but has no writer of its own. */
   public Records records() {
-    return new Records(recordBytes, repeatsRecord);
+    return new Records(sizesBytes, draws(seeds.getAndIncrement()), repeatsRecord);
+  }
+
+  /** Returns the indexes of record sizes that a seed gives. Not thread-safe. */
+  public IntSupplier draws(long seed) {
+    return sizes == null ? () -> 0 : sizes.draws(seed);
+  }
+
+  /** Returns null for a plain load. */
+  public BreakdownRecorder breakdown() {
+    return breakdown;
   }
 
   /** Returns whether the writers may start another operation. */

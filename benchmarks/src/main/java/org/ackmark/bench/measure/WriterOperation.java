@@ -33,7 +33,7 @@ public interface WriterOperation {
     return writer -> {
       long start = System.nanoTime();
       target.log().commit(target.append(writer.record()));
-      writer.committed(start, System.nanoTime());
+      writer.committed(writer.lastSize(), start, System.nanoTime());
     };
   }
 
@@ -52,7 +52,7 @@ public interface WriterOperation {
       Bytes value = writer.value();
       long start = System.nanoTime();
       store.put(key, value);
-      writer.committed(start, System.nanoTime());
+      writer.committed(0, start, System.nanoTime());
     };
   }
 

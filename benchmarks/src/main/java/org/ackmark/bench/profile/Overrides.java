@@ -23,8 +23,9 @@ final class Overrides {
   private static final String WORKLOADS = "workloads";
   private static final Mapping NONE = new Mapping(SourceLocation.of("-p"), Map.of());
 
-  /** The keys whose value is a path or a name, in which a comma makes no list. */
-  private static final List<String> TEXTS = List.of("workloads.zones", "workloads.leader");
+  /** The keys whose value is a path, a name or a mix of sizes, in which a comma makes no list. */
+  private static final List<String> TEXTS =
+      List.of("workloads.zones", "workloads.leader", "workloads.recordSizes");
 
   private Overrides() {}
 
@@ -128,7 +129,11 @@ final class Overrides {
     for (String key : overrides.entries().keySet()) {
       read = reads(workload, key) ? read : read.without(key);
     }
-    return new Mapping(workload.place(), workload.under(read).entries());
+    // Each of these two keys replaces the other.
+    Mapping kept =
+        read.entries().containsKey("recordSizes") ? workload.without("recordBytes") : workload;
+    kept = read.entries().containsKey("recordBytes") ? kept.without("recordSizes") : kept;
+    return new Mapping(workload.place(), kept.under(read).entries());
   }
 
   private static void requireReader(String key, Entry entry, Sequence workloads) {

@@ -4,7 +4,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.ThreadKind;
 
 /**
@@ -15,7 +17,11 @@ import org.ackmark.results.ThreadKind;
  * @param values the parameter values; a missing parameter has its default value
  */
 public record Point(
-    LogSpec log, Benchmark benchmark, ThreadKind threadKind, Map<Parameter, Long> values) {
+    LogSpec log,
+    Benchmark benchmark,
+    ThreadKind threadKind,
+    Map<Parameter, Long> values,
+    Scenario scenario) {
 
   public Point {
     values = Map.copyOf(values);
@@ -23,18 +29,22 @@ public record Point(
 
   /** Returns a point with the default of each parameter. */
   public static Point of(LogSpec log, Benchmark benchmark, ThreadKind threadKind) {
-    return new Point(log, benchmark, threadKind, Map.of());
+    return new Point(log, benchmark, threadKind, Map.of(), Scenario.PLAIN);
   }
 
   /** Returns a copy in which a parameter has another value. */
   public Point with(Parameter parameter, long value) {
     Map<Parameter, Long> changed = new HashMap<>(values);
     changed.put(parameter, value);
-    return new Point(log, benchmark, threadKind, changed);
+    return new Point(log, benchmark, threadKind, changed, scenario);
   }
 
   public Point on(LogSpec other) {
-    return new Point(other, benchmark, threadKind, values);
+    return new Point(other, benchmark, threadKind, values, scenario);
+  }
+
+  Point in(Scenario other) {
+    return new Point(log, benchmark, threadKind, values, other);
   }
 
   public long value(Parameter parameter) {
@@ -62,6 +72,15 @@ public record Point(
         .map(each -> each.idPart().apply(value(each)))
         .filter(part -> !part.isEmpty())
         .forEach(part -> id.append('_').append(part));
+    if (scenario.sizes() != null) { // the list would be too long for a file name
+      id.append("_mix-").append(Integer.toHexString(scenario.sizes().toString().hashCode()));
+    }
+    scenario
+        .running()
+        .ifPresent(io ->
+            id.append('_')
+                .append(io.toString().replaceAll("[ =]", "-"))
+                .append(scenario.place() == BackgroundPlace.BESIDE ? "" : "-apart"));
     log.replication().ifPresent(replicated -> id.append('_').append(replicated.label()));
     return id.toString();
   }
@@ -75,6 +94,7 @@ public record Point(
     Parameter.of(benchmark).stream()
         .filter(each -> !each.isOmitted(List.of(value(each))))
         .forEach(each -> parameters.put(each.resultName(), value(each)));
+    parameters.putAll(scenario.parameters());
     log.replication().ifPresent(replicated -> parameters.putAll(replicated.parameters()));
     return parameters;
   }

@@ -12,8 +12,11 @@ import java.util.function.Function;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.results.BackgroundPlace;
+import org.ackmark.results.Breakdown;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
@@ -136,6 +139,17 @@ public record Profile(
         each -> all.add(new ProfileEntry(LogSpec.of(each), ProfileEntry.DEFAULT_METRIC)));
     return copy(
         seed, all, workloads.stream().map(w -> w.withForeignLogs(providers)).toList(), leftOut);
+  }
+
+  /** Returns whether a workload has background I/O in bursts. */
+  public boolean hasBackground() {
+    return workloads.stream().anyMatch(w -> w.scenarios().getFirst().background() != null);
+  }
+
+  /** Returns a copy in which each background I/O also runs in a second directory. */
+  public Profile withSecondDirectory() {
+    return copy(
+        seed, variants, workloads.stream().map(Workload::withSecondDirectory).toList(), leftOut);
   }
 
   private Profile copy(
@@ -268,6 +282,18 @@ public record Profile(
     Parameter.of(benchmark).stream()
         .filter(each -> !each.isOmitted(workload.values().get(each)))
         .forEach(each -> tree.put(each.resultName(), each.resolved(workload.values().get(each))));
+    Optional.ofNullable(workload.scenarios().getFirst().sizes())
+        .ifPresent(sizes -> tree.put(Breakdown.SIZES, sizes.toString()));
+    List<Scenario> running =
+        workload.scenarios().stream().filter(each -> each.running().isPresent()).toList();
+    if (!running.isEmpty()) {
+      tree.put(
+          BackgroundPlace.IO,
+          running.stream().map(each -> each.background().toString()).distinct().toList());
+      tree.put(
+          "backgroundPlaces",
+          running.stream().map(each -> each.place().label()).distinct().toList());
+    }
     if (workload.replicated()) {
       tree.put(
           "replications",

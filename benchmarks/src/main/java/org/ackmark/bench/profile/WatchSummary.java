@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.ackmark.results.Quantities;
@@ -63,8 +65,11 @@ final class WatchSummary {
     return watched.disks().stream().anyMatch(d -> d.memory() && d.name().equals(family.disk()));
   }
 
-  Optional<WatchedWorkload> workload() {
-    return active.stream().filter(WatchSummary::hasContent).findFirst().map(this::around);
+  Optional<WatchedWorkload> workload(Function<String, Optional<String>> identity) {
+    return active.stream()
+        .filter(WatchSummary::hasContent)
+        .findFirst()
+        .map(log -> around(log, identity));
   }
 
   private static boolean hasContent(FileFamily family) {
@@ -76,7 +81,7 @@ final class WatchSummary {
     return family.writtenBytes() == 0 && (family.mapped() || method(family) == SyncMethod.MSYNC);
   }
 
-  private WatchedWorkload around(FileFamily log) {
+  private WatchedWorkload around(FileFamily log, Function<String, Optional<String>> identity) {
     List<FileFamily> kept =
         active.stream()
             .filter(family -> hasContent(family) && Objects.equals(family.disk(), log.disk()))
@@ -87,10 +92,12 @@ final class WatchSummary {
     return new WatchedWorkload(
         named(watched.program()),
         syncsOneAtATime(log.disk(), kept),
-        kept.stream().map(this::entry).toList(),
+        kept.stream().map(family -> entry(family, family.equals(log))).toList(),
         leftOut(log, kept, rest),
         leftOutPercent(log, rest),
-        unseen(log, kept, rest));
+        unseen(log, kept, rest),
+        Math.min(watched.watchedNs() / 1_000_000 * 1_000_000, TimeUnit.HOURS.toNanos(24)),
+        Optional.ofNullable(log.disk()).flatMap(identity).orElse(null));
   }
 
   private boolean matters(List<FileFamily> families) {
@@ -134,7 +141,7 @@ final class WatchSummary {
         Math.max(Math.round(family.concurrentSyncs()), needed), 1, WatchedFiles.MAX_CONCURRENT);
   }
 
-  private WatchedFiles entry(FileFamily family) {
+  private WatchedFiles entry(FileFamily family, boolean isLog) {
     SyncMethod sync = method(family);
     boolean mapping = isMapping(family);
     long writes = mapping ? family.syncs().count() : family.writes().count();
@@ -155,7 +162,8 @@ final class WatchSummary {
         sync == null ? 0 : Math.min(bytesPerSync, WatchedFiles.MAX_BYTES),
         threads(family),
         sync == null ? null : rounded(family.syncs().latency().p50Ns()),
-        sync == null ? null : rounded(family.syncs().latency().p99Ns()));
+        sync == null ? null : rounded(family.syncs().latency().p99Ns()),
+        FileShape.of(family, watched.watchedNs(), sync != null, !mapping, isLog));
   }
 
   /** Returns null without syncs. A check must not sync the files of others, as syncfs does. */
@@ -184,7 +192,7 @@ final class WatchSummary {
     return Math.clamp(shown, WatchedFiles.MIN_PER_SECOND, WatchedFiles.MAX_PER_SECOND);
   }
 
-  private static Long rounded(Long ns) {
+  static Long rounded(Long ns) {
     return ns == null || ns < 10_000 ? ns : Long.valueOf(Math.round(ns / 1e3) * 1_000);
   }
 

@@ -30,7 +30,8 @@ public record WatchedFiles(
     long bytesPerSync,
     int concurrentSyncs,
     Long watchedP50Ns,
-    Long watchedP99Ns) {
+    Long watchedP99Ns,
+    FileShape shape) {
   static final double MIN_PER_SECOND = 0.01;
   static final long MAX_PER_SECOND = 10_000_000;
   static final long MAX_BYTES = 1L << 30;
@@ -40,6 +41,13 @@ public record WatchedFiles(
   private static final double MIN_COMMITS_PER_SECOND = 2;
 
   private static final double MAX_WRITES_PER_COMMIT = 100;
+
+  /** Returns whether a check plays its syncs one by one, each after its writes. */
+  public boolean syncsOften() {
+    boolean inBursts = shape.bursts() != null && syncsPerSecond > 0;
+    return shape.syncPeriodNs() == 0
+        && (inBursts || syncsPerSecond >= FileShape.MIN_SYNCS_PER_SECOND);
+  }
 
   public double bytesPerSecond() {
     return writesPerSecond * bytesPerWrite;

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.ackmark.results.watch.WatchResult;
 
 /**
@@ -19,6 +20,9 @@ import org.ackmark.results.watch.WatchResult;
  * @param leftOutPercent the percentage of the program's I/O on this disk that is not included in
  *     {@code files}
  * @param unseen descriptions of I/O that could not be traced, or can't be imitated
+ * @param watchedNs the length of the trace; 0 if unknown
+ * @param watchedDisk what {@link org.ackmark.bench.machine.DiskIdentity} calls the traced disk;
+ *     null if unknown
  */
 public record WatchedWorkload(
     String program,
@@ -26,10 +30,12 @@ public record WatchedWorkload(
     List<WatchedFiles> files,
     List<String> leftOut,
     int leftOutPercent,
-    List<String> unseen) {
+    List<String> unseen,
+    long watchedNs,
+    String watchedDisk) {
   public static final String FILE = "workload.yaml";
 
-  static final int VERSION = 1;
+  static final int VERSION = 2;
   static final int MAX_LEFT_OUT_PERCENT = 99;
 
   public WatchedWorkload {
@@ -45,7 +51,15 @@ public record WatchedWorkload(
    * Derives the workload from a trace; empty if no named file on a real disk was written or synced.
    */
   public static Optional<WatchedWorkload> of(WatchResult watched) {
-    return new WatchSummary(watched).workload();
+    return of(watched, _ -> Optional.empty());
+  }
+
+  /**
+   * Does the same on the traced machine, which can give the {@code identity} of a device's name.
+   */
+  public static Optional<WatchedWorkload> of(
+      WatchResult watched, Function<String, Optional<String>> identity) {
+    return new WatchSummary(watched).workload(identity);
   }
 
   /**

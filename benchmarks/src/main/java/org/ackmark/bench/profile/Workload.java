@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.BackgroundPlace;
+import org.ackmark.results.Breakdown;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.spi.LogProvider;
 
@@ -19,6 +22,7 @@ import org.ackmark.wal.spi.LogProvider;
  *
  * @param variants labels of the variants to measure, in the order of the profile
  * @param replications the replication settings to measure; an empty element means no replication
+ * @param scenarios record sizes and background I/O in each of its places
  * @param thirdParty whether third-party logs and stores run it too, if they can
  */
 record Workload(
@@ -27,12 +31,14 @@ record Workload(
     List<ThreadKind> threadKinds,
     Map<Parameter, List<Long>> values,
     List<Optional<Replication>> replications,
+    List<Scenario> scenarios,
     boolean thirdParty) {
 
   static final List<String> KEYS =
       Stream.of(
               Stream.of("benchmark", "variants", "thirdParty", "threadKind"),
               Parameter.ALL.stream().map(Parameter::key),
+              Stream.of(Breakdown.SIZES, BackgroundPlace.IO),
               ReplicationReader.ALL_KEYS.stream())
           .flatMap(keys -> keys)
           .toList();
@@ -42,6 +48,7 @@ record Workload(
     threadKinds = List.copyOf(threadKinds);
     values = Map.copyOf(values);
     replications = List.copyOf(replications);
+    scenarios = List.copyOf(scenarios);
   }
 
   boolean replicated() {
@@ -64,12 +71,29 @@ record Workload(
 
   /** Returns the number of points without creating them. */
   BigInteger size() {
-    return Axes.product(variants, threadKinds, replications)
+    return Axes.product(variants, threadKinds, replications, scenarios)
         .multiply(Axes.product(values.values().toArray(Collection<?>[]::new)));
   }
 
   Workload withVariants(List<String> labels) {
-    return new Workload(benchmark, labels, threadKinds, values, replications, thirdParty);
+    return new Workload(
+        benchmark, labels, threadKinds, values, replications, scenarios, thirdParty);
+  }
+
+  /** Returns a copy in which each background I/O also runs in a second directory. */
+  Workload withSecondDirectory() {
+    Stream<Scenario> apart =
+        scenarios.stream()
+            .filter(each -> each.running().isPresent())
+            .map(each -> each.in(BackgroundPlace.SECOND_DIRECTORY));
+    return new Workload(
+        benchmark,
+        variants,
+        threadKinds,
+        values,
+        replications,
+        Stream.concat(scenarios.stream(), apart).toList(),
+        thirdParty);
   }
 
   /** Returns a copy that also runs on those of these third-party logs that can run it. */
@@ -126,6 +150,7 @@ record Workload(
       List<Long> axis = values.get(parameter);
       points = points.flatMap(point -> axis.stream().map(value -> point.with(parameter, value)));
     }
+    points = points.flatMap(point -> scenarios.stream().map(point::in));
     return points.flatMap(point -> logs.stream().map(point::on)).toList();
   }
 }

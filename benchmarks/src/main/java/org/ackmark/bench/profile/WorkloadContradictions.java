@@ -4,6 +4,7 @@ import java.util.List;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.scenario.SizeMix;
 import org.ackmark.results.Quantities;
 
 /**
@@ -29,6 +30,14 @@ final class WorkloadContradictions {
             keys.placeOf("watchedP50"),
             "'watchedP50' exceeds 'watchedP99'; correct or delete them");
       }
+      if (files.shape().sizes() != null && !isMedian(files.bytesPerSync(), files.shape().sizes())) {
+        throw new UsageException(
+            keys.placeOf("bytesPerSync"),
+            "'bytesPerSync' is %s, but the median of 'syncSizes' is %s; change them together, or delete 'syncSizes'"
+                .formatted(
+                    Quantity.ofBytes(files.bytesPerSync()),
+                    Quantities.size(files.shape().sizes().bytesAt(0.5))));
+      }
       if (keys.given().contains("bytesPerWrite") && syncsMoreThanIsWritten(files, workload)) {
         throw new UsageException(
             keys.placeOf("bytesPerSync"),
@@ -38,6 +47,12 @@ final class WorkloadContradictions {
                     Quantities.size(Math.round(files.bytesPerSecond() / files.syncsPerSecond()))));
       }
     }
+  }
+
+  /** Each size stands for a class that spans a factor of two; the first may stand for all below. */
+  private static boolean isMedian(long bytes, SizeMix sizes) {
+    boolean merged = sizes.sizes().size() == SizeMix.MAX_SIZES && sizes.indexAt(0.49) == 0;
+    return (merged || 2 * bytes >= sizes.bytesAt(0.49)) && bytes <= 2 * sizes.bytesAt(0.51);
   }
 
   /** A renamed file is synced in one entry, but was written in another, which may be left out. */

@@ -23,21 +23,34 @@ final class WorkloadFileReader {
 
   static final List<String> KEYS =
       List.of(
-          "version", "program", "oneSyncAtATime", "files", "leftOut", "leftOutPercent", "unseen");
+          "version",
+          "program",
+          "oneSyncAtATime",
+          "files",
+          "leftOut",
+          "leftOutPercent",
+          "unseen",
+          "watchedFor",
+          "watchedDisk");
 
   private static final List<String> SYNC_KEYS =
-      List.of(
-          "syncRate",
-          "peakSyncRate",
-          "bytesPerSync",
-          "concurrentSyncs",
-          "watchedP50",
-          "watchedP99");
+      Stream.concat(
+              Stream.of(
+                  "syncRate",
+                  "peakSyncRate",
+                  "bytesPerSync",
+                  "concurrentSyncs",
+                  "watchedP50",
+                  "watchedP99"),
+              FileShape.SYNC_KEYS.stream())
+          .toList();
 
   static final List<String> ENTRY_KEYS =
-      Stream.concat(
-              Stream.of("name", "sync", "direct", "blocks", "writeRate", "bytesPerWrite"),
-              SYNC_KEYS.stream())
+      Stream.of(
+              List.of("name", "sync", "direct", "blocks", "writeRate", "bytesPerWrite"),
+              FileShape.KEYS,
+              SYNC_KEYS)
+          .flatMap(List::stream)
           .toList();
 
   private static final int MAX_ENTRIES = 16;
@@ -67,8 +80,8 @@ final class WorkloadFileReader {
             "version",
             Rule.text()
                 .demanding(
-                    Integer.toString(WatchedWorkload.VERSION)::equals,
-                    "must be " + WatchedWorkload.VERSION + " for this release of Ackmark"));
+                    List.of("1", Integer.toString(WatchedWorkload.VERSION))::contains,
+                    "must be 1 or " + WatchedWorkload.VERSION + " for this release of Ackmark"));
     Fields fields = new Fields(root, KEYS);
     List<YamlNode> items = Fields.items("files", fields.requiredNode("files"));
     if (items.size() > MAX_ENTRIES) {
@@ -87,7 +100,9 @@ final class WorkloadFileReader {
             entries.stream().map(entry -> entry(entry, oneAtATime)).toList(),
             fields.many("leftOut", Rule.text(), List.of()),
             fields.one("leftOutPercent", Rule.count(0, WatchedWorkload.MAX_LEFT_OUT_PERCENT), 0),
-            fields.many("unseen", Rule.text(), List.of()));
+            fields.many("unseen", Rule.text(), List.of()),
+            fields.one("watchedFor", TIME, 0L),
+            fields.one("watchedDisk", Rule.text(), null));
     WorkloadContradictions.reject(workload, entries);
     return workload;
   }
@@ -114,14 +129,28 @@ final class WorkloadFileReader {
       requireNoSyncKeys(fields);
       double writes = fields.required("writeRate", RATE);
       long bytes = fields.required("bytesPerWrite", writeBytes);
-      return new WatchedFiles(name, null, direct, blocks, writes, bytes, 0, 0, 0, 1, null, null);
+      return new WatchedFiles(
+          name,
+          null,
+          direct,
+          blocks,
+          writes,
+          bytes,
+          0,
+          0,
+          0,
+          1,
+          null,
+          null,
+          FileShape.read(fields));
     }
     double syncs = fields.required("syncRate", RATE);
     long bytesPerSync = fields.required("bytesPerSync", Rule.between("0B", MAX_BYTES));
     double writes = fields.one("writeRate", RATE, syncs);
     double peak = fields.one("peakSyncRate", RATE, 0.0);
-    long evenBytes =
-        Math.clamp(Math.round(bytesPerSync * syncs / writes), 1, WatchedFiles.MAX_BYTES);
+    FileShape shape = FileShape.read(fields);
+    long meanBytes = shape.sizes() == null ? bytesPerSync : shape.sizes().meanBytes();
+    long evenBytes = Math.clamp(Math.round(meanBytes * syncs / writes), 1, WatchedFiles.MAX_BYTES);
     Rule<Integer> threads =
         Rule.count(1, WatchedFiles.MAX_CONCURRENT)
             .demanding(count -> count == 1 || !oneAtATime, "must be 1 with 'oneSyncAtATime'");
@@ -137,7 +166,8 @@ final class WorkloadFileReader {
         bytesPerSync,
         fields.one("concurrentSyncs", threads, 1),
         fields.one("watchedP50", TIME, null),
-        fields.one("watchedP99", TIME, null));
+        fields.one("watchedP99", TIME, null),
+        shape);
   }
 
   private static void requireNoSyncKeys(Fields fields) {

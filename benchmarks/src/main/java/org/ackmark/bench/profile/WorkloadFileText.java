@@ -21,6 +21,14 @@ final class WorkloadFileText {
     lines.add("#   ackmark check --workload " + WatchedWorkload.FILE);
     lines.add("version: " + WatchedWorkload.VERSION);
     lines.add("program: " + quoted(workload.program()));
+    if (workload.watchedNs() > 0) {
+      lines.add("watchedFor: " + Quantity.ofNs(workload.watchedNs()));
+    }
+    if (workload.watchedDisk() != null) {
+      commented(
+          "watchedDisk: " + quoted(workload.watchedDisk()),
+          "a hash; delete it if you change the load");
+    }
     if (workload.oneSyncAtATime()) {
       commented("oneSyncAtATime: true", "syncs of these files never overlap");
     }
@@ -52,6 +60,15 @@ final class WorkloadFileText {
     commented(
         "    bytesPerWrite: " + Quantity.ofBytes(files.bytesPerWrite()),
         "the mean; in total " + Quantities.size(Math.round(files.bytesPerSecond())) + "/s");
+    FileShape shape = files.shape();
+    if (shape.bursts() != null) {
+      key("bursts", shape.bursts().toString());
+    }
+    if (shape.bytesPerWriteBack() > 0) {
+      commented(
+          "    bytesPerWriteBack: " + Quantity.ofBytes(shape.bytesPerWriteBack()),
+          "sync_file_range");
+    }
     if (files.sync() == null) {
       return;
     }
@@ -60,6 +77,13 @@ final class WorkloadFileText {
       commented("    peakSyncRate: " + rate(files.peakSyncsPerSecond()), "in the busiest second");
     }
     commented("    bytesPerSync: " + Quantity.ofBytes(files.bytesPerSync()), "the median");
+    if (shape.sizes() != null) {
+      key("syncSizes", String.join(", ", shape.sizes().items()));
+    }
+    if (shape.syncPeriodNs() > 0) {
+      commented(
+          "    syncPeriod: " + Quantity.ofNs(shape.syncPeriodNs()), "between rounds of syncs");
+    }
     key("concurrentSyncs", Integer.toString(files.concurrentSyncs()));
     if (files.watchedP50Ns() != null) {
       commented(
@@ -68,6 +92,9 @@ final class WorkloadFileText {
     }
     if (files.watchedP99Ns() != null) {
       key("watchedP99", Quantity.ofNs(files.watchedP99Ns()));
+    }
+    if (shape.watchedMaxNs() != null) {
+      key("watchedMax", Quantity.ofNs(shape.watchedMaxNs()));
     }
   }
 

@@ -11,6 +11,7 @@ import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
@@ -38,6 +39,9 @@ record WorkloadReader(List<ProfileEntry> variants, Map<String, String> leftOut) 
           "'snapshots' needs a single log that has files; omit it, or 'quorum' and variant"
               + " 'memory'");
     }
+    List<Scenario> scenarios = ScenarioReader.read(fields, values, replications);
+    Optional.ofNullable(scenarios.getFirst().sizes())
+        .ifPresent(sizes -> values.put(Parameter.RECORD_BYTES, List.of(sizes.meanBytes())));
     return new Workload(
         benchmark,
         keepers(run, replications),
@@ -45,6 +49,7 @@ record WorkloadReader(List<ProfileEntry> variants, Map<String, String> leftOut) 
             "threadKind", Rule.constant(benchmark.threadKinds()), List.of(ThreadKind.PLATFORM)),
         values,
         replications,
+        scenarios,
         fields.one("thirdParty", Rule.choice(List.of(true, false), on -> on ? "on" : "off"), true));
   }
 

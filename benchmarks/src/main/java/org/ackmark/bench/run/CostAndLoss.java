@@ -37,6 +37,11 @@ final class CostAndLoss implements Experiment {
   }
 
   @Override
+  public long neededSecondBytes() {
+    return costs.neededSecondBytes();
+  }
+
+  @Override
   public List<String> announcement() {
     return costs.announcement();
   }

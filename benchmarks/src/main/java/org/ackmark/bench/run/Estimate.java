@@ -11,6 +11,7 @@ import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
+import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.results.Quantities;
 import org.ackmark.wal.Preallocation;
@@ -115,7 +116,10 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
     double timeNs(Point point, Limits limits, boolean freshJvm) {
       double fillNs = filledBytes(point) / fillBytesPerSecond * NS_PER_SECOND;
       double prepareNs = preparedBytes(point, limits) / PREPARED_BYTES_PER_NS;
-      return (freshJvm ? jvmStartNs + fillNs : REOPEN_NS) + prepareNs + limits.timeNs() + settleNs;
+      return (freshJvm ? jvmStartNs + fillNs : REOPEN_NS)
+          + prepareNs
+          + point.scenario().windowNs(limits.timeNs())
+          + settleNs;
     }
 
     double maxBytes(Point point, Limits limits, boolean freshJvm) {
@@ -128,7 +132,9 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
               + storedBytes(point)
               + deviceBytes(point, limits, freshJvm);
       return (point.log().hasFiles() ? point.log().replicas() * ofEach + BESIDE_BYTES : 0)
-          + point.value(Parameter.BACKGROUND_WRITER) * seconds;
+          + point.value(Parameter.BACKGROUND_WRITER) * seconds
+          + point.scenario().backgroundBytes(limits.timeNs())
+          + point.scenario().running().map(BackgroundIo::bytes).orElse(0L); // its first file
     }
 
     /**

@@ -113,7 +113,8 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
     if (!prepares || !waits || syncNs == null) {
       return maxBytes();
     }
-    long loadNs = limits.warmUp().expectedNs(log, true) + limits.timeNs();
+    long loadNs =
+        limits.warmUp().expectedNs(log, true) + point.scenario().windowNs(limits.timeNs());
     double syncs = SYNC_RATE_MARGIN * loadNs / Math.max(1, syncNs) + Quantile.P99.minCount();
     // A direct write takes whole blocks, however few records it holds.
     return Math.min(

@@ -14,6 +14,7 @@ import org.ackmark.bench.session.Disturbance;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.Breakdown;
 import org.ackmark.results.Conditions;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
@@ -45,6 +46,7 @@ record ObservationAttempt(
     String skipped,
     ForkResult result,
     Latency latency,
+    Breakdown breakdown,
     Conditions conditions,
     ClosedLoopBottleneck limit)
     implements BlockRecord.Measured {
@@ -62,6 +64,7 @@ record ObservationAttempt(
         reason,
         null,
         Latency.none(),
+        Breakdown.NONE,
         Conditions.unknown(),
         null);
   }
@@ -72,7 +75,7 @@ record ObservationAttempt(
   ObservationAttempt between(Long diskBeforeNs, Long diskAfterNs) {
     Conditions all = new Conditions(diskBeforeNs, diskAfterNs, conditions.lostCpuPercent());
     return new ObservationAttempt(
-        subject, prepared, startedAt, skipped, result, latency, all, limit);
+        subject, prepared, startedAt, skipped, result, latency, breakdown, all, limit);
   }
 
   boolean failed() {
@@ -106,7 +109,12 @@ record ObservationAttempt(
     }
     Long beforeNs = before.referenceP50Ns();
     Long afterNs = after == null ? null : after.referenceP50Ns();
-    builder.probe(beforeNs, afterNs).latency(latency).conditions(conditions).hosts(result.hosts());
+    builder
+        .probe(beforeNs, afterNs)
+        .latency(latency)
+        .conditions(conditions)
+        .hosts(result.hosts())
+        .breakdown(breakdown);
     addMetrics(builder, before, after);
     Optional<String> violation = CountedSyncs.violation(builder.ok());
     if (violation.isPresent()) {

@@ -25,6 +25,7 @@ import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.replicas.HostMeter;
 import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogSpec;
@@ -95,7 +96,8 @@ record ObservationRunner(
       Preparation ready = prepare(arm, floors);
       boolean probed = arm.arm() == null && arm.log().syncs();
       Long beforeNs = probed ? pulse.p50Ns() : null;
-      ObservationAttempt attempt = measure(arm, ready, null, profile.limits().timeNs(), 1);
+      long windowNs = arm.point().scenario().windowNs(profile.limits().timeNs());
+      ObservationAttempt attempt = measure(arm, ready, null, windowNs, 1);
       recording.settle(List.of(ready.folder));
       attempts.add(attempt.between(beforeNs, probed ? pulse.p50Ns() : null));
     }
@@ -193,8 +195,10 @@ record ObservationRunner(
                 subject.point(),
                 assignment,
                 rules(subject, warmUp),
-                new JmhFork.Iterations(warmUpNs, iterationNs, takers))
-            .with(HostMeter.withLinks(assignment.takeHosts(), recording.results()));
+                new JmhFork.Iterations(warmUpNs, iterationNs, takers));
+    Assignment.Details details = assignment.takeDetails();
+    result = result.with(HostMeter.withLinks(details.hosts(), recording.results()));
+    result = details.breakdown().problem().map(result::disturbedBy).orElse(result);
     if (profile.showsResults()) {
       result = result.markedIfShort(profile.limits().timeNs());
     }
@@ -219,15 +223,19 @@ record ObservationRunner(
         null,
         result,
         latency,
+        details.breakdown(),
         new Conditions(null, null, result.metrics().get(ForkMetric.LOST_CPU_PERCENT)),
         ClosedLoopBottleneck.in(files.folder, Optional.ofNullable(replicaHosts)));
   }
 
-  private TrialRules rules(PlannedObservation subject, WarmUp warmUp) {
+  private TrialRules rules(PlannedObservation subject, WarmUp warmUp) throws IOException {
     if (arms.compatible()) {
       return TrialRules.compatibleFor(subject.log());
     }
-    TrialRules rules = TrialRules.of(warmUp, LogSpace.isCleaned(subject.point()));
+    Scenario scenario = subject.point().scenario();
+    TrialRules rules =
+        TrialRules.of(warmUp, LogSpace.isCleaned(subject.point()))
+            .with(scenario, recording.run().seed(), recording.backgroundFolder(scenario));
     return profile.showsResults() && !subject.inTurns() ? rules.withP99() : rules;
   }
 
@@ -258,7 +266,7 @@ record ObservationRunner(
         point.value(Parameter.LOG_BYTES),
         new LogSpace(point, limits, arms.compatible()).warmUpBytes(freshJvm)
             * point.log().replicas(),
-        limits.bytes() * point.log().replicas(),
+        limits.bytes() * point.log().replicas() - point.scenario().backgroundBytes(limits.timeNs()),
         table == null ? null : table.toString());
   }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.analysis.ComparisonOptions;
+import org.ackmark.bench.command.BackgroundOptions;
 import org.ackmark.bench.command.CrashesOption;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ExitCode;
@@ -29,6 +30,8 @@ import org.ackmark.bench.systems.SystemsCommand;
 import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.answer.Answers;
+import org.ackmark.results.answer.BackgroundComparison;
+import org.ackmark.results.answer.SizeLatencies;
 import org.ackmark.results.answer.StoreComparison;
 import org.ackmark.results.answer.StoreRace;
 import org.ackmark.results.answer.ThirdPartyComparison;
@@ -82,6 +85,8 @@ public class RunCommand extends RecordingCommand {
   @Mixin private DoctorStrictness doctor;
   @Mixin private ProfileOptions changes;
   @Mixin private TunedOption tuned;
+  @Mixin private BackgroundOptions background;
+
   @Mixin private CrashesOption crashes;
   @Mixin private ReplicationOptions replication;
 
@@ -89,11 +94,11 @@ public class RunCommand extends RecordingCommand {
       arity = "0..1",
       paramLabel = "PROFILE",
       description =
-          "Profile to run: smoke, quick, gate, peers (third-party logs), stores (third-party"
-              + " stores), quorum, quorum-peers (compared with Apache Ratis and etcd),"
-              + " quorum-ratis, quorum-faults, quorum-hedging, quorum-zones, standard, full,"
-              + " quorum-full, or a YAML file (default: quick; quorum for ackmark quorum run;"
-              + " quorum-ratis with --engine).")
+          "Profile to run: smoke, quick, gate, background (beside a checkpoint), peers (third-party"
+              + " logs), stores (third-party stores), quorum, quorum-peers (compared with Apache"
+              + " Ratis and etcd), quorum-ratis, quorum-faults, quorum-hedging, quorum-zones,"
+              + " standard, full, quorum-full, or a YAML file (default: quick; quorum for ackmark"
+              + " quorum run; quorum-ratis with --engine; background with --background).")
   private String profile;
 
   @Option(
@@ -143,7 +148,8 @@ public class RunCommand extends RecordingCommand {
       List<Observation> observations,
       List<CrashResult> crashes,
       List<ReplicaLoss> replicaLosses,
-      Answers answers) {}
+      Answers answers,
+      List<BackgroundComparison> background) {}
 
   RunCommand() {
     this(DEFAULT_PROFILE);
@@ -226,6 +232,7 @@ public class RunCommand extends RecordingCommand {
     ReplicaLosses ofReplicas = ReplicaLosses.read(directory);
     Answers answers =
         Answers.of(directory.run(), observations, losses, ofReplicas, directory.findings());
+    List<BackgroundComparison> beside = BackgroundComparison.in(observations, directory.findings());
     if (json) {
       Outcome outcome =
           new Outcome(
@@ -234,27 +241,28 @@ public class RunCommand extends RecordingCommand {
               observations,
               losses.results(),
               ofReplicas.rows(),
-              plan.profile().showsResults() ? answers : null);
+              plan.profile().showsResults() ? answers : null,
+              beside.isEmpty() ? null : beside);
       print(JsonText.pretty(outcome));
     } else if (plan.profile().showsResults()) {
       ResultTable table =
           ResultTable.of(observations, losses.on(directory.findings())).with(ofReplicas);
       boolean race = plan.profile().finalists() > 0 && rivals.peak().isPresent();
       StoreRace stores = StoreRace.of(observations);
-      race |= stores.tellsAll();
+      race |= stores.tellsAll() || BackgroundComparison.tellAll(observations);
       if (verbose || !race) { // a race has a row for each tuning under each load
         print((verbose ? table : table.brief()).render(terminal.style()));
       }
       showOtherLogs(plan, rivals);
       print(stores.render(terminal.style()));
       print(StoreComparison.of(observations).render(terminal.style()));
+      print(SizeLatencies.render(SizeLatencies.in(observations), terminal.style()));
+      print(BackgroundComparison.render(beside, terminal.style()));
       if (race && !verbose) {
         notes()
             .println("For the results of all logs and workloads, see the report or use --verbose.");
       }
-      if (!stores.tellsAll()) { // its bare log is only a yardstick
-        print(answers.render(terminal.style()));
-      }
+      print(answers.render(terminal.style()));
     } else {
       print(WorkingVariants.render(observations, terminal.style()));
     }
@@ -332,17 +340,23 @@ public class RunCommand extends RecordingCommand {
   private RunPlan plan(
       String name, List<String> variants, List<String> foreignLogs, Optional<LogBuilds> builds) {
     Optional<String> ackmark = Optional.ofNullable(against).filter(_ -> builds.isEmpty());
-    return RunPlan.of(
-        session(replication.source(), doctor),
-        name,
-        variants,
-        Stream.concat(
-                replication.overrides(tuned).stream(),
-                tuned.profileOverrides(changes.overrides).stream())
-            .toList(),
-        foreignLogs,
-        new ArmChoice(ackmark, handicaps, false, builds),
-        seed());
+    Stream<String> io = background.io().stream().map(each -> "workloads.background=" + each);
+    RunPlan plan =
+        RunPlan.of(
+            session(replication.source(), doctor).withSecondDirectory(background.directory(true)),
+            name,
+            variants,
+            Stream.of(
+                    replication.overrides(tuned).stream(),
+                    io,
+                    tuned.profileOverrides(changes.overrides).stream())
+                .flatMap(each -> each)
+                .toList(),
+            foreignLogs,
+            new ArmChoice(ackmark, handicaps, false, builds),
+            seed());
+    var _ = background.directory(plan.profile().hasBackground());
+    return plan;
   }
 
   /**
@@ -388,7 +402,10 @@ public class RunCommand extends RecordingCommand {
   }
 
   private String profile() {
-    return profile == null ? replication.profile().orElse(defaultProfile) : profile;
+    boolean beside = background.io().isPresent() && defaultProfile.equals(DEFAULT_PROFILE);
+    return profile == null
+        ? replication.profile().orElse(beside ? "background" : defaultProfile)
+        : profile;
   }
 
   /** Returns the command of the stopped run. A profile that is a file may have moved since. */

@@ -10,19 +10,23 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.NearestName;
+import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.probe.Setting;
+import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.replicas.ReplicaHosts;
 import org.ackmark.bench.run.Estimate.CostModel;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
+import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.Finalists;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.wal.spi.LogProvider;
@@ -88,7 +92,8 @@ record RunPlan(
           .forEach(tuning -> named.add(tuning.name()));
     }
     Profile asked = read.withForeignLogs(foreign.values()).onlyVariants(named);
-    Profile profile = seed.isPresent() ? asked.withSeed(seed.getAsLong()) : asked;
+    Profile seeded = seed.isPresent() ? asked.withSeed(seed.getAsLong()) : asked;
+    Profile profile = session.secondDirectory().isPresent() ? seeded.withSecondDirectory() : seeded;
     for (String log : foreignLogs) {
       if (profile.points().stream().noneMatch(point -> point.log().name().equals(log))) {
         throw new UsageException(
@@ -105,6 +110,7 @@ record RunPlan(
         .points()
         .forEach(point -> ReplicaHosts.require(point.log().replication(), session.hosts()));
     List<RunArm> arms = choice.arms();
+    profile.points().forEach(point -> requirePlayable(point.scenario(), profile.limits(), arms));
     Schedule schedule =
         Schedule.of(profile, SessionOptions.newSeed())
             .withArms(arms.stream().map(RunArm::name).toList());
@@ -115,6 +121,27 @@ record RunPlan(
             .map(logs -> schedule.withLogs(Set.of(ArmChoice.BASE, ArmChoice.CONTROL), logs::inBase))
             .orElse(schedule);
     return new RunPlan(session, profile, ofBuilds, arms, choice.logs());
+  }
+
+  private static void requirePlayable(Scenario scenario, Limits limits, List<RunArm> arms) {
+    if (scenario.background() != null && !arms.isEmpty()) {
+      throw new UsageException(
+          "compared builds take turns that are too short for bursts of background I/O; omit"
+              + " 'background', or gate against a baseline");
+    }
+    if (scenario.sizes() != null && arms.stream().anyMatch(arm -> arm.against() != null)) {
+      throw new UsageException(
+          "another build of Ackmark may ignore 'recordSizes'; omit it, or gate against a baseline");
+    }
+    long bytes = scenario.backgroundBytes(limits.timeNs());
+    if (2 * bytes > limits.bytes()) {
+      throw new UsageException(
+          "the background I/O writes %s in each measurement, which is more than half of observation.bytes (%s); raise that, as in -p observation.bytes=%s"
+              .formatted(
+                  Quantities.size(bytes),
+                  Quantities.size(limits.bytes()),
+                  Quantity.ofBytes(bytes + Math.max(bytes, limits.bytes()))));
+    }
   }
 
   private static void requireReached(RunArm arm, Profile profile) {
@@ -243,10 +270,20 @@ record RunPlan(
         .toList();
   }
 
+  /** Returns the space that the largest background I/O needs in each of its places. */
+  long backgroundBytes() {
+    return profile.points().stream()
+        .mapToLong(point -> point.scenario().occupiedBytes())
+        .max()
+        .orElse(0);
+  }
+
   long neededBytes() {
-    return LogFiles.totalBytes(
-        schedule.observations().stream().flatMap(each -> LogSpace.needs(each, profile.limits())),
-        new BlockProbe(session.directory(), floors()).occupiedBytes());
+    return backgroundBytes()
+        + LogFiles.totalBytes(
+            schedule.observations().stream()
+                .flatMap(each -> LogSpace.needs(each, profile.limits())),
+            new BlockProbe(session.directory(), floors()).occupiedBytes());
   }
 
   /**

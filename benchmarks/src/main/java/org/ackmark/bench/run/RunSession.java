@@ -81,6 +81,11 @@ final class RunSession implements Experiment {
   }
 
   @Override
+  public long neededSecondBytes() {
+    return plan.backgroundBytes();
+  }
+
+  @Override
   public List<String> announcement() {
     return Stream.of(
             Stream.of(plan.estimate().summary()),

@@ -26,6 +26,11 @@ public interface Experiment {
   /** Returns how many bytes must be free in the directory. */
   long neededBytes();
 
+  /** Returns how many bytes must be free in the second directory, if there is one. */
+  default long neededSecondBytes() {
+    return 0;
+  }
+
   default List<String> announcement() {
     return List.of();
   }

@@ -94,6 +94,9 @@ public final class RecordedSession {
   public static Diagnosis examine(SessionOptions options, Experiment experiment)
       throws IOException {
     Checkout.requireRoomForResults(options.out());
+    if (options.secondDirectory().isPresent()) {
+      WorkDirectory.check(options.secondDirectory().get(), experiment.neededSecondBytes());
+    }
     if (!experiment.isTimed()) {
       WorkDirectory.check(options.directory(), experiment.neededBytes());
       return new Diagnosis(List.of(), false);
@@ -104,7 +107,9 @@ public final class RecordedSession {
 
   private Optional<Recorded> run() throws IOException, InterruptedException {
     Checkout.requireRoomForResults(options.out());
-    try (WorkDirectory work = WorkDirectory.claim(options.directory())) {
+    try (WorkDirectory work = WorkDirectory.claim(options.directory());
+        WorkDirectory second =
+            work.claimSecond(options.secondDirectory(), experiment.neededSecondBytes())) {
       work.requireFree(experiment.neededBytes());
       experiment.announcement().forEach(console.notes()::println);
       Diagnosis own = experiment.isTimed() ? diagnose() : new Diagnosis(List.of(), false);
@@ -121,7 +126,7 @@ public final class RecordedSession {
           return Optional.empty();
         }
         console.notes().print(followers.text() + hosts.text());
-        return Optional.of(record(work, diagnosis, hosts));
+        return Optional.of(record(work, second, diagnosis, hosts));
       }
     }
   }
@@ -147,14 +152,15 @@ public final class RecordedSession {
     }
   }
 
-  private Recorded record(WorkDirectory work, Diagnosis diagnosis, ReplicaHosts hosts)
+  private Recorded record(
+      WorkDirectory work, WorkDirectory second, Diagnosis diagnosis, ReplicaHosts hosts)
       throws IOException, InterruptedException {
     List<Arm> arms = experiment.arms(console); // before creating the directory: a build may fail
     Instant now = Instant.now();
     Environment environment =
         EnvironmentReader.read(KernelFiles.live(), List.of(work.path()), now)
             .with(hosts.environments());
-    Redactor redactor = redactor(work);
+    Redactor redactor = redactor(work, second);
     RunDirectory results = results(now, redactor);
     Run begun = begun(results.id(), now).withArms(arms);
     Run run = begun.withLogGit(logGit(begun));
@@ -169,15 +175,16 @@ public final class RecordedSession {
       results.write(environment);
       hosts.routes().write(results);
     }
-    recording = new Recording(work, results, run, environment, console, interruption);
+    recording = new Recording(work, second, results, run, environment, console, interruption);
     Run ended = measured(run);
     results.write(ended);
     return new Recorded(ended, results, experiment.observations());
   }
 
   /** Hides the machine and absolute paths. A relative path may be an ordinary word, and stays. */
-  private Redactor redactor(WorkDirectory work) {
+  private Redactor redactor(WorkDirectory work, WorkDirectory second) {
     Redactor redactor = Redactor.standard().hiding(work.path(), "target");
+    redactor = second == null ? redactor : redactor.hiding(second.path(), "background");
     for (Hosts.Host host : options.hosts().map(Hosts::hosts).orElse(List.of())) {
       // With the port, as in errors: the name alone may be an ordinary word.
       redactor = redactor.hidingName(host.host() + ":" + host.port(), "host");

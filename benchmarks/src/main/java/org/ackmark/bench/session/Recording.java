@@ -8,6 +8,7 @@ import java.util.List;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.process.Interruption;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Run;
@@ -19,10 +20,12 @@ import org.ackmark.results.files.RunDirectory;
  * Experiment}).
  *
  * @param work the directory on the disk under test, which is locked for this run
+ * @param second the directory for background I/O, which is locked too; null if none was given
  * @param run the run's metadata, as recorded at its start
  */
 public record Recording(
     WorkDirectory work,
+    WorkDirectory second,
     RunDirectory results,
     Run run,
     Environment environment,
@@ -33,8 +36,21 @@ public record Recording(
    * after the run.
    */
   public Path folder(String name) throws IOException {
-    Path folder = work.path().resolve(name);
-    return Files.exists(folder) ? folder : work.folder(name);
+    return folder(work, name);
+  }
+
+  private static Path folder(WorkDirectory parent, String name) throws IOException {
+    Path folder = parent.path().resolve(name);
+    return Files.exists(folder) ? folder : parent.folder(name);
+  }
+
+  /** Returns the directory for the background I/O of a scenario; null if none runs. */
+  public Path backgroundFolder(Scenario scenario) throws IOException {
+    return switch (scenario.place()) {
+      case ALONE -> null;
+      case BESIDE -> folder(work, "background");
+      case SECOND_DIRECTORY -> folder(second, "background");
+    };
   }
 
   /** Returns the observations of earlier attempts at this run; none for a new run. */

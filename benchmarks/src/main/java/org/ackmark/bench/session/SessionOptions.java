@@ -6,11 +6,13 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.ackmark.bench.replicas.HostSource;
 import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.results.BackgroundPlace;
 
 /**
  * The options common to all benchmark runs that save their results: the work and result
  * directories, and the strictness of the environment checks. Immutable.
  *
+ * @param secondDirectory a directory for background I/O, perhaps on another disk; empty for none
  * @param out directory for the results; empty for a new directory in the default place
  * @param resume directory of a stopped run to continue; empty for a new run
  * @param source the nodes of replicas on other machines
@@ -19,6 +21,7 @@ import org.ackmark.bench.replicas.spec.Hosts;
  */
 public record SessionOptions(
     Path directory,
+    Optional<Path> secondDirectory,
     Optional<Path> out,
     Optional<Path> resume,
     HostSource source,
@@ -38,7 +41,24 @@ public record SessionOptions(
       boolean strict,
       boolean allowBusy,
       List<String> command) {
-    this(directory, out, resume, HostSource.listed(hosts), strict, allowBusy, command);
+    this(
+        directory,
+        Optional.empty(),
+        out,
+        resume,
+        HostSource.listed(hosts),
+        strict,
+        allowBusy,
+        command);
+  }
+
+  public SessionOptions withSecondDirectory(Optional<Path> second) {
+    return new SessionOptions(directory, second, out, resume, source, strict, allowBusy, command);
+  }
+
+  /** Returns the places in which background I/O is compared. */
+  public List<BackgroundPlace> backgroundPlaces() {
+    return List.of(BackgroundPlace.values()).subList(0, secondDirectory.isPresent() ? 3 : 2);
   }
 
   /** Returns the other hosts. Those of {@code --ssh} have addresses only during the run. */

@@ -5,6 +5,7 @@ import org.ackmark.results.Finding;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.ProbePoint;
+import org.ackmark.results.answer.BackgroundComparison;
 
 /**
  * The result of {@code ackmark check}: the commit rate a disk sustains with a storage system's
@@ -60,7 +61,8 @@ record CheckResult(
     List<Finding> syncs,
     List<Plateau> plateaus,
     Long droppedAtNs,
-    Limit limit) {
+    Limit limit,
+    BackgroundComparison background) {
 
   CheckResult {
     instead = List.copyOf(instead);
@@ -91,6 +93,7 @@ record CheckResult(
         syncs,
         plateaus,
         droppedAtNs,
-        found);
+        found,
+        background);
   }
 }

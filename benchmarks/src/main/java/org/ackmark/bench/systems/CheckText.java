@@ -1,11 +1,14 @@
 package org.ackmark.bench.systems;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.answer.BackgroundComparison;
 import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.verdict.DurableSyncs;
@@ -27,7 +30,8 @@ final class CheckText {
   }
 
   static String render(CheckResult result, TableStyle style) {
-    return new CheckText(result, style).all();
+    return new CheckText(result, style).all()
+        + BackgroundComparison.render(Stream.ofNullable(result.background()).toList(), style);
   }
 
   private String all() {
@@ -153,7 +157,13 @@ final class CheckText {
                   asked,
                   carries);
       case NOT_MET ->
-          "NO, this disk is too slow for " + result.system() + " (" + asked + "): " + carries + ".";
+          "NO, this disk is too slow for "
+              + result.system()
+              + " ("
+              + asked
+              + "): "
+              + Objects.requireNonNullElse(result.reason(), carries)
+              + ".";
       case INCONCLUSIVE ->
           "INCONCLUSIVE whether this disk is fast enough for %s (%s): %s."
               .formatted(result.system(), asked, result.reason());

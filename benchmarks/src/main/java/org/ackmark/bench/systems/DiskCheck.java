@@ -5,16 +5,21 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.doctor.Diagnosis;
+import org.ackmark.bench.machine.probe.MixedProbe;
 import org.ackmark.bench.machine.probe.Probe;
 import org.ackmark.bench.machine.probe.ProbePlan;
 import org.ackmark.bench.machine.probe.ProbeSeries;
+import org.ackmark.bench.machine.probe.UnavailableException;
+import org.ackmark.bench.machine.probe.WriteStream;
 import org.ackmark.bench.measure.RateDrops;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
+import org.ackmark.results.Limit;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.verdict.DurableSyncs;
@@ -32,18 +37,34 @@ final class DiskCheck {
     DURABLE_SYNCS,
     PLAUSIBLE_TIMES,
     COMMIT_LATENCY,
-    EVERY_ROUND
+    EVERY_ROUND,
+    BACKGROUND
   }
 
   /** A longer check writes without a limit on bytes, and looks for a drop of the rate. */
   static final long MAX_SHORT_NS = 30_000_000_000L;
 
+  /**
+   * Without a required rate, syncs meet background I/O at this rate, or at a quarter of the disk's.
+   */
+  private static final double USUAL_SYNCS_PER_SECOND = 500;
+
   private final StorageSystem system;
   private final DurabilitySetting setting;
   private final WritePattern pattern;
   private final DiskRequirement need;
+  private final Optional<BackgroundCheck.Result> beside;
 
   DiskCheck(StorageSystem system, DurabilitySetting setting, DiskRequirement need) {
+    this(system, setting, need, Optional.empty());
+  }
+
+  DiskCheck(
+      StorageSystem system,
+      DurabilitySetting setting,
+      DiskRequirement need,
+      Optional<BackgroundCheck.Result> beside) {
+    this.beside = beside;
     this.system = system;
     this.setting = setting;
     this.pattern = WritePattern.of(system.writes(), setting);
@@ -61,21 +82,61 @@ final class DiskCheck {
    * @param diagnosis diagnosis of the same directory
    * @throws IOException if a write or a sync failed, so the device can't be trusted
    */
-  CheckResult run(Path folder, long totalNs, Diagnosis diagnosis, Probe.Progress progress)
+  CheckResult run(
+      Path folder,
+      long totalNs,
+      Optional<BackgroundCheck> background,
+      Diagnosis diagnosis,
+      WorkloadCheck.Progress progress)
       throws IOException {
     MeasuredDirectory directory = MeasuredDirectory.of(folder);
     List<Finding> findings = diagnosis.findings();
-    CheckResult result =
-        totalNs > MAX_SHORT_NS
-            ? judged(
-                new Probe(directory, plan(totalNs)).sustain(totalNs, progress), directory, findings)
-            : judged(
-                MeasuredWrites.of(
-                    pattern, new Probe(directory, plan(totalNs)).run(progress), directory),
-                directory,
-                findings);
-    return result.withLimit(
-        new BottleneckTrial(directory).run(BottleneckTrial.plan(pattern, totalNs)));
+    Probe probe = new Probe(directory, plan(totalNs));
+    Probe.Progress ofProbe = (_, done, total) -> progress.passed(done, total);
+    Function<DiskCheck, CheckResult> judge;
+    if (totalNs > MAX_SHORT_NS) {
+      ProbeSeries series = probe.sustain(totalNs, ofProbe);
+      judge = check -> check.judged(series, directory, findings);
+    } else {
+      MeasuredWrites carried = MeasuredWrites.of(pattern, probe.run(ofProbe), directory);
+      judge = check -> check.judged(carried, directory, findings);
+    }
+    CheckResult result = judge.apply(this);
+    Limit limit = new BottleneckTrial(directory).run(BottleneckTrial.plan(pattern, totalNs));
+    if (background.isPresent() && result.alone().skipped() == null) {
+      BackgroundCheck.Writes writes =
+          new BackgroundCheck.Writes(
+              system.name(), List.of(paced(result.alone().opsPerSecond())), false, need.slo());
+      try {
+        result =
+            judge.apply(
+                new DiskCheck(
+                    system,
+                    setting,
+                    need,
+                    Optional.of(background.get().run(directory, writes, findings, progress))));
+      } catch (UnavailableException e) {
+        throw new IOException("a write method that has worked failed later: " + e.getMessage(), e);
+      }
+    }
+    return result.withLimit(limit);
+  }
+
+  /**
+   * Returns writes at the required rate, in groups that leave half of the disk's time if they may.
+   */
+  private WriteStream paced(double maxSyncsPerSecond) {
+    if (need.ratePerSecond().isEmpty()) {
+      return pattern.stream(
+          Math.max(
+              need.syncsPerSecond().orElse(0),
+              Math.rint(Math.clamp(maxSyncsPerSecond / 4, 1, USUAL_SYNCS_PER_SECOND))),
+          1);
+    }
+    double syncs = (double) need.ratePerSecond().getAsLong() * setting.syncs();
+    long commits =
+        Math.clamp((long) Math.ceil(2 * syncs / maxSyncsPerSecond), 1, pattern.groupSize());
+    return pattern.stream(syncs / commits, commits);
   }
 
   /**
@@ -120,6 +181,7 @@ final class DiskCheck {
     Optional<Verdict> dropped = CheckAnswer.dropped(syncs);
     Verdict verdict = dropped.orElseGet(() -> verdict(carried, syncs));
     Outcome outcome = need.empty() ? null : CheckAnswer.outcome(verdict);
+    boolean failsOnlyBeside = failureBeside().equals(Optional.of(verdict));
     return new CheckResult(
         system.name(),
         setting.title(),
@@ -135,22 +197,28 @@ final class DiskCheck {
         need.slo().map(Slo::toString).orElse(null),
         need.source().orElse(null),
         outcome,
-        outcome == Outcome.INCONCLUSIVE || dropped.isPresent() ? verdict.sentence() : null,
+        outcome == Outcome.INCONCLUSIVE || dropped.isPresent() || failsOnlyBeside
+            ? verdict.sentence()
+            : null,
         outcome == Outcome.MET ? verdict.sentence() : null,
         need.further().orElse(null),
-        outcome == Outcome.NOT_MET && DurableSyncs.of(syncs).passed()
+        outcome == Outcome.NOT_MET && !failsOnlyBeside && DurableSyncs.of(syncs).passed()
             ? instead(carried)
             : List.of(),
         syncs,
         plateaus,
         plateaus == null || plateaus.size() == 1 ? null : plateaus.getFirst().toNs(),
-        null);
+        null,
+        beside.map(BackgroundCheck.Result::comparison).orElse(null));
   }
 
   private Verdict verdict(MeasuredWrites carried, List<Finding> syncs) {
     Optional<String> skipped = Optional.ofNullable(carried.alone().skipped());
     if (skipped.isEmpty() && carried.outcome(setting, need) == Outcome.NOT_MET) {
       return new Verdict.Failed("the disk is too slow");
+    }
+    if (failureBeside().isPresent()) {
+      return failureBeside().get();
     }
     return Verdict.passIf(
         Needed.class,
@@ -161,8 +229,18 @@ final class DiskCheck {
               case PLAUSIBLE_TIMES -> CheckAnswer.implausible(carried.tooFast());
               case COMMIT_LATENCY -> unjudgedBound(carried);
               case EVERY_ROUND -> undecided(carried);
+              case BACKGROUND -> beside.flatMap(it -> it.missing(need.slo(), this::bounded));
             },
         CheckAnswer.tried(system.name(), syncs));
+  }
+
+  private Optional<Verdict> failureBeside() {
+    return beside.filter(_ -> setting.waits()).flatMap(it -> it.failure(need.slo(), this::bounded));
+  }
+
+  /** A vendor bounds the time of a sync, and a user that of a commit since it was due. */
+  private Latency bounded(MixedProbe.Paced paced) {
+    return need.published().isPresent() ? paced.commits() : paced.responses();
   }
 
   private Optional<Gap> unjudgedBound(MeasuredWrites carried) {

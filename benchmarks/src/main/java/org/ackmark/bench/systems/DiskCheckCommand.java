@@ -2,7 +2,10 @@ package org.ackmark.bench.systems;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Optional;
+import org.ackmark.bench.command.BackgroundOptions;
 import org.ackmark.bench.command.DirectoryOption;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.OptionValues;
@@ -11,13 +14,18 @@ import org.ackmark.bench.command.Within;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.doctor.Doctor;
+import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.profile.WatchedWorkload;
+import org.ackmark.bench.scenario.BackgroundIo;
+import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.json.Redactor;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
  * The {@code ackmark check} command, which tests whether a disk is fast enough for a storage system
@@ -29,7 +37,8 @@ import picocli.CommandLine.Option;
       "Check whether this disk is fast enough for a system, such as PostgreSQL, at a given"
           + " setting.",
       "If the disk is too slow, suggests other settings. Takes 30 s.",
-      "With --workload, checks a workload recorded by ackmark watch instead."
+      "With --workload, checks a workload recorded by ackmark watch instead. That takes up to 50 s"
+          + " more, like --background."
     },
     exitCodeList = {
       "0:yes, or no requirement was given",
@@ -43,6 +52,7 @@ import picocli.CommandLine.Option;
       "         ackmark check postgresql --rate 2k/s --slo 'p99<5ms'",
       "         ackmark check redis appendfsync=always --quiet",
       "         ackmark check etcd --time 1h",
+      "         ackmark check etcd --background compaction",
       "",
       "Without SETTING, the system's default is checked. Without --slo, the disk must also meet the"
           + " vendor's published requirements."
@@ -50,6 +60,8 @@ import picocli.CommandLine.Option;
 final class DiskCheckCommand extends ResultCommand {
   @Mixin private SystemOptions asked;
   @Mixin private DirectoryOption directory;
+  @Mixin private BackgroundOptions background;
+  @Spec private CommandSpec spec;
 
   @Option(
       names = "--workload",
@@ -67,7 +79,9 @@ final class DiskCheckCommand extends ResultCommand {
   @Option(
       names = "--slo",
       paramLabel = "BOUNDS",
-      description = "Latency limits for a write plus its sync, such as 'p99<10ms'.")
+      description =
+          "Latency limits for a write plus its sync, such as 'p99<10ms'. With --workload or"
+              + " --background they count from when the write was due.")
   private Slo slo;
 
   @Option(
@@ -92,7 +106,9 @@ final class DiskCheckCommand extends ResultCommand {
   protected ExitCode run() throws IOException, InterruptedException {
     if (workload != null) {
       WorkloadCheck check = workloadCheck();
-      return examined(check.occupiedBytes(), (folder, diagnosis) -> run(check, folder, diagnosis));
+      return examined(
+          check.occupiedBytes(),
+          (folder, beside, diagnosis) -> run(check, folder, beside, diagnosis));
     }
     Optional<StorageSystem> named = asked.system();
     StorageSystem system = named.orElseGet(Systems::plainLog);
@@ -102,7 +118,8 @@ final class DiskCheckCommand extends ResultCommand {
             asked.one(system),
             DiskRequirement.of(Optional.ofNullable(slo), OptionValues.optional(rate), named));
     return examined(
-        check.plan(time).occupiedBytes(), (folder, diagnosis) -> run(check, folder, diagnosis));
+        check.plan(time).occupiedBytes(),
+        (folder, beside, diagnosis) -> run(check, folder, beside, diagnosis));
   }
 
   private WorkloadCheck workloadCheck() {
@@ -111,39 +128,67 @@ final class DiskCheckCommand extends ResultCommand {
           "--workload already defines the write pattern and rate; remove "
               + (asked.given() ? "the system" : "--rate, or change the rates in the file"));
     }
-    return new WorkloadCheck(WatchedWorkload.read(workload), Optional.ofNullable(slo));
+    WorkloadCheck check =
+        new WorkloadCheck(WatchedWorkload.read(workload), Optional.ofNullable(slo));
+    background.io().ifPresent(_ -> check.requireTimedLog());
+    return check;
   }
 
   private interface Writing {
-    ExitCode in(Path folder, Diagnosis diagnosis) throws IOException;
+    ExitCode in(Path folder, Optional<BackgroundCheck> beside, Diagnosis diagnosis)
+        throws IOException;
   }
 
   /** Claims the directory, and writes in it unless the doctor refuses. */
   private ExitCode examined(long occupiedBytes, Writing writing)
       throws IOException, InterruptedException {
+    Optional<BackgroundIo> io = background.io();
+    Optional<Path> secondPath = background.directory(io.isPresent());
+    long backgroundBytes = io.map(BackgroundIo::occupiedBytes).orElse(0L);
     return directory.measure(
         "a check",
         terminal,
         work -> {
-          Diagnosis diagnosis = Doctor.examine(work.path(), occupiedBytes, false, allowBusy);
-          if (diagnosis.refused()) {
-            terminal.err().print(diagnosis.text());
-            return ExitCode.REFUSED;
+          try (WorkDirectory second = work.claimSecond(secondPath, backgroundBytes)) {
+            Diagnosis diagnosis =
+                Doctor.examine(work.path(), occupiedBytes + backgroundBytes, false, allowBusy);
+            if (diagnosis.refused()) {
+              terminal.err().print(diagnosis.text());
+              return ExitCode.REFUSED;
+            }
+            return writing.in(
+                work.folder("check"),
+                io.isEmpty() ? Optional.empty() : Optional.of(beside(io.get(), work, second)),
+                diagnosis);
           }
-          return writing.in(work.folder("check"), diagnosis);
         });
   }
 
-  private ExitCode run(DiskCheck check, Path folder, Diagnosis diagnosis) throws IOException {
-    CheckResult result =
-        check.run(folder, time, diagnosis, (_, done, total) -> progress(done, total));
+  private BackgroundCheck beside(BackgroundIo io, WorkDirectory work, WorkDirectory second)
+      throws IOException {
+    Map<BackgroundPlace, Path> folders = new EnumMap<>(BackgroundPlace.class);
+    folders.put(BackgroundPlace.BESIDE, work.folder("background"));
+    if (second != null) {
+      folders.put(BackgroundPlace.SECOND_DIRECTORY, second.folder("background"));
+    }
+    return new BackgroundCheck(io, folders, background.place());
+  }
+
+  private ExitCode run(
+      DiskCheck check, Path folder, Optional<BackgroundCheck> beside, Diagnosis diagnosis)
+      throws IOException {
+    CheckResult result = check.run(folder, time, beside, diagnosis, this::progress);
     terminal.overwrite("");
     print(shown(result));
     return result.outcome() == null ? ExitCode.OK : ExitCode.of(result.outcome());
   }
 
-  private ExitCode run(WorkloadCheck check, Path folder, Diagnosis diagnosis) throws IOException {
-    WorkloadResult result = check.run(folder, time, diagnosis, this::progress);
+  private ExitCode run(
+      WorkloadCheck check, Path folder, Optional<BackgroundCheck> beside, Diagnosis diagnosis)
+      throws IOException {
+    boolean given = spec.commandLine().getParseResult().hasMatchedOption("--time");
+    WorkloadResult result =
+        check.run(folder, new WorkloadCheck.Time(time, given), beside, diagnosis, this::progress);
     terminal.overwrite("");
     WorkloadText text = new WorkloadText(result, terminal.style());
     print(json ? JsonText.pretty(result, Redactor.standard()) : quiet ? text.line() : text.all());

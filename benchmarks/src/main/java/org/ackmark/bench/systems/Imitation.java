@@ -1,8 +1,12 @@
 package org.ackmark.bench.systems;
 
 import org.ackmark.bench.machine.probe.WriteStream;
+import org.ackmark.bench.profile.FileShape;
 import org.ackmark.bench.profile.WatchedFiles;
+import org.ackmark.bench.scenario.Bursts;
+import org.ackmark.bench.scenario.SizeMix;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.text.Phrases;
 import org.ackmark.results.watch.SyncMethod;
 import org.ackmark.wal.io.FileMethod;
 
@@ -11,16 +15,13 @@ import org.ackmark.wal.io.FileMethod;
  * files, as recorded by {@code ackmark watch}. Immutable.
  */
 record Imitation(WatchedFiles files) {
-  /** Rarer syncs would hardly occur in a round, so only their bytes are imitated. */
-  private static final double MIN_SYNCS_PER_SECOND = 0.5;
-
   /** More writes without a sync are made in batches: a thread can't wake for each. */
   private static final double MAX_WAKES_PER_SECOND = 1_000;
 
   private static final long MAX_STEP_BYTES = 1L << 30;
 
   boolean synced() {
-    return files.syncsPerSecond() >= MIN_SYNCS_PER_SECOND;
+    return files.syncsOften();
   }
 
   boolean rarelySynced() {
@@ -46,7 +47,8 @@ record Imitation(WatchedFiles files) {
         syncsOnWrite
             ? 1
             : Math.max(1, Math.round(files.writesPerSecond() / files.syncsPerSecond())),
-        files.concurrentSyncs());
+        files.concurrentSyncs(),
+        variation(files.shape().sizes()));
   }
 
   private double meanBytes() {
@@ -60,7 +62,21 @@ record Imitation(WatchedFiles files) {
             MAX_STEP_BYTES / files.bytesPerWrite());
     long bytes = writes * files.bytesPerWrite();
     return new WriteStream(
-        method(), files.blocks(), false, files.writesPerSecond() / writes, bytes, bytes, writes, 1);
+        method(),
+        files.blocks(),
+        false,
+        files.writesPerSecond() / writes,
+        bytes,
+        bytes,
+        writes,
+        1,
+        variation(null));
+  }
+
+  private WriteStream.Variation variation(SizeMix sizes) {
+    FileShape shape = files.shape();
+    return new WriteStream.Variation(
+        sizes, shape.bursts(), shape.bytesPerWriteBack(), shape.syncPeriodNs());
   }
 
   /** With {@code O_DIRECT}, the probe has only {@code fdatasync} to stand for {@code fsync}. */
@@ -79,13 +95,31 @@ record Imitation(WatchedFiles files) {
 
   /** Returns a description of what the probe does. */
   String words() {
-    String blocks = ", " + files.blocks().label();
+    FileShape shape = files.shape();
+    Bursts bursts = shape.bursts();
+    String blocks =
+        Phrases.joined(
+            ", ",
+            ", " + files.blocks().label(),
+            shape.bytesPerWriteBack() == 0
+                ? null
+                : "write-back every " + Quantities.size(shape.bytesPerWriteBack()),
+            bursts == null
+                ? null
+                : "%s in bursts of %s every %s"
+                    .formatted(
+                        Quantities.percent(bursts.percent()),
+                        Quantities.time(bursts.withinNs()),
+                        Quantities.time(bursts.periodNs())));
     if (!synced()) {
-      return "%s/s%s%s, synced only after each round"
+      return "%s/s%s%s, synced %s"
           .formatted(
               Quantities.size(Math.round(files.bytesPerSecond())),
               files.direct() ? ", O_DIRECT" : "",
-              blocks);
+              blocks,
+              shape.syncPeriodNs() == 0
+                  ? "only after each round"
+                  : "every " + Quantities.time(shape.syncPeriodNs()));
     }
     String calls =
         switch (method()) {

@@ -24,6 +24,7 @@ import org.ackmark.results.Finding;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.text.Phrases;
 import org.ackmark.results.verdict.DurableSyncs;
 import org.ackmark.results.verdict.Evidence;
 import org.ackmark.results.verdict.Gap;
@@ -48,6 +49,7 @@ final class WorkloadCheck {
   private static final long LONG_ROUND_NS = 2_000_000_000L;
   private static final long MAX_WARM_UP_NS = 500_000_000L;
   private static final long MAX_PACED_NS = 120_000_000_000L;
+  private static final long MAX_EXTENDED_NS = 60_000_000_000L;
   private static final long MAX_GROUP_BYTES = 1 << 20;
   private static final double NS_PER_SECOND = 1e9;
 
@@ -68,7 +70,9 @@ final class WorkloadCheck {
     ROOM_FOR_THE_REST,
     WHOLE_TRACE,
     A_SYNCED_FILE,
-    RARE_SYNCS
+    RARE_SYNCS,
+    LIKENESS,
+    BACKGROUND
   }
 
   interface Progress {
@@ -77,7 +81,21 @@ final class WorkloadCheck {
 
   /** What the probe measured. Immutable. */
   record Measured(
-      List<Paced> paced, long pacedNs, Headroom headroom, Grouped grouped, boolean tooFast) {}
+      List<Paced> paced,
+      long pacedNs,
+      Headroom headroom,
+      Grouped grouped,
+      boolean tooFast,
+      boolean onWatchedDisk,
+      Optional<BackgroundCheck.Result> background) {}
+
+  /**
+   * How long a check writes.
+   *
+   * @param given whether the user chose it; otherwise the paced phase is extended to the length of
+   *     the trace
+   */
+  record Time(long totalNs, boolean given) {}
 
   /** Throws a {@link UsageException} if there are bounds, but no syncs that they could bound. */
   WorkloadCheck(WatchedWorkload workload, Optional<Slo> slo) {
@@ -92,23 +110,37 @@ final class WorkloadCheck {
     }
   }
 
+  /** Throws a {@link UsageException} if there are no syncs that background I/O could slow. */
+  void requireTimedLog() {
+    if (!imitations.getFirst().synced()) {
+      throw new UsageException(
+          "--background can't be checked: the workload's first entry, '%s', is synced too rarely or never"
+              .formatted(workload.log().name()));
+    }
+  }
+
   long occupiedBytes() {
     return streams.stream().mapToLong(WriteStream::occupiedBytes).sum();
   }
 
   /**
-   * Writes to the disk and evaluates the result. Blocks for {@code totalNs} and a few seconds more;
-   * a short check of a fast disk ends earlier.
+   * Writes to the disk and evaluates the result. Blocks meanwhile.
    *
    * @param diagnosis diagnosis of the same directory
    * @throws IOException if a write or a sync failed, so the device can't be trusted
    */
-  WorkloadResult run(Path folder, long totalNs, Diagnosis diagnosis, Progress progress)
+  WorkloadResult run(
+      Path folder,
+      Time time,
+      Optional<BackgroundCheck> background,
+      Diagnosis diagnosis,
+      Progress progress)
       throws IOException {
     MeasuredDirectory directory = MeasuredDirectory.of(folder);
     List<Finding> syncs = CheckAnswer.aboutSyncs(diagnosis.findings());
     try {
-      return judged(measure(directory, totalNs, progress), directory.describe(), syncs);
+      return judged(
+          measure(directory, time, background, syncs, progress), directory.describe(), syncs);
     } catch (UnavailableException e) {
       Verdict verdict =
           CheckAnswer.dropped(syncs)
@@ -126,7 +158,9 @@ final class WorkloadCheck {
           workload.leftOut(),
           workload.leftOutPercent(),
           workload.unseen(),
-          syncs);
+          syncs,
+          null,
+          null);
     }
   }
 
@@ -134,11 +168,18 @@ final class WorkloadCheck {
    * A short check measures sync latency first, before heavy writing slows the disk. A long check
    * measures it last, to capture the effect of sustained load.
    */
-  private Measured measure(MeasuredDirectory directory, long totalNs, Progress progress)
+  private Measured measure(
+      MeasuredDirectory directory,
+      Time time,
+      Optional<BackgroundCheck> background,
+      List<Finding> syncs,
+      Progress progress)
       throws IOException, UnavailableException {
-    boolean isShort = totalNs <= DiskCheck.MAX_SHORT_NS;
-    long pacedNs = Math.min(totalNs / (isShort ? 2 : 4), MAX_PACED_NS);
-    long roundNs = isShort ? pacedNs / ROUNDS : LONG_ROUND_NS;
+    boolean isShort = time.totalNs <= DiskCheck.MAX_SHORT_NS;
+    long plannedNs = Math.min(time.totalNs / (isShort ? 2 : 4), MAX_PACED_NS);
+    long roundNs = isShort ? plannedNs / ROUNDS : LONG_ROUND_NS;
+    long pacedNs = pacedNs(plannedNs, time.given);
+    long totalNs = time.totalNs - plannedNs + pacedNs;
     List<Paced> paced = List.of();
     DoubleStream.Builder rounds = DoubleStream.builder();
     long unpacedNs = 0;
@@ -162,12 +203,33 @@ final class WorkloadCheck {
     }
     Headroom headroom = Headroom.of(rounds.build().toArray(), unpacedNs / count);
     Long p50Ns = paced.getFirst().commits().p50Ns();
+    BackgroundCheck.Writes writes =
+        new BackgroundCheck.Writes(workload.log().name(), streams, workload.oneSyncAtATime(), slo);
     return new Measured(
         paced,
         pacedNs,
         headroom,
         headroom.median() < 1 ? grouped(directory, roundNs) : null,
-        p50Ns != null && streams.getFirst().usualBytes() > 0 && directory.isImplausiblyFast(p50Ns));
+        p50Ns != null && streams.getFirst().usualBytes() > 0 && directory.isImplausiblyFast(p50Ns),
+        Likeness.isWatchedDisk(workload, directory),
+        background.isEmpty()
+            ? Optional.empty()
+            : Optional.of(background.get().run(directory, writes, syncs, progress)));
+  }
+
+  /** Returns a time of whole periods. A maximum can be compared only over the same time. */
+  long pacedNs(long plannedNs, boolean given) {
+    long wantedNs =
+        Math.max(
+            plannedNs,
+            given ? 0 : Math.min(Math.max(workload.watchedNs(), periodNs()), MAX_EXTENDED_NS));
+    return periodNs() == 0 || periodNs() > wantedNs
+        ? wantedNs
+        : Math.round((double) wantedNs / periodNs()) * periodNs();
+  }
+
+  private long periodNs() {
+    return streams.stream().mapToLong(WriteStream::periodNs).max().orElseThrow();
   }
 
   /** Rare syncs would not occur in the paced phase, so they are timed after it. */
@@ -177,7 +239,13 @@ final class WorkloadCheck {
     for (int i = 0; i < all.size(); i++) {
       if (imitations.get(i).rarelySynced()) {
         Paced each = all.get(i);
-        all.set(i, new Paced(each.stepsPerSecond(), each.syncs(), probe.loneCommits(i, roundNs)));
+        all.set(
+            i,
+            new Paced(
+                each.stepsPerSecond(),
+                each.syncs(),
+                probe.loneCommits(i, roundNs),
+                each.responses()));
       }
     }
     return all;
@@ -221,12 +289,34 @@ final class WorkloadCheck {
         workload.leftOut(),
         workload.leftOutPercent(),
         workload.unseen(),
-        syncs);
+        syncs,
+        imitation(measured),
+        measured.background().map(BackgroundCheck.Result::comparison).orElse(null));
+  }
+
+  private String imitation(Measured measured) {
+    String words =
+        Phrases.joined(
+            " ",
+            periodNs() <= measured.pacedNs()
+                ? null
+                : "Bursts and rare syncs came every %s, not every %s."
+                    .formatted(Quantities.time(measured.pacedNs()), Quantities.time(periodNs())),
+            workload.watchedDisk() == null || measured.onWatchedDisk()
+                ? null
+                : "Only a check on the watched disk shows how close the imitation comes.");
+    return words.isEmpty() ? null : words;
+  }
+
+  private Optional<Gap> unlike(Measured measured) {
+    return measured.onWatchedDisk() && imitations.getFirst().synced()
+        ? Likeness.gap(workload, measured.paced().getFirst().syncs(), measured.pacedNs())
+        : Optional.empty();
   }
 
   private Verdict verdict(Measured measured, List<Finding> syncs) {
     Headroom headroom = measured.headroom();
-    Latency commits = measured.paced().getFirst().commits();
+    Latency commits = measured.paced().getFirst().responses();
     // A file without watched times states a requirement, which is exact.
     Outcome often = headroom.outcome(workload.log().watchedP50Ns() == null ? 0 : TOLERANCE);
     Outcome soon =
@@ -237,7 +327,15 @@ final class WorkloadCheck {
       return TOO_SLOW;
     }
     if (soon == Outcome.NOT_MET) {
-      return new Verdict.Failed("write+sync latency does not meet " + slo.orElseThrow());
+      return unlike(measured)
+          .<Verdict>map(Verdict.NotJudged::new)
+          .orElseGet(
+              () -> new Verdict.Failed("write+sync latency does not meet " + slo.orElseThrow()));
+    }
+    Optional<Verdict> beside =
+        measured.background().flatMap(it -> it.failure(slo, Paced::responses));
+    if (beside.isPresent() && unlike(measured).isEmpty()) {
+      return beside.get();
     }
     return Verdict.passIf(
         Needed.class,
@@ -274,6 +372,9 @@ final class WorkloadCheck {
                                   imitations.get(i), measured.paced().get(i).commits())),
                       "the workload's rare syncs may take longer than the time between them",
                       CheckAnswer.MEASURE_AGAIN);
+              case LIKENESS -> unlike(measured);
+              case BACKGROUND ->
+                  measured.background().flatMap(it -> it.missing(slo, Paced::responses));
             },
         CheckAnswer.tried(workload.program(), syncs));
   }
@@ -321,7 +422,8 @@ final class WorkloadCheck {
     Double peak = files.peakSyncsPerSecond() == 0 ? null : files.peakSyncsPerSecond();
     if (!imitation.synced()) {
       Latency lone = imitation.rarelySynced() ? paced.commits() : null;
-      return new Entry(files.name(), imitation.words(), null, peak, null, null, null, null, lone);
+      return new Entry(
+          files.name(), imitation.words(), null, peak, null, null, null, null, lone, null, null);
     }
     return new Entry(
         files.name(),
@@ -332,6 +434,8 @@ final class WorkloadCheck {
         files.watchedP99Ns(),
         paced.stepsPerSecond(),
         paced.syncs(),
-        paced.commits());
+        paced.commits(),
+        files.shape().watchedMaxNs(),
+        paced.responses());
   }
 }

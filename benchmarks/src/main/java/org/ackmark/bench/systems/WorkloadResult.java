@@ -4,6 +4,7 @@ import java.util.List;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.answer.BackgroundComparison;
 
 /**
  * The result of {@code ackmark check --workload}, which tests whether a disk can sustain a
@@ -15,8 +16,8 @@ import org.ackmark.results.Objective.Outcome;
  * @param tried the evidence for a workload that is sustained; absent otherwise
  * @param headroom the disk's capacity as a multiple of the workload; absent if the workload cannot
  *     run on this disk
- * @param bounds the user's limits on write-and-sync latency, which apply to the workload's first
- *     group of files; absent if there are none
+ * @param bounds the user's limits on the response time of a write and its sync, which apply to the
+ *     workload's first group of files; absent if there are none
  * @param files the results for each group of files at its recorded rate; empty if the workload
  *     cannot run on this disk
  * @param grouped the result with fewer, larger syncs; present only if the disk may be too slow for
@@ -25,6 +26,9 @@ import org.ackmark.results.Objective.Outcome;
  * @param leftOutPercent the percentage of the program's disk load that the workload omits
  * @param unseen descriptions of I/O that the trace missed; if there are any, the check cannot pass
  * @param syncs the findings of {@code ackmark doctor} about this disk's syncs
+ * @param imitation how far the imitation can be trusted; absent for a workload without bursts and
+ *     sizes
+ * @param background the log's latency alone and beside background I/O; absent if none was asked for
  */
 record WorkloadResult(
     String program,
@@ -39,7 +43,9 @@ record WorkloadResult(
     List<String> leftOut,
     int leftOutPercent,
     List<String> unseen,
-    List<Finding> syncs) {
+    List<Finding> syncs,
+    String imitation,
+    BackgroundComparison background) {
 
   /**
    * One entry of the workload. All but its first two values and its peak are absent if it was not
@@ -49,6 +55,7 @@ record WorkloadResult(
    * @param syncsPerSecond the rate that was reached
    * @param sync the times of a sync alone
    * @param writeAndSync the times of the last write and its sync
+   * @param response those times, counted from when the write was due
    */
   record Entry(
       String name,
@@ -59,7 +66,9 @@ record WorkloadResult(
       Long watchedP99Ns,
       Double syncsPerSecond,
       Latency sync,
-      Latency writeAndSync) {}
+      Latency writeAndSync,
+      Long watchedMaxNs,
+      Latency response) {}
 
   /**
    * The workload with the same bytes in fewer syncs of the first entry. Immutable.

@@ -2,12 +2,14 @@ package org.ackmark.bench.systems;
 
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.systems.WorkloadResult.Entry;
 import org.ackmark.bench.systems.WorkloadResult.Grouped;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.answer.BackgroundComparison;
 import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.TableStyle;
@@ -39,7 +41,8 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
       out.line("");
       out.paragraph(groupCommit(grouped));
     }
-    return out.shown();
+    return out.shown()
+        + BackgroundComparison.render(Stream.ofNullable(result.background()).toList(), style);
   }
 
   private static void field(Paragraphs out, String name, String text) {
@@ -61,7 +64,11 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
     field(
         out,
         watched ? "  watched" : "  asked",
-        syncs(entry.watchedSyncsPerSecond(), entry.watchedP50Ns(), entry.watchedP99Ns(), null));
+        syncs(
+            entry.watchedSyncsPerSecond(),
+            entry.watchedP50Ns(),
+            entry.watchedP99Ns(),
+            entry.watchedMaxNs()));
     Latency sync = entry.sync();
     field(out, "  here", syncs(entry.syncsPerSecond(), sync.p50Ns(), sync.p99Ns(), sync.maxNs()));
   }
@@ -92,7 +99,16 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
     return result.headroom() == null
         ? verdict
         : Phrases.joined(
-            " ", verdict, headroom(), peak(), bounded(), drop(), leftOut(), unseen(), tried);
+            " ",
+            verdict,
+            headroom(),
+            peak(),
+            bounded(),
+            drop(),
+            leftOut(),
+            unseen(),
+            result.imitation(),
+            tried);
   }
 
   private String reservation() {
@@ -166,13 +182,15 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
     if (result.bounds() == null) {
       return null;
     }
-    Latency commits = result.files().getFirst().writeAndSync();
+    Latency commits = result.files().getFirst().response();
     String times =
         Slo.parse(result.bounds()).statistics().stream()
             .map(each -> time(each.label(), each.of(commits)))
             .filter(Objects::nonNull)
             .collect(Collectors.joining(", "));
-    return times.isEmpty() ? null : "Write+sync latency: " + times + ".";
+    return times.isEmpty()
+        ? null
+        : "Write+sync latency, counted from when each write was due: " + times + ".";
   }
 
   private String drop() {

@@ -3,10 +3,12 @@ package org.ackmark.bench.systems;
 import java.util.List;
 import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.bench.machine.probe.ProbePlan;
+import org.ackmark.bench.machine.probe.WriteStream;
 import org.ackmark.bench.systems.DurabilitySetting.SyncCall;
 import org.ackmark.bench.systems.StorageSystem.FileUse;
 import org.ackmark.bench.systems.StorageSystem.Writes;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.watch.FileFamily.Blocks;
 import org.ackmark.wal.Variant;
 
 /**
@@ -56,6 +58,25 @@ record WritePattern(ProbeMethod method, int sizeBytes, int groupSize) {
   String words(Writes writes) {
     String unsure = writes.evidence() == Evidence.UNVERIFIED ? " (UNVERIFIED, from memory)" : "";
     return Quantities.size(sizeBytes) + " per commit, " + method.words() + unsure;
+  }
+
+  /** Returns its writes at a fixed rate of syncs, each for so many commits. */
+  WriteStream stream(double syncsPerSecond, long commits) {
+    Blocks blocks =
+        switch (method) {
+          case FALLOCATED_FDATASYNC -> Blocks.RESERVED;
+          case APPEND_FDATASYNC -> Blocks.GROWING;
+          default -> Blocks.OVERWRITTEN;
+        };
+    return new WriteStream(
+        method.fileMethod(),
+        blocks,
+        true,
+        syncsPerSecond,
+        commits * sizeBytes,
+        commits * sizeBytes,
+        1,
+        1);
   }
 
   /** Returns a plan that alternates single commits and groups for a total time. */

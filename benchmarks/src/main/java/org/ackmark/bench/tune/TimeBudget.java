@@ -6,7 +6,9 @@ import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.replicas.spec.Placement;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.tune.SettingTrials.Stage;
+import org.ackmark.results.answer.SeparateDisk;
 import org.ackmark.results.latency.Quantile;
 
 /**
@@ -15,7 +17,7 @@ import org.ackmark.results.latency.Quantile;
  *
  * @param budgetNs time for the whole command
  */
-record TimeBudget(Requirement requirement, long budgetNs) {
+record TimeBudget(Requirement requirement, long budgetNs, Scenario scenario) {
   /** The reason why a setting was not tried. */
   static final String NO_TIME = "not tested within the time limit";
 
@@ -52,6 +54,23 @@ record TimeBudget(Requirement requirement, long budgetNs) {
   private static final long MIN_WINDOW_NS = 1_000_000_000;
   private static final long MAX_WINDOW_NS = 5_000_000_000L;
   private static final int WINDOWS_PER_BUDGET = 100;
+
+  /** A comparison of places for the background I/O may take this share of the budget. */
+  private static final double COMPARISON_SHARE = 0.3;
+
+  TimeBudget(Requirement requirement, long budgetNs) {
+    this(requirement, budgetNs, Scenario.PLAIN);
+  }
+
+  /**
+   * Returns the time for measuring the best setting alone and beside the background I/O; 0 if that
+   * is left out.
+   */
+  long comparisonNs() {
+    int places = scenario.place().ordinal() + 1;
+    long ns = SeparateDisk.MIN_BLOCKS * (overheadNs() + blockWindowNs()) * places;
+    return places > 1 && ns <= COMPARISON_SHARE * budgetNs ? ns : 0;
+  }
 
   /**
    * Returns whether each block of the verification gets fresh JVMs. Their warm-up would leave a
@@ -91,7 +110,8 @@ record TimeBudget(Requirement requirement, long budgetNs) {
     long neededNs =
         (long) (1e9 * (values + DEVIATIONS * Math.sqrt((double) values)) / ratePerSecond);
     boolean asked = requirement.ratePerSecond().isPresent();
-    return Math.clamp(neededNs, usualNs, asked ? Long.MAX_VALUE : MAX_STRETCH * usualNs);
+    return scenario.windowNs(
+        Math.clamp(neededNs, usualNs, asked ? Long.MAX_VALUE : MAX_STRETCH * usualNs));
   }
 
   /** Returns the window of a block at the requested rate, or at a high one if there is none. */
@@ -101,7 +121,11 @@ record TimeBudget(Requirement requirement, long budgetNs) {
 
   /** Returns the planned time of the verification with this many blocks, without a search. */
   long verificationNs(long blocks) {
-    return LOSSES_NS + blocks * FINALISTS * (overheadNs() + blockWindowNs()) + zonesNs() + END_NS;
+    return LOSSES_NS
+        + blocks * FINALISTS * (overheadNs() + blockWindowNs())
+        + zonesNs()
+        + comparisonNs()
+        + END_NS;
   }
 
   /** Returns the shortest time in which an answer is possible. */

@@ -85,9 +85,21 @@ final class TimedTrials implements SettingTrials {
     return Deadline.within(leftNs() + zonesNs(), work);
   }
 
+  /**
+   * Like {@link #inTime}, for the last work: it may use the time of {@link
+   * TimeBudget#comparisonNs}.
+   */
+  <T> Optional<T> atLast(Deadline.Work<T> work) throws IOException, InterruptedException {
+    return Deadline.within(leftNs() + zonesNs() + budget.comparisonNs(), work);
+  }
+
   /** Returns the time until the verification should have ended; negative after that. */
   long leftNs() {
-    return budget.budgetNs() - elapsedNs.getAsLong() - scaledNs(TimeBudget.END_NS) - zonesNs();
+    return budget.budgetNs()
+        - elapsedNs.getAsLong()
+        - scaledNs(TimeBudget.END_NS)
+        - zonesNs()
+        - budget.comparisonNs();
   }
 
   /** Returns the time that is kept for {@link ZoneLoads}, beyond {@link #leftNs}. */

@@ -14,6 +14,7 @@ import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.HostOptions;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.RecordingCommand;
+import org.ackmark.bench.command.ScenarioOptions;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.command.WorkloadOption;
 import org.ackmark.bench.command.ZoneOptions;
@@ -29,12 +30,15 @@ import org.ackmark.bench.profile.TunedFile;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Zones;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.answer.BackgroundComparison;
+import org.ackmark.results.answer.SizeLatencies;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.tune.TuneResult;
@@ -82,6 +86,7 @@ public final class TuneCommand extends RecordingCommand {
 
   @Mixin private DoctorStrictness doctor;
   @Mixin private WorkloadOption workload;
+  @Mixin private ScenarioOptions shapes = new ScenarioOptions();
 
   @Option(
       names = "--slo",
@@ -201,7 +206,8 @@ public final class TuneCommand extends RecordingCommand {
       return dryRunVerdict(plan.session(), search);
     }
     requireOpening(plan.foreign());
-    return record(plan.session(), search, recorded -> ended(recorded, search.result()));
+    return record(
+        plan.session(), search, recorded -> ended(recorded, search.result(), search.sizes()));
   }
 
   /** The budget is for the whole command, so it includes the start of this JVM and the doctor. */
@@ -218,17 +224,20 @@ public final class TuneCommand extends RecordingCommand {
   private TunePlan plan(WorkloadOption.Taken taken) {
     Optional<Hosts> hosts = others.source().hosts();
     Requirement requirement = requirement(hosts, taken.rate().orElse(rate));
+    Scenario scenario = shapes.scenario(taken);
     return new TunePlan(
-        session(others.source(), doctor, taken.options()),
+        session(others.source(), doctor, taken.options())
+            .withSecondDirectory(shapes.directory(scenario)),
         requirement,
         budget,
-        Math.toIntExact(taken.recordBytes().orElse(recordBytes)),
+        scenario.meanRecordBytes(taken.recordBytes().orElse(recordBytes)),
         threads,
         LoadPlan.maxInFlight("--writers", writers, threads),
         Optional.ofNullable(current)
             .map(text -> OptionValues.read("--current", text, this::setting)),
         ownLogs(requirement.replicas().isPresent()),
-        seed().orElseGet(SessionOptions::newSeed));
+        seed().orElseGet(SessionOptions::newSeed),
+        scenario);
   }
 
   private List<LogProvider> ownLogs(boolean replicated) {
@@ -313,11 +322,13 @@ public final class TuneCommand extends RecordingCommand {
     }
   }
 
-  private ExitCode ended(Recorded recorded, Optional<TuneResult> found) {
+  private ExitCode ended(Recorded recorded, Optional<TuneResult> found, List<SizeLatencies> sizes) {
     Path results = recorded.results().path();
     RunStatus status = recorded.run().status();
     Optional<Path> tunedFile = found.flatMap(_ -> TunedFile.in(results));
     Optional<Path> unverified = found.flatMap(_ -> TunedFile.unverifiedIn(results));
+    List<BackgroundComparison> beside =
+        BackgroundComparison.in(recorded.observations(), recorded.results().findings());
     if (json) {
       Map<String, Object> tree = new LinkedHashMap<>();
       tree.put("status", status);
@@ -325,9 +336,14 @@ public final class TuneCommand extends RecordingCommand {
       tunedFile.ifPresent(file -> tree.put("tunedFile", file.toString()));
       unverified.ifPresent(file -> tree.put("unverifiedFile", file.toString()));
       found.ifPresent(result -> tree.put("answer", result));
+      if (!beside.isEmpty()) {
+        tree.put("background", beside);
+      }
       print(JsonText.pretty(tree));
     } else {
       found.ifPresent(result -> print(TuneText.render(result, terminal.style())));
+      print(SizeLatencies.render(sizes, terminal.style()));
+      print(BackgroundComparison.render(beside, terminal.style()));
     }
     tunedFile.ifPresent(file -> notes().println("Setting: " + file));
     unverified.ifPresent(file -> notes().println("Best setting, unverified: " + file));

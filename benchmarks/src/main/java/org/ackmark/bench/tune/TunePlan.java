@@ -11,6 +11,7 @@ import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.replicas.MeasuredRoutes;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.ThreadKind;
@@ -37,7 +38,8 @@ record TunePlan(
     int writers,
     Optional<WalOptions> inUse,
     List<LogProvider> foreign,
-    long seed) {
+    long seed,
+    Scenario scenario) {
   private static final int COLUMNS = 80;
   private static final int INDENT = 4;
 
@@ -75,22 +77,23 @@ record TunePlan(
   }
 
   TimeBudget budget() {
-    return new TimeBudget(requirement, budgetNs);
+    return new TimeBudget(requirement, budgetNs, scenario);
   }
 
   LoadPlan loads() {
     return new LoadPlan(
-        session,
-        candidates().tried().stream().map(Candidate::log).toList(),
-        requirement.ratePerSecond().stream().boxed().toList(),
-        requirement.slo(),
-        budget().blockWindowNs(),
-        WarmUp.AUTO,
-        recordBytes,
-        threads,
-        writers,
-        seed,
-        /* cleansAll= */ true);
+            session,
+            candidates().tried().stream().map(Candidate::log).toList(),
+            requirement.ratePerSecond().stream().boxed().toList(),
+            requirement.slo(),
+            budget().blockWindowNs(),
+            WarmUp.AUTO,
+            recordBytes,
+            threads,
+            writers,
+            seed,
+            /* cleansAll= */ true)
+        .with(scenario);
   }
 
   /** Returns the plan as maps, lists, texts and numbers, for storing with results. */
@@ -109,6 +112,7 @@ record TunePlan(
                 on.layouts().stream().map(it -> it.zoning(on.writes()).parameters()).toList()));
     tree.put("budgetNs", budgetNs);
     tree.put("recordBytes", recordBytes);
+    tree.putAll(scenario.parameters());
     tree.put("threads", threads.label());
     tree.put("writers", writers);
     inUse.map(WalOptions::settings).ifPresent(setting -> tree.put("inUse", setting));
@@ -137,6 +141,10 @@ record TunePlan(
                 Quantities.count(candidates().tried().size(), "log"),
                 budget().reservedFinalists() == 1 ? "" : " two",
                 Quantities.duration(budgetNs)));
+    scenario
+        .parameters()
+        .forEach((name, value) ->
+            lines.addAll(Wrapping.lines("  " + name + ": " + value, COLUMNS, INDENT)));
     return lines;
   }
 

@@ -15,6 +15,7 @@ import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.profile.TunedFile;
 import org.ackmark.bench.replicas.MeasuredRoutes;
+import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.Experiment;
 import org.ackmark.bench.session.ExperimentEnd;
@@ -27,6 +28,8 @@ import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.answer.SeparateDisk;
+import org.ackmark.results.answer.SizeLatencies;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneWords;
 import org.ackmark.results.verdict.Gap;
@@ -49,6 +52,7 @@ final class TuneSession implements Experiment {
   private final LongSupplier elapsedNs;
   private final BlockProbe probe;
   private RateObserver observer; // null until the first load can start
+  private List<SizeLatencies> sizes = List.of(); // of the best setting
   private TuneResult result; // null until it is found
 
   /** Creates a search. The clock says how much of the budget the command has used. */
@@ -61,6 +65,11 @@ final class TuneSession implements Experiment {
   /** Returns the result; empty if the search has not finished. */
   Optional<TuneResult> result() {
     return Optional.ofNullable(result);
+  }
+
+  /** Returns the times of each record size with the best setting; none unless sizes were mixed. */
+  List<SizeLatencies> sizes() {
+    return sizes;
   }
 
   @Override
@@ -76,6 +85,11 @@ final class TuneSession implements Experiment {
   @Override
   public long neededBytes() {
     return plan.loads().neededBytes(probe.occupiedBytes());
+  }
+
+  @Override
+  public long neededSecondBytes() {
+    return plan.scenario().occupiedBytes();
   }
 
   @Override
@@ -129,6 +143,13 @@ final class TuneSession implements Experiment {
       }
       List<String> zones =
           new ZoneLoads(candidates.space().requirement(), trials).notes(tuning.best().finalist());
+      List<String> background = compareBackground(tuning.best().finalist(), trials);
+      sizes =
+          SizeLatencies.in(
+              tuning.best().blocks().stream()
+                  .filter(block -> !block.failed())
+                  .map(block -> observations().get(block.number()))
+                  .toList());
       recording.throwIfStopped();
       TuneRecords records = new TuneRecords(candidates.space(), budget, losses.known());
       Optional<String> lost = HostUse.lostIn(observations());
@@ -137,11 +158,35 @@ final class TuneSession implements Experiment {
                   ? records.withoutHosts(tuning, lost.get())
                   : records.of(tuning, SyncDoubts.of(recording.results().findings())))
               .withNotes(zones)
+              .withNotes(background)
               .withNotes(BottleneckNotes.of(tuning.best().blocks(), observations()));
       return stored(recording);
     } finally {
       recording.console().overwrite("");
     }
+  }
+
+  /** Measures a setting alone and beside the background I/O, if there is any, and returns notes. */
+  private List<String> compareBackground(Finalist best, TimedTrials trials)
+      throws IOException, InterruptedException {
+    Optional<BackgroundIo> io = plan.scenario().running();
+    if (io.isEmpty()) {
+      return List.of();
+    }
+    String tested =
+        "Settings were tested with background I/O (%s; %s)."
+            .formatted(io.get(), plan.scenario().place().words());
+    if (plan.budget().comparisonNs() == 0) {
+      return List.of(
+          tested + " With a longer --time, tune also shows whether a separate disk pays.");
+    }
+    long windowNs = plan.budget().windowNs(SettingTrials.Stage.VERIFICATION, best.ratePerSecond());
+    for (int block = 0; block < SeparateDisk.MIN_BLOCKS; block++) {
+      int number = block;
+      trials.atLast(() ->
+          observer.compare(best.candidate().log(), number, best.ratePerSecond(), 0, windowNs));
+    }
+    return List.of(tested);
   }
 
   private ExperimentEnd stored(Recording recording) {

@@ -167,7 +167,7 @@ final class CallAggregator implements ProgramListener {
         }
         case RMDIR -> renames.settled(call);
         case WRITE_BACK -> {
-          if (call.has(Flag.AWAITED)) {
+          if (call.has(Flag.AWAITED) || unsynced.isUnsynced(call.file())) {
             families.of(call.path(), false, disk).wroteBack(call);
           }
         }

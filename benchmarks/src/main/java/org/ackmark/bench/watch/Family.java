@@ -29,6 +29,7 @@ final class Family {
   private final CallSums syncs = new CallSums();
   private final SyncTimer timer = new SyncTimer();
   private final Steps steps = new Steps();
+  private final ShapeRecorder shape = new ShapeRecorder();
   private final SyncingTime syncing = new SyncingTime();
   private final Map<SyncMethod, Long> methods = new EnumMap<>(SyncMethod.class);
   private final Map<Blocks, Long> blocks = new EnumMap<>(Blocks.class);
@@ -67,6 +68,7 @@ final class Family {
     long bytes = Math.max(0, call.length());
     writes.add(call, bytes);
     writtenBytes += bytes;
+    shape.wrote(endNs, bytes);
     directWrites += call.has(FileCall.Flag.DIRECT) ? 1 : 0;
     if (found != null) {
       blocks.merge(found, 1L, Long::sum);
@@ -77,6 +79,7 @@ final class Family {
   void synced(FileCall call, long endNs, SyncMethod method, long bytes) {
     long tookNs = call.endNs() - call.startNs();
     syncs.add(call, bytes);
+    shape.synced(endNs - tookNs, endNs, bytes);
     syncing.add(endNs - tookNs, endNs);
     timer.add(call.startNs(), call.endNs());
     madeDurable(method);
@@ -95,7 +98,8 @@ final class Family {
   }
 
   void wroteBack(FileCall call) {
-    writeBackNs += call.endNs() - call.startNs();
+    shape.startedWriteBack();
+    writeBackNs += call.has(FileCall.Flag.AWAITED) ? call.endNs() - call.startNs() : 0;
   }
 
   void mapped() {
@@ -149,6 +153,7 @@ final class Family {
         timer.intervalNs(),
         namelessSyncs == 0 ? null : namelessSyncs,
         writeBackNs == 0 ? null : writeBackNs,
+        shape.result(watchedNs),
         steps.result(watchedNs));
   }
 }

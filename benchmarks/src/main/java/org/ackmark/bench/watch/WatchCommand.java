@@ -13,6 +13,7 @@ import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.DiskIdentity;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.trace.NoTraceException;
 import org.ackmark.bench.machine.trace.ProgramTrace;
@@ -183,7 +184,7 @@ public final class WatchCommand extends ResultCommand {
     Report.write(List.of(folder.path()), folder.file(Report.FILE));
     notes().println();
     notes().println("Report: " + folder.file(Report.FILE));
-    WatchedWorkload.of(result)
+    WatchedWorkload.of(result, DiskIdentity::of)
         .ifPresent(workload -> {
           Path file = folder.file(WatchedWorkload.FILE);
           DurableFile.replace(file, workload.text().getBytes(UTF_8));

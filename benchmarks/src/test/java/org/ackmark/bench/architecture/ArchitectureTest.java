@@ -28,6 +28,7 @@ public class ArchitectureTest {
   private static final List<String> BASE =
       List.of(
           "input",
+          "scenario",
           "process",
           "machine",
           "replicas",

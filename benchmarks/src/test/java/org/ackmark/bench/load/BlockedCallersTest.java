@@ -30,7 +30,7 @@ class BlockedCallersTest {
     TestedFlight flight = TestedFlight.on(log, ticker, kind, CALLERS);
     try (log;
         InFlight inFlight = flight.inFlight()) {
-      inFlight.begin(Long.MAX_VALUE);
+      inFlight.begin(() -> Long.MAX_VALUE, 0);
       for (int i = 0; i < RECORDS; i++) {
         inFlight.send(ticker.nowNs());
       }
@@ -52,7 +52,7 @@ class BlockedCallersTest {
     SystemTicker ticker = new SystemTicker();
     Wal log = Wal.open(new SimDisk("log"), GROUP);
     try (InFlight inFlight = TestedFlight.on(log, ticker, kind, CALLERS).inFlight()) {
-      inFlight.begin(Long.MAX_VALUE);
+      inFlight.begin(() -> Long.MAX_VALUE, 0);
       log.close();
       assertThrows(
           IOException.class,

@@ -21,6 +21,7 @@ import org.ackmark.bench.measure.Worker;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.process.Interruption;
 import org.ackmark.bench.run.DiskFolder;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.RecordedSession;
 import org.ackmark.bench.session.RecordedSession.Recorded;
@@ -241,7 +242,8 @@ class LoadSessionIT {
         plan.threads(),
         plan.bound(),
         plan.seed(),
-        /* cleansAll= */ true);
+        /* cleansAll= */ true,
+        Scenario.PLAIN);
   }
 
   @Test
@@ -293,7 +295,8 @@ class LoadSessionIT {
         ThreadKind.CALLBACKS,
         64,
         1,
-        /* cleansAll= */ true);
+        /* cleansAll= */ true,
+        Scenario.PLAIN);
   }
 
   private static LoadOutcome run(

@@ -18,9 +18,11 @@ import org.ackmark.bench.machine.limit.Samples;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.Breakdown;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Objective.Outcome;
@@ -75,7 +77,8 @@ class LoadTextTest {
         ThreadKind.CALLBACKS,
         4096,
         1,
-        /* cleansAll= */ true);
+        /* cleansAll= */ true,
+        Scenario.PLAIN);
   }
 
   private RateTrial trial(long rate, long acknowledged, Latency response, List<Double> perSecond) {
@@ -98,7 +101,8 @@ class LoadTextTest {
             evidence(response),
             warmth,
             null,
-            List.of());
+            List.of(),
+            Breakdown.NONE);
     LogSpec group = plan.subjects().getFirst();
     LoadMetrics metrics =
         new LoadMetrics(plan, group, rate, 0, 0, Instant.ofEpochMilli(0), result, null);
@@ -119,7 +123,8 @@ class LoadTextTest {
             RunStatus.COMPLETE,
             Path.of("out"),
             List.of(group),
-            Stream.of(trials).map(RateTrial::observation).toList());
+            Stream.of(trials).map(RateTrial::observation).toList(),
+            List.of());
     return LoadText.render(outcome, TableStyle.plain().withWidth(width));
   }
 

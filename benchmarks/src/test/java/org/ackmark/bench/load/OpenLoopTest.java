@@ -81,7 +81,7 @@ class OpenLoopTest {
     FakeLog log = new FakeLog(ticker, 5);
     log.fail(new IOException("no space left on device"));
     InFlight inFlight = TestedFlight.on(log, ticker, ThreadKind.CALLBACKS, 4).inFlight();
-    inFlight.begin(1000);
+    inFlight.begin(() -> 1000, 0);
     IOException e =
         assertThrows(
             IOException.class, () -> new OpenLoop(ticker, inFlight).run(every(10), 100, 1000, 0));

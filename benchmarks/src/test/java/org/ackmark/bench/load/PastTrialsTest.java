@@ -9,9 +9,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ThreadKind;
 import org.junit.jupiter.api.Test;
@@ -32,15 +34,15 @@ class PastTrialsTest {
 
   @Test
   void shouldNotTakeTheTrialOfAnotherQuorumOrRate() {
-    assertFalse(past(majority).continueWith(all, RATE));
-    assertFalse(past(majority).continueWith(majority, RATE + 1));
-    assertTrue(past(majority).continueWith(majority, RATE));
+    assertFalse(past(majority).continueWith(all, RATE, BackgroundPlace.ALONE));
+    assertFalse(past(majority).continueWith(majority, RATE + 1, BackgroundPlace.ALONE));
+    assertTrue(past(majority).continueWith(majority, RATE, BackgroundPlace.ALONE));
   }
 
   @Test
   void shouldNotTakeTheTrialOfReplicasForThatOfASingleLog() {
     LogSpec single = majority.on(Optional.empty());
-    assertFalse(past(majority).continueWith(single, RATE));
+    assertFalse(past(majority).continueWith(single, RATE, BackgroundPlace.ALONE));
   }
 
   @Test
@@ -85,6 +87,7 @@ class PastTrialsTest {
         ThreadKind.CALLBACKS,
         64,
         1,
-        /* cleansAll= */ true);
+        /* cleansAll= */ true,
+        Scenario.PLAIN);
   }
 }

@@ -79,7 +79,7 @@ class StalledLogTest {
     FakeLog log = new FakeLog(ticker, SERVICE_NS).stallingAppendAt(STALL_AT_NS, STALL_NS);
     TestedFlight flight = TestedFlight.on(log, ticker, ThreadKind.CALLBACKS, 1);
     InFlight inFlight = flight.inFlight();
-    inFlight.begin(WINDOW_NS);
+    inFlight.begin(() -> WINDOW_NS, 0);
     while (ticker.nowNs() < WINDOW_NS) {
       inFlight.send(ticker.nowNs());
       inFlight.drain();
@@ -101,7 +101,7 @@ class StalledLogTest {
     TestedFlight flight = TestedFlight.on(log, ticker, ThreadKind.CALLBACKS, bound);
     InFlight inFlight = flight.inFlight();
     long startNs = ticker.nowNs();
-    inFlight.begin(startNs + WINDOW_NS);
+    inFlight.begin(() -> startNs + WINDOW_NS, 0);
     OpenLoop loop = new OpenLoop(ticker, inFlight);
     loop.run(arrival.at(RATE, SEED), startNs, startNs + WINDOW_NS, SECOND);
     inFlight.drain();

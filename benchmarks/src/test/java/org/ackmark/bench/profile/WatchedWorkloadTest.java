@@ -68,6 +68,7 @@ class WatchedWorkloadTest {
         null,
         null,
         null,
+        null,
         List.of());
   }
 
@@ -139,7 +140,8 @@ class WatchedWorkloadTest {
             8192,
             1,
             SYNC_NS,
-            900_000L),
+            900_000L,
+            FileShape.EVEN),
         workload.log());
     assertEquals(
         List.of(

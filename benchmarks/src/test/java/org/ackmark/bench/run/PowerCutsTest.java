@@ -63,6 +63,7 @@ class PowerCutsTest {
     recording =
         new Recording(
             null, // a simulation needs no directory
+            null,
             results,
             run(NOW),
             EnvironmentReader.read(KernelFiles.live(), List.of(folder), NOW),

@@ -14,6 +14,7 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.probe.MixedProbe.Paced;
 import org.ackmark.bench.machine.probe.WriteStream;
 import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.profile.FileShape;
 import org.ackmark.bench.profile.WatchedFiles;
 import org.ackmark.bench.profile.WatchedWorkload;
 import org.ackmark.bench.systems.WorkloadCheck.Measured;
@@ -34,7 +35,8 @@ class WorkloadCheckTest {
   private static final List<Finding> FLUSHED =
       List.of(new Finding("D14", Finding.Severity.OK, "syncs reach the device", "all", null));
   private static final long PACED_NS = 3_000_000_000L;
-  private static final List<Paced> PACED = List.of(new Paced(1_000, SYNC, SYNC.times(1.5)));
+  private static final List<Paced> PACED =
+      List.of(new Paced(1_000, SYNC, SYNC.times(1.5), SYNC.times(1.5)));
 
   private static WatchedFiles log(double syncsPerSecond, Long p50Ns) {
     return new WatchedFiles(
@@ -49,18 +51,26 @@ class WorkloadCheckTest {
         1_000,
         1,
         p50Ns,
-        null);
+        null,
+        FileShape.EVEN);
   }
 
   private static WorkloadCheck check(WatchedFiles log, String slo) {
     return new WorkloadCheck(
-        new WatchedWorkload("db", false, List.of(log), List.of("syncs of folders"), 0, List.of()),
+        new WatchedWorkload(
+            "db", false, List.of(log), List.of("syncs of folders"), 0, List.of(), 0, null),
         Optional.ofNullable(slo).map(Slo::parse));
   }
 
   private static Measured measured(double slowest, double fastest, Grouped grouped) {
     return new Measured(
-        PACED, PACED_NS, Headroom.of(new double[] {slowest, fastest}, 1), grouped, false);
+        PACED,
+        PACED_NS,
+        Headroom.of(new double[] {slowest, fastest}, 1),
+        grouped,
+        false,
+        false,
+        Optional.empty());
   }
 
   private static WorkloadText text(WorkloadResult result) {
@@ -118,7 +128,9 @@ class WorkloadCheckTest {
             List.of(log(1_000, 1L)),
             List.of("folders"),
             percent,
-            Stream.ofNullable(unseen).toList());
+            Stream.ofNullable(unseen).toList(),
+            0,
+            null);
     WorkloadResult result =
         new WorkloadCheck(workload, Optional.empty())
             .judged(measured(headroom, headroom, null), "vda", FLUSHED);
@@ -141,7 +153,14 @@ class WorkloadCheckTest {
       double rate, double reached, double headroom, String start) {
     Headroom rounds = Headroom.of(new double[] {headroom}, 1);
     Measured measured =
-        new Measured(List.of(new Paced(reached, SYNC, SYNC)), PACED_NS, rounds, null, false);
+        new Measured(
+            List.of(new Paced(reached, SYNC, SYNC, SYNC)),
+            PACED_NS,
+            rounds,
+            null,
+            false,
+            false,
+            Optional.empty());
     String line = text(check(log(rate, 1L), null).judged(measured, "vda", FLUSHED)).line();
     assertTrue(line.startsWith(start), line);
   }
@@ -149,9 +168,16 @@ class WorkloadCheckTest {
   @Test
   void shouldNotSayYesIfRareSyncsAreUntimedOrTooSlow() {
     for (Latency commits : List.of(Latency.none(), SYNC.times(5_000))) {
-      List<Paced> paced = List.of(new Paced(1_000, Latency.none(), commits));
+      List<Paced> paced = List.of(new Paced(1_000, Latency.none(), commits, SYNC));
       Measured measured =
-          new Measured(paced, PACED_NS, measured(5, 6, null).headroom(), null, false);
+          new Measured(
+              paced,
+              PACED_NS,
+              measured(5, 6, null).headroom(),
+              null,
+              false,
+              false,
+              Optional.empty());
       assertEquals(
           Outcome.INCONCLUSIVE,
           check(log(0.4, null), null).judged(measured, "vda", FLUSHED).outcome());
@@ -183,7 +209,8 @@ class WorkloadCheckTest {
     Measured fast = measured(5, 6, null);
     assertEquals(Outcome.MET, check.judged(fast, "vda", FLUSHED).outcome());
     assertEquals(Outcome.INCONCLUSIVE, check.judged(fast, "vda", doubt).outcome());
-    Measured tooFast = new Measured(PACED, PACED_NS, fast.headroom(), null, true);
+    Measured tooFast =
+        new Measured(PACED, PACED_NS, fast.headroom(), null, true, false, Optional.empty());
     assertEquals(Outcome.INCONCLUSIVE, check.judged(tooFast, "vda", FLUSHED).outcome());
     assertEquals(Outcome.NOT_MET, check.judged(measured(0.1, 0.2, null), "vda", doubt).outcome());
   }

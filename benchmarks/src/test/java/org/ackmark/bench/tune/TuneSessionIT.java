@@ -15,6 +15,7 @@ import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.process.Interruption;
 import org.ackmark.bench.profile.TunedFile;
 import org.ackmark.bench.run.DiskFolder;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.RecordedSession;
 import org.ackmark.bench.session.RunConsole;
 import org.ackmark.bench.session.SessionOptions;
@@ -67,7 +68,8 @@ class TuneSessionIT {
                   64,
                   Optional.empty(),
                   List.of(),
-                  SEED),
+                  SEED,
+                  Scenario.PLAIN),
               this::elapsedNs);
 
       assertEquals(RunStatus.COMPLETE, run(session, search));

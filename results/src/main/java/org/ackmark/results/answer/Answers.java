@@ -55,6 +55,9 @@ public record Answers(List<Answer> all, List<String> notes) {
       Losses losses,
       ReplicaLosses ofReplicas,
       List<Finding> findings) {
+    if (StoreRace.of(observations).tellsAll() || BackgroundComparison.tellAll(observations)) {
+      return new Answers(List.of(), List.of()); // such a run asks another question
+    }
     Set<Point> valid =
         observations.stream()
             .filter(o -> o.status() == Status.OK)

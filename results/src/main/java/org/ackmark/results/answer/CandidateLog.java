@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.DoubleStream;
+import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
@@ -35,6 +36,7 @@ public record CandidateLog(Summary summary, List<Observation> all) {
         observations.stream()
             .filter(observation -> observation.point().benchmark().equals(COMMITS))
             .filter(observation -> observation.status() != Status.SKIPPED)
+            .filter(observation -> BackgroundPlace.of(observation.point()) == BackgroundPlace.ALONE)
             .filter(observation -> Replication.of(observation.point()).isEmpty())
             .toList();
     List<CandidateLog> contenders =

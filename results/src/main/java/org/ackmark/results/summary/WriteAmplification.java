@@ -2,6 +2,7 @@ package org.ackmark.results.summary;
 
 import java.util.Objects;
 import java.util.Optional;
+import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Point;
@@ -47,6 +48,7 @@ public record WriteAmplification(double loggedBytes, double deviceBytes) {
     Point point = row.point();
     return Replication.of(point).isPresent()
         || (row.limit() != null && row.limit().cause() == Limit.Cause.OTHER_WRITERS)
+        || BackgroundPlace.of(point) != BackgroundPlace.ALONE
         || point.params().values().containsKey(BACKGROUND_WRITER);
   }
 

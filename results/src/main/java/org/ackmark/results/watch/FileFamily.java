@@ -31,6 +31,7 @@ import org.ackmark.results.Latency;
  *     were none
  * @param writeBackNs the time in {@code sync_file_range} with a wait flag; absent without such
  *     calls
+ * @param shape its sizes and bursts; absent before 1.5
  * @param steps time series with a bucket width of {@link WatchResult#stepNs}
  */
 public record FileFamily(
@@ -51,6 +52,7 @@ public record FileFamily(
     Long syncIntervalNs,
     Long namelessSyncs,
     Long writeBackNs,
+    Shape shape,
     List<Step> steps) {
 
   /** The type of a family's members. */

@@ -89,6 +89,7 @@ public final class SampleWatch {
           null,
           null,
           null,
+          null,
           steps);
     }
 

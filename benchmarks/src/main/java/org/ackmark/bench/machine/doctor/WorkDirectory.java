@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ackmark.bench.machine.DirectoryException;
@@ -97,6 +98,28 @@ public final class WorkDirectory implements AutoCloseable {
       }
       throw e;
     }
+  }
+
+  /**
+   * Claims a second directory, in which {@code bytes} must be free; null if none is given.
+   *
+   * @throws DirectoryException like {@link #claim}, or if it is this directory or lies in it
+   */
+  public WorkDirectory claimSecond(Optional<Path> directory, long bytes) throws IOException {
+    if (directory.isEmpty()) {
+      return null;
+    }
+    Path absolute = directory.get().toAbsolutePath().normalize();
+    Path existing = isToBeMade(absolute) ? absolute.getParent() : absolute;
+    if (Files.exists(existing) && existing.toRealPath().startsWith(path)) {
+      throw new DirectoryException(
+          Reason.IN_USE,
+          directory.get()
+              + " is the log's directory or lies in it; use another directory for the background"
+              + " I/O");
+    }
+    check(directory.get(), bytes);
+    return claim(directory.get());
   }
 
   private static Path prepared(Path directory) throws IOException {

@@ -28,8 +28,25 @@ public final class MixedProbe implements Closeable {
    * @param stepsPerSecond less than that rate if the disk was too slow
    * @param syncs the times of its syncs alone; with {@code O_DSYNC}, of its writes
    * @param commits the times of a write and its sync
+   * @param responses those times, counted from when the write was due
    */
-  public record Paced(double stepsPerSecond, Latency syncs, Latency commits) {}
+  public record Paced(double stepsPerSecond, Latency syncs, Latency commits, Latency responses) {}
+
+  /**
+   * Follows a paced slice from the threads that write it. Times are those of {@link
+   * System#nanoTime}.
+   */
+  public interface Observer {
+    Observer NONE = (_, _) -> {};
+
+    /** Is told of each commit of the first stream. */
+    void committed(long dueNs, long endNs);
+
+    /** Returns the time before which the slice must not end. */
+    default long endNs() {
+      return Long.MIN_VALUE;
+    }
+  }
 
   private MixedProbe() {}
 
@@ -83,13 +100,19 @@ public final class MixedProbe implements Closeable {
 
   /** Writes each stream at its rate, or as near to it as the disk allows. Keeps their order. */
   public List<Paced> paced(long durationNs) throws IOException, UnavailableException {
-    MixedSlice slice = run(true, durationNs, Long.MAX_VALUE);
+    return paced(durationNs, Observer.NONE);
+  }
+
+  public List<Paced> paced(long durationNs, Observer observer)
+      throws IOException, UnavailableException {
+    MixedSlice slice = run(true, durationNs, Long.MAX_VALUE, observer);
     return byStream.stream()
         .map(writers ->
             new Paced(
                 slice.stepsPerSecond(writers),
                 latency(writers, StreamWriter::syncs),
-                latency(writers, StreamWriter::commits)))
+                latency(writers, StreamWriter::commits),
+                latency(writers, StreamWriter::responses)))
         .toList();
   }
 
@@ -100,7 +123,7 @@ public final class MixedProbe implements Closeable {
    * @param maxBytes the number of bytes after which it ends early
    */
   public double unpaced(long durationNs, long maxBytes) throws IOException, UnavailableException {
-    return run(false, durationNs, maxBytes).speed();
+    return run(false, durationNs, maxBytes, Observer.NONE).speed();
   }
 
   /** Returns the times of a write and its sync in the first stream, during the last slice. */
@@ -120,13 +143,15 @@ public final class MixedProbe implements Closeable {
     return times.latency();
   }
 
-  private MixedSlice run(boolean paced, long durationNs, long maxBytes)
+  private MixedSlice run(boolean paced, long durationNs, long maxBytes, Observer observer)
       throws IOException, UnavailableException {
     for (StreamWriter writer : writers()) {
       writer.syncs().reset();
       writer.commits().reset();
+      writer.responses().reset();
     }
-    MixedSlice slice = new MixedSlice(byThread, paced, durationNs, maxBytes);
+    MixedSlice slice =
+        new MixedSlice(byThread, byStream.getFirst(), paced, durationNs, maxBytes, observer);
     slice.run();
     return slice;
   }

@@ -23,35 +23,19 @@ import org.ackmark.wal.io.Joining;
  */
 final class MixedSlice {
   private static final double SECOND_NS = 1e9;
+  private static final long MAX_PARK_NS = 10_000_000; // the end may move
 
-  private final List<List<Schedule>> lanes = new ArrayList<>();
+  private final List<List<StepSchedule>> lanes = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
   private final long durationNs;
   private final boolean paced;
+  private final MixedProbe.Observer observer;
+  private final List<StreamWriter> observed;
   private final Phaser seconds;
   private final LongAdder writtenBytes = new LongAdder();
   private final AtomicReference<Exception> failure = new AtomicReference<>();
   private long startNs;
   private long elapsedNs;
-
-  /** The steps of one writer in this slice. */
-  private static final class Schedule {
-    final StreamWriter writer;
-    final double periodNs;
-    final double firstNs;
-    long steps;
-    long endNs; // before the last sync of a stream that is not synced at each step
-
-    Schedule(StreamWriter writer, double phase, long durationNs) {
-      this.writer = writer;
-      this.periodNs = SECOND_NS * writer.stream().threads() / writer.stream().stepsPerSecond();
-      this.firstNs = phase * Math.min(periodNs, (double) durationNs);
-    }
-
-    double dueNs() {
-      return firstNs + steps * periodNs;
-    }
-  }
 
   /**
    * Creates a slice.
@@ -59,16 +43,24 @@ final class MixedSlice {
    * @param writers those of one inner list share a thread
    * @param maxBytes an unpaced slice ends with the second of the workload that exceeds them
    */
-  MixedSlice(List<List<StreamWriter>> writers, boolean paced, long durationNs, long maxBytes) {
+  MixedSlice(
+      List<List<StreamWriter>> writers,
+      List<StreamWriter> observed,
+      boolean paced,
+      long durationNs,
+      long maxBytes,
+      MixedProbe.Observer observer) {
+    this.observer = observer;
+    this.observed = observed;
     this.durationNs = durationNs;
     this.paced = paced;
     double count = writers.stream().mapToInt(List::size).sum();
     int index = 0;
     for (List<StreamWriter> lane : writers) {
-      List<Schedule> schedules = new ArrayList<>();
+      List<StepSchedule> schedules = new ArrayList<>();
       for (StreamWriter writer : lane) {
         // Streams of one rate would collide at each step if all began at the same time.
-        schedules.add(new Schedule(writer, paced ? index++ / count : 0, durationNs));
+        schedules.add(new StepSchedule(writer, paced, paced ? index++ / count : 0, durationNs));
       }
       lanes.add(schedules);
     }
@@ -83,7 +75,7 @@ final class MixedSlice {
 
   /** Blocks until all threads have ended. What they wrote is durable then. */
   void run() throws IOException, UnavailableException {
-    for (List<Schedule> lane : lanes) {
+    for (List<StepSchedule> lane : lanes) {
       threads.add(
           Thread.ofPlatform().name("probe-writer-" + threads.size()).unstarted(() -> write(lane)));
     }
@@ -111,7 +103,7 @@ final class MixedSlice {
   double speed() {
     return lanes.stream()
             .flatMap(List::stream)
-            .mapToDouble(schedule -> schedule.steps * schedule.periodNs)
+            .mapToDouble(StepSchedule::doneNs)
             .min()
             .orElseThrow()
         / elapsedNs;
@@ -122,21 +114,19 @@ final class MixedSlice {
     return lanes.stream()
         .flatMap(List::stream)
         .filter(schedule -> writers.contains(schedule.writer))
-        .mapToDouble(each ->
-            each.steps * SECOND_NS / Math.max((double) each.endNs, each.steps * each.periodNs))
+        .mapToDouble(StepSchedule::stepsPerSecond)
         .sum();
   }
 
-  private void write(List<Schedule> lane) {
+  private void write(List<StepSchedule> lane) {
     try {
       TimerSlack.shorten();
-      for (Schedule next = earliest(lane); isTaken(next); next = earliest(lane)) {
-        writtenBytes.add(next.writer.step());
-        next.steps++;
+      for (StepSchedule next = earliest(lane); isTaken(next); next = earliest(lane)) {
+        step(next);
       }
       seconds.forceTermination();
-      for (Schedule schedule : lane) {
-        schedule.endNs = nowNs();
+      for (StepSchedule schedule : lane) {
+        schedule.endedAt(nowNs());
         schedule.writer.settle();
       }
     } catch (IOException | UnavailableException | RuntimeException e) {
@@ -146,31 +136,51 @@ final class MixedSlice {
     }
   }
 
+  private void step(StepSchedule schedule) throws IOException, UnavailableException {
+    StreamWriter writer = schedule.writer;
+    long lateNs = Math.max(0, nowNs() - (long) schedule.dueNs());
+    writtenBytes.add(writer.step());
+    if (paced && writer.stream().synced()) {
+      long responseNs = lateNs + writer.lastCommitNs();
+      long endNs = System.nanoTime();
+      writer.responses().record(responseNs);
+      if (observed.contains(writer)) {
+        observer.committed(endNs - responseNs, endNs);
+      }
+    }
+    if (schedule.advance()) {
+      writer.settle();
+    }
+  }
+
   private void fail(Exception cause) {
     failure.compareAndSet(null, cause);
     threads.forEach(LockSupport::unpark);
   }
 
-  private static Schedule earliest(List<Schedule> lane) {
+  private static StepSchedule earliest(List<StepSchedule> lane) {
     return lane.size() == 1
         ? lane.getFirst()
-        : lane.stream().min(Comparator.comparingDouble(Schedule::dueNs)).orElseThrow();
+        : lane.stream().min(Comparator.comparingDouble(StepSchedule::dueNs)).orElseThrow();
   }
 
   /** Waits for the turn of a step. Each writer makes at least one, however slow the disk is. */
-  private boolean isTaken(Schedule next) {
+  private boolean isTaken(StepSchedule next) {
     if (paced) {
       awaitTime(next.dueNs());
     }
-    boolean goesOn = (paced || awaitOthers(next.dueNs())) && nowNs() < durationNs;
-    return failure.get() == null && (goesOn || next.steps == 0);
+    boolean goesOn = (paced || awaitOthers(next.dueNs())) && nowNs() < endNs();
+    return failure.get() == null && (goesOn || !next.hasBegun());
   }
 
   private void awaitTime(double dueNs) {
-    long untilNs = (long) Math.min(dueNs, (double) durationNs);
-    while (nowNs() < untilNs && failure.get() == null) {
-      LockSupport.parkNanos(untilNs - nowNs());
+    while (nowNs() < Math.min((long) dueNs, endNs()) && failure.get() == null) {
+      LockSupport.parkNanos(Math.min((long) dueNs - nowNs(), MAX_PARK_NS));
     }
+  }
+
+  private long endNs() {
+    return Math.max(startNs + durationNs, observer.endNs()) - startNs;
   }
 
   /** Returns false if the slice has ended. */

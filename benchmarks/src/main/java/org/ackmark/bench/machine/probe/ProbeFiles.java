@@ -1,9 +1,11 @@
 package org.ackmark.bench.machine.probe;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.bench.machine.PageCache;
 import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
@@ -105,6 +107,12 @@ final class ProbeFiles implements AutoCloseable {
     } catch (IOException | RuntimeException | LinkageError e) {
       throw new UnavailableException("the file could not be mapped: " + e);
     }
+  }
+
+  /** Starts the write-back of the file that was opened last with this layout. */
+  void startWriteBack(Layout layout) throws IOException {
+    PageCache.startWriteBack(
+        Path.of(disk.toString(), layout == Layout.ZEROED ? zeroed : newestName()));
   }
 
   long limitBytes(ProbeMethod method) {

@@ -23,6 +23,10 @@ final class StreamWriter implements Closeable {
   private final Payload payload;
   private final LatencyHistogram syncs = new LatencyHistogram();
   private final LatencyHistogram commits = new LatencyHistogram();
+  private final LatencyHistogram responses = new LatencyHistogram();
+  private long lastCommitNs;
+  private long upkeepNs;
+  private long dirtyBytes; // since the last write-back or sync
   private LogFile file; // null until it is opened
   private long offset;
   private long steps;
@@ -35,7 +39,7 @@ final class StreamWriter implements Closeable {
     boolean pages =
         stream.usualBytes() > 0 && stream.usualBytes() % (PAGE_BYTES * stream.writes()) == 0;
     this.unitBytes = stream.method().direct() ? files.blockBytes() : pages ? PAGE_BYTES : 1;
-    long longestWriteBytes = writeBytes(Math.max(stream.usualBytes(), stream.fourthBytes()));
+    long longestWriteBytes = writeBytes(rounded(stream.maxBytes()));
     this.payload = new Payload(Math.toIntExact(longestWriteBytes));
   }
 
@@ -61,6 +65,21 @@ final class StreamWriter implements Closeable {
     return commits;
   }
 
+  /** Returns the times of {@link #commits}, each with the time by which its step began late. */
+  LatencyHistogram responses() {
+    return responses;
+  }
+
+  /** Returns the last time of {@link #commits}. */
+  long lastCommitNs() {
+    return lastCommitNs;
+  }
+
+  /** Returns the time spent on replacing full files, which a program would do in the background. */
+  long upkeepNs() {
+    return upkeepNs;
+  }
+
   /** Opens the file, and makes one step to find out whether the file system takes it. */
   void open() throws IOException, UnavailableException {
     try {
@@ -79,7 +98,9 @@ final class StreamWriter implements Closeable {
   long step() throws IOException, UnavailableException {
     long bytes = rounded(stream.bytesOf(steps++));
     if (offset + bytes > stream.fileBytes()) {
+      long startNs = System.nanoTime();
       startAgain();
+      upkeepNs += System.nanoTime() - startNs;
     }
     long eachBytes = writeBytes(bytes);
     long lastWriteNs = System.nanoTime();
@@ -88,6 +109,12 @@ final class StreamWriter implements Closeable {
       lastWriteNs = System.nanoTime();
       payload.write(file, length, offset);
       offset += length;
+      dirtyBytes += length;
+      if (stream.variation().writeBackBytes() > 0
+          && dirtyBytes >= stream.variation().writeBackBytes()) {
+        files.startWriteBack(stream.layout());
+        dirtyBytes = 0;
+      }
     }
     unsynced = !stream.synced();
     if (stream.synced()) {
@@ -95,7 +122,9 @@ final class StreamWriter implements Closeable {
       file.sync();
       long endNs = System.nanoTime();
       syncs.record(endNs - syncNs);
-      commits.record(endNs - lastWriteNs);
+      lastCommitNs = endNs - lastWriteNs;
+      commits.record(lastCommitNs);
+      dirtyBytes = 0;
     }
     return bytes;
   }
@@ -109,7 +138,9 @@ final class StreamWriter implements Closeable {
   }
 
   private void startAgain() throws IOException, UnavailableException {
-    settle();
+    if (stream.variation().syncPeriodNs() == 0 || stream.layout() != Layout.ZEROED) {
+      settle();
+    }
     offset = 0;
     if (stream.layout() != Layout.ZEROED) {
       file.close();

@@ -14,6 +14,7 @@ public final class Charts {
           new ForestChart(),
           new KnobChart(),
           new TuneChart(),
+          new BurstChart(),
           new LossChart(),
           new SurvivalChart(),
           new QuorumChart(),
@@ -22,6 +23,7 @@ public final class Charts {
           new FaultChart(),
           new ParetoChart(),
           new LoadChart(),
+          new SizeTable(),
           new PercentileChart(),
           new HeatChart(),
           new ThroughputChart(),
@@ -33,7 +35,7 @@ public final class Charts {
    * The charts for a tuning run. Tuning tests each setting at one rate, so the load charts would
    * show single points.
    */
-  private static final Set<String> OF_A_SEARCH = Set.of("knobs", "tune", "loss", "hosts");
+  private static final Set<String> OF_A_SEARCH = Set.of("knobs", "tune", "bursts", "loss", "hosts");
 
   private Charts() {}
 

@@ -1,0 +1,84 @@
+package org.ackmark.bench.machine;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.ackmark.results.BackgroundUse;
+import org.ackmark.results.verdict.Verdict;
+
+/** Tells whether two directories are on one disk, and recognises a disk later. Blocks briefly. */
+public final class DiskIdentity {
+  private static final int HASH_BYTES = 6;
+
+  private DiskIdentity() {}
+
+  /**
+   * Returns how the disk of a second directory is related to that of the first. Both must exist.
+   */
+  public static BackgroundUse.Disks relation(Path first, Path second) throws IOException {
+    if (Files.getAttribute(first, "unix:dev").equals(Files.getAttribute(second, "unix:dev"))) {
+      return BackgroundUse.Disks.SAME;
+    }
+    return SyncPath.of(second).verdict() instanceof Verdict.Failed
+        ? BackgroundUse.Disks.NO_DISK
+        : relation(MeasuredDirectory.of(first).device(), MeasuredDirectory.of(second).device());
+  }
+
+  static BackgroundUse.Disks relation(Optional<BlockDevice> first, Optional<BlockDevice> second) {
+    if (first.isEmpty() || second.isEmpty()) {
+      return BackgroundUse.Disks.UNKNOWN;
+    }
+    if (meet(ownQueues(first.get()), ownQueues(second.get()))) {
+      return BackgroundUse.Disks.SAME;
+    }
+    return meet(first.get().disks(), second.get().disks())
+        ? BackgroundUse.Disks.SAME_BELOW
+        : BackgroundUse.Disks.SEPARATE;
+  }
+
+  /** A loop device can be throttled by itself, so only a measurement shows if it acts as a disk. */
+  private static Stream<BlockDevice> ownQueues(BlockDevice device) {
+    return device.below().isEmpty() || device.kind().equals("loop")
+        ? Stream.of(device)
+        : device.below().stream().flatMap(DiskIdentity::ownQueues);
+  }
+
+  /** The namespaces {@code nvme0n1} and {@code nvme0n2} are parts of one drive. */
+  private static boolean meet(Stream<BlockDevice> some, Stream<BlockDevice> others) {
+    Function<BlockDevice, String> drive =
+        device -> device.name().replaceFirst("^(nvme\\d+)n\\d+$", "$1");
+    return !Collections.disjoint(some.map(drive).toList(), others.map(drive).toList());
+  }
+
+  /**
+   * Returns a hash that stands for a block device of this machine, also after a reboot, and reveals
+   * nothing of it; empty if the kernel knows no device of that name.
+   */
+  public static Optional<String> of(String deviceName) {
+    KernelFiles files = KernelFiles.live();
+    String machine =
+        KernelFiles.text(Path.of("/etc/machine-id")).orElse("")
+            + files.proc("sys/kernel/hostname").orElse("");
+    return files
+        .sys("class/block/" + deviceName + "/size")
+        .map(size -> hash(String.join(" ", machine, deviceName, size)));
+  }
+
+  private static String hash(String text) {
+    try {
+      byte[] all =
+          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+      return HexFormat.of().formatHex(all, 0, HASH_BYTES);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has SHA-256", e);
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package org.ackmark.bench.measure;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.ackmark.bench.scenario.Scenario;
+import org.ackmark.bench.scenario.SizeMix;
+import org.ackmark.results.Breakdown;
+import org.ackmark.results.latency.LatencyHistogram;
+
+/**
+ * Sorts the commits of a measurement by their start, by their size, and by whether they met a burst
+ * of background I/O. Thread-safe. It takes a lock, so plain loads do without it.
+ */
+public final class BreakdownRecorder {
+  private static final int PLANNED_STEPS = 200;
+  private static final int MAX_STEPS = 2 * PLANNED_STEPS;
+
+  private final SizeMix sizes; // null if all records have one size
+  private final boolean keepsTimeline;
+
+  // guarded by this
+  private final List<LatencyHistogram> bySize;
+  private final LatencyHistogram duringBursts = new LatencyHistogram();
+  private final long[] maxNs = new long[MAX_STEPS];
+  private BackgroundWriter background; // null while there is none
+  private long startNs = System.nanoTime();
+  private long stepNs = 1;
+
+  public BreakdownRecorder(Scenario scenario) {
+    this.sizes = scenario.sizes();
+    this.keepsTimeline = scenario.background() != null;
+    this.bySize =
+        Stream.generate(LatencyHistogram::new)
+            .limit(sizes == null ? 1 : sizes.sizes().size())
+            .toList();
+  }
+
+  /** Forgets all commits. A window begins now; {@code beside} is null if the log is alone in it. */
+  public synchronized void begin(long windowNs, BackgroundWriter beside) {
+    bySize.forEach(LatencyHistogram::reset);
+    duringBursts.reset();
+    Arrays.fill(maxNs, 0);
+    background = beside;
+    startNs = System.nanoTime();
+    stepNs = Math.max(1, windowNs / PLANNED_STEPS);
+  }
+
+  /** Notes a commit by the index of its size, and its times by {@link System#nanoTime}. */
+  public synchronized void record(int size, long fromNs, long toNs) {
+    long ns = Math.max(0, toNs - fromNs);
+    bySize.get(size).record(ns);
+    if (background != null && background.burstSince(fromNs)) {
+      duringBursts.record(ns);
+    }
+    long atNs = Math.max(0, fromNs - startNs);
+    while (atNs / stepNs >= MAX_STEPS) {
+      doubleSteps();
+    }
+    int step = (int) (atNs / stepNs);
+    maxNs[step] = Math.max(maxNs[step], ns);
+  }
+
+  private void doubleSteps() {
+    for (int i = 0; i < MAX_STEPS; i++) {
+      maxNs[i] = 2 * i < MAX_STEPS ? Math.max(maxNs[2 * i], maxNs[2 * i + 1]) : 0;
+    }
+    stepNs *= 2;
+  }
+
+  /** Ends the window and its background I/O, like {@link BackgroundWriter#finish}. */
+  public synchronized Breakdown finish() throws IOException {
+    int steps = MAX_STEPS;
+    while (steps > 0 && maxNs[steps - 1] == 0) {
+      steps--;
+    }
+    BackgroundWriter beside = background;
+    background = null;
+    return new Breakdown(
+        beside == null ? null : beside.finish(duringBursts.latency()),
+        keepsTimeline
+            ? new Breakdown.Timeline(stepNs, Arrays.stream(maxNs, 0, steps).boxed().toList())
+            : null,
+        sizes == null ? null : IntStream.range(0, bySize.size()).mapToObj(this::ofSize).toList());
+  }
+
+  private Breakdown.OfSize ofSize(int index) {
+    LatencyHistogram times = bySize.get(index);
+    return new Breakdown.OfSize(sizes.sizes().get(index).bytes(), times.count(), times.latency());
+  }
+}

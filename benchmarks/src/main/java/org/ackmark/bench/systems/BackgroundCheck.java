@@ -1,0 +1,181 @@
+package org.ackmark.bench.systems;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.probe.MixedProbe;
+import org.ackmark.bench.machine.probe.MixedProbe.Paced;
+import org.ackmark.bench.machine.probe.UnavailableException;
+import org.ackmark.bench.machine.probe.WriteStream;
+import org.ackmark.bench.measure.BackgroundWriter;
+import org.ackmark.bench.measure.BreakdownRecorder;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.scenario.BackgroundIo;
+import org.ackmark.bench.scenario.Scenario;
+import org.ackmark.results.BackgroundPlace;
+import org.ackmark.results.Breakdown;
+import org.ackmark.results.Finding;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.answer.BackgroundBlocks;
+import org.ackmark.results.answer.BackgroundComparison;
+import org.ackmark.results.answer.SeparateDisk;
+import org.ackmark.results.latency.Quantile;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.SyncDoubts;
+import org.ackmark.results.verdict.Verdict;
+
+/**
+ * The part of {@code ackmark check} that writes at a fixed rate alone and beside background I/O, in
+ * alternating blocks. Immutable.
+ *
+ * @param folders the directories of the background I/O, for each place but {@code ALONE}
+ * @param judged the place in which the requirement must be met
+ */
+record BackgroundCheck(
+    BackgroundIo io, Map<BackgroundPlace, Path> folders, BackgroundPlace judged) {
+  private static final long MIN_WINDOW_NS = 4_000_000_000L;
+  private static final long MAX_WINDOW_NS = 20_000_000_000L;
+  private static final long WARM_UP_NS = 500_000_000;
+  private static final double SPARE_VALUES = 1.1;
+  private static final double MAX_LAG = 0.1;
+
+  /**
+   * Immutable.
+   *
+   * @param judged the blocks of the first stream in the judged place
+   * @param gap why those blocks can't show that a requirement is met; empty if they can
+   */
+  record Result(BackgroundComparison comparison, List<Paced> judged, Optional<Gap> gap) {
+    /** Returns a failure if each block misses the bounds. */
+    Optional<Verdict> failure(Optional<Slo> slo, Function<Paced, Latency> times) {
+      return slo.filter(bounds -> outcomes(bounds, times).allMatch(Outcome.NOT_MET::equals))
+          .map(bounds ->
+              new Verdict.Failed("with the background I/O, latency does not meet " + bounds));
+    }
+
+    /** Returns what is missing for a pass. */
+    Optional<Gap> missing(Optional<Slo> slo, Function<Paced, Latency> times) {
+      return gap.or(() ->
+          slo.filter(bounds -> !outcomes(bounds, times).allMatch(Outcome.MET::equals))
+              .map(bounds ->
+                  new Gap(
+                      "with the background I/O, not every measurement was shown to meet " + bounds,
+                      "repeat the check on an idle disk, or at a higher rate")));
+    }
+
+    private Stream<Outcome> outcomes(Slo bounds, Function<Paced, Latency> times) {
+      return judged.stream().map(times).map(bounds::outcome);
+    }
+  }
+
+  /** The writes that are timed; the first stream is the log's, and must be synced. */
+  record Writes(
+      String name, List<WriteStream> streams, boolean oneSyncAtATime, Optional<Slo> slo) {}
+
+  /**
+   * Measures all blocks, and blocks meanwhile.
+   *
+   * @param progress is told of each block
+   * @throws IOException if a write or a sync failed, of the log or of the background I/O
+   */
+  Result run(
+      MeasuredDirectory directory,
+      Writes writes,
+      List<Finding> syncs,
+      WorkloadCheck.Progress progress)
+      throws IOException, UnavailableException {
+    WriteStream log = writes.streams.getFirst();
+    long values = Math.max(Quantile.P99.minCount(), writes.slo.map(Slo::minCount).orElse(0L));
+    long windowNs =
+        io.windowNs(
+            Math.clamp(
+                (long) (SPARE_VALUES * 1e9 * values / log.stepsPerSecond()),
+                MIN_WINDOW_NS,
+                MAX_WINDOW_NS));
+    List<BackgroundPlace> places =
+        new ArrayList<>(List.of(BackgroundPlace.values()).subList(0, folders.size() + 1));
+    Map<BackgroundPlace, List<BackgroundBlocks.Block>> blocks =
+        new EnumMap<>(BackgroundPlace.class);
+    List<Paced> ofJudged = new ArrayList<>();
+    try (MixedProbe probe = MixedProbe.open(directory, writes.streams, writes.oneSyncAtATime)) {
+      probe.paced(WARM_UP_NS);
+      int total = SeparateDisk.MIN_BLOCKS * places.size();
+      for (int i = 0; i < total; i++) {
+        progress.passed((int) (i * windowNs / 1e9), (int) (total * windowNs / 1e9));
+        BackgroundPlace place = places.get((i + i / places.size()) % places.size());
+        Measured measured = measure(probe, directory, place, windowNs);
+        blocks
+            .computeIfAbsent(place, _ -> new ArrayList<>())
+            .add(
+                new BackgroundBlocks.Block(
+                    measured.paced.responses(),
+                    measured.paced.stepsPerSecond(),
+                    measured.breakdown,
+                    false));
+        if (place == judged) {
+          ofJudged.add(measured.paced);
+        }
+      }
+    }
+    String title = "%s at %s syncs/s".formatted(writes.name, Quantities.rate(log.stepsPerSecond()));
+    return new Result(
+        BackgroundComparison.of(title, io.toString(), blocks, SyncDoubts.of(syncs).dropped()),
+        ofJudged,
+        gap(blocks.get(judged), log, windowNs));
+  }
+
+  private static Optional<Gap> gap(
+      List<BackgroundBlocks.Block> blocks, WriteStream log, long windowNs) {
+    double allowed = (1 - MAX_LAG) * log.stepsPerSecond() - log.threads() * 1e9 / windowNs;
+    return blocks.stream()
+        .flatMap(block -> block.breakdown().problem().stream())
+        .findFirst()
+        .map(text -> Gap.parse(text, CheckAnswer.MEASURE_AGAIN))
+        .or(() ->
+            Gap.unless(
+                blocks.stream().allMatch(block -> block.commitsPerSecond() >= allowed),
+                "with the background I/O, the syncs fell behind their rate",
+                "move that I/O to another disk"));
+  }
+
+  private record Measured(Paced paced, Breakdown breakdown) {}
+
+  private Measured measure(
+      MixedProbe probe, MeasuredDirectory directory, BackgroundPlace place, long windowNs)
+      throws IOException, UnavailableException {
+    BreakdownRecorder recorder = new BreakdownRecorder(new Scenario(null, null, io, place));
+    try (BackgroundWriter writer =
+        place == BackgroundPlace.ALONE
+            ? null
+            : BackgroundWriter.ofBursts(io, folders.get(place), directory.path())) {
+      recorder.begin(windowNs, writer);
+      if (writer != null) {
+        writer.start(windowNs, _ -> {}); // finishing throws its failure
+      }
+      List<Paced> paced =
+          probe.paced(
+              windowNs,
+              new MixedProbe.Observer() {
+                @Override
+                public void committed(long dueNs, long endNs) {
+                  recorder.record(0, dueNs, endNs);
+                }
+
+                @Override
+                public long endNs() {
+                  return writer == null ? Long.MIN_VALUE : writer.endNs();
+                }
+              });
+      return new Measured(paced.getFirst(), recorder.finish());
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package org.ackmark.results.answer;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.ackmark.results.BackgroundPlace;
+import org.ackmark.results.BackgroundUse;
+import org.ackmark.results.Breakdown;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Quartiles;
+import org.ackmark.results.Status;
+
+/**
+ * The measurements of one log and load with background I/O in one place. Immutable.
+ *
+ * @param blocks one for each measurement that gave commit times
+ */
+public record BackgroundBlocks(BackgroundPlace place, List<Block> blocks) {
+  /** One measurement. */
+  public record Block(
+      Latency latency, double commitsPerSecond, Breakdown breakdown, boolean disturbed) {
+    static Block of(Observation observation) {
+      Function<String, Long> response =
+          name ->
+              Optional.ofNullable(observation.metrics().get("response" + name))
+                  .map(Double::longValue)
+                  .orElse(null);
+      Long maxNs = response.apply("MaxNs");
+      return new Block(
+          maxNs == null
+              ? observation.latency()
+              : new Latency(
+                  response.apply("P50Ns"), response.apply("P99Ns"), null, maxNs, "not needed"),
+          observation.cost().commitsPerSecond(),
+          observation.breakdown(),
+          observation.status() == Status.DISTURBED);
+    }
+  }
+
+  public BackgroundBlocks {
+    blocks = List.copyOf(blocks);
+  }
+
+  /** Returns a statistic of each block, sorted; none unless all blocks have it. */
+  double[] each(Function<Latency, Long> statistic) {
+    return sorted(block -> statistic.apply(block.latency));
+  }
+
+  /** Returns the median over the blocks; null unless all have the value. */
+  Double median(Function<Block, Number> value) {
+    double[] all = sorted(value);
+    return all.length == 0 ? null : Quartiles.of(all).median();
+  }
+
+  Double medianNs(Function<Latency, Long> statistic) {
+    return median(block -> statistic.apply(block.latency));
+  }
+
+  private double[] sorted(Function<Block, Number> value) {
+    List<Number> all = blocks.stream().map(value).filter(Objects::nonNull).toList();
+    return all.size() < blocks.size()
+        ? new double[0]
+        : all.stream().mapToDouble(Number::doubleValue).sorted().toArray();
+  }
+
+  /** Returns what the background I/O did in each block that had any. */
+  Stream<BackgroundUse> uses() {
+    return blocks.stream().map(block -> block.breakdown.background()).filter(Objects::nonNull);
+  }
+
+  /** Returns the block with the median of the maxima, which must exist. */
+  public Block typical() {
+    return blocks.stream()
+        .sorted(Comparator.comparingLong(block -> block.latency.maxNs()))
+        .toList()
+        .get(blocks.size() / 2);
+  }
+
+  boolean mostlyDisturbed() {
+    return 2 * blocks.stream().filter(Block::disturbed).count() > blocks.size();
+  }
+}

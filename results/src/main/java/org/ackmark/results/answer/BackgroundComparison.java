@@ -1,0 +1,261 @@
+package org.ackmark.results.answer;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.ackmark.results.BackgroundPlace;
+import org.ackmark.results.BackgroundUse;
+import org.ackmark.results.Breakdown;
+import org.ackmark.results.Finding;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.Point;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Replication;
+import org.ackmark.results.Status;
+import org.ackmark.results.summary.Groups;
+import org.ackmark.results.summary.Work;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.Phrases;
+import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.SyncDoubts;
+
+/**
+ * One log and load alone, beside background I/O, and with that I/O in a second directory.
+ * Immutable.
+ *
+ * @param log names the log and its load
+ * @param background names the background I/O, such as {@code checkpoint}
+ * @param places in the order of {@link BackgroundPlace}
+ */
+public record BackgroundComparison(
+    String log, String background, List<BackgroundBlocks> places, SeparateDisk separateDisk) {
+  /** A background that reaches less of its target is held back by the disk. */
+  private static final double REACHED = 0.9;
+
+  /**
+   * The figures of one place, as medians of its blocks.
+   *
+   * @param longestNs the longest commit of all blocks
+   * @param burstP99Ns the p99 of the commits that overlapped a burst
+   */
+  public record Row(
+      BackgroundPlace place,
+      int blocks,
+      Double commitsPerSecond,
+      Double p99Ns,
+      Double burstP99Ns,
+      Double maxNs,
+      Long longestNs,
+      Double backgroundBytesPerSecond) {}
+
+  private record Json(
+      String log,
+      String background,
+      SeparateDisk.Conclusion conclusion,
+      String sentence,
+      List<Row> places) {}
+
+  private record Key(Point alone, String arm, Parameters knobs) {
+    static Key of(Observation each) {
+      // A tuner gives the same name to all settings of a variant. Spares follow the expected bytes.
+      return new Key(
+          BackgroundPlace.alone(each.point()),
+          each.arm(),
+          each.knobs().without(List.of("spareSegments")));
+    }
+  }
+
+  /** Compares measurements that are listed by place; the first two places must be there. */
+  public static BackgroundComparison of(
+      String log,
+      String background,
+      Map<BackgroundPlace, List<BackgroundBlocks.Block>> byPlace,
+      Optional<Gap> dropped) {
+    Map<BackgroundPlace, BackgroundBlocks> places = new EnumMap<>(BackgroundPlace.class);
+    byPlace.forEach((place, blocks) -> places.put(place, new BackgroundBlocks(place, blocks)));
+    return new BackgroundComparison(
+        log,
+        background,
+        List.copyOf(places.values()),
+        SeparateDisk.of(
+            places.get(BackgroundPlace.ALONE),
+            places.get(BackgroundPlace.BESIDE),
+            places.get(BackgroundPlace.SECOND_DIRECTORY),
+            dropped));
+  }
+
+  /** Returns the comparisons in a run, the one with the longest stalls beside the log first. */
+  public static List<BackgroundComparison> in(
+      List<Observation> observations, List<Finding> findings) {
+    Optional<Gap> dropped = SyncDoubts.of(findings).dropped();
+    List<BackgroundComparison> all = new ArrayList<>();
+    for (List<Observation> alike : Groups.by(observations, Key::of).values()) {
+      alike.stream()
+          .flatMap(each -> each.point().params().value(BackgroundPlace.IO).stream())
+          .distinct()
+          .forEach(io -> {
+            Map<BackgroundPlace, List<BackgroundBlocks.Block>> byPlace = byPlace(alike, io);
+            if (byPlace.containsKey(BackgroundPlace.ALONE)
+                && byPlace.containsKey(BackgroundPlace.BESIDE)) {
+              all.add(of(title(alike.getFirst().point()), io.toString(), byPlace, dropped));
+            }
+          });
+    }
+    all.sort(Comparator.comparingDouble(BackgroundComparison::harmNs).reversed());
+    return all;
+  }
+
+  private static Map<BackgroundPlace, List<BackgroundBlocks.Block>> byPlace(
+      List<Observation> alike, Object io) {
+    Map<BackgroundPlace, List<BackgroundBlocks.Block>> byPlace =
+        new EnumMap<>(BackgroundPlace.class);
+    for (Observation each : alike) {
+      if (each.point().params().value(BackgroundPlace.IO).orElse(io).equals(io)) {
+        List<BackgroundBlocks.Block> blocks =
+            byPlace.computeIfAbsent(BackgroundPlace.of(each.point()), _ -> new ArrayList<>());
+        if (each.cost().commitsPerSecond() != null
+            && each.latency().maxNs() != null
+            && each.status() != Status.FAILED) {
+          blocks.add(BackgroundBlocks.Block.of(each));
+        }
+      }
+    }
+    // A search has more loads in one place, but only its last ones alternate with the others.
+    int count =
+        (int)
+            alike.stream()
+                .filter(each -> BackgroundPlace.of(each.point()) == BackgroundPlace.ALONE)
+                .count();
+    byPlace.replaceAll(
+        (_, blocks) -> blocks.subList(Math.max(0, blocks.size() - count), blocks.size()));
+    return byPlace;
+  }
+
+  /** Returns whether the observations are all part of comparisons, and none has failed. */
+  public static boolean tellAll(List<Observation> observations) {
+    return !observations.isEmpty()
+        && observations.stream()
+            .allMatch(each -> each.breakdown().timeline() != null && each.status() != Status.FAILED)
+        && !in(observations, List.of()).isEmpty();
+  }
+
+  static String title(Point point) {
+    String load =
+        point
+            .params()
+            .value("ratePerSecond")
+            .map(rate -> " at " + Quantities.rate((Number) rate) + "/s")
+            .orElseGet(() ->
+                ", " + Quantities.count(point.writers(), point.threadKind().label() + " writer"));
+    Parameters others =
+        BackgroundPlace.alone(point)
+            .params()
+            .without(List.of("ratePerSecond", "arrival", Breakdown.SIZES))
+            .without(Replication.AXES);
+    boolean mixed = point.params().value(Breakdown.SIZES).isPresent();
+    return Phrases.joined(
+        ", ",
+        point.variant() + Replication.labelOf(point) + load,
+        point.benchmark().startsWith("store") ? point.benchmark() : "",
+        (mixed ? "mean " : "") + Quantities.size(point.recordBytes()),
+        Replication.of(point).isPresent() ? "" : new Work("", 0, others).settings());
+  }
+
+  private double harmNs() {
+    return Objects.requireNonNullElse(places.get(1).medianNs(Latency::maxNs), 0.0);
+  }
+
+  public List<Row> rows() {
+    return places.stream().map(BackgroundComparison::row).toList();
+  }
+
+  private static Row row(BackgroundBlocks place) {
+    Function<Function<BackgroundUse, Number>, Double> ofUse =
+        value ->
+            place.median(block ->
+                Optional.ofNullable(block.breakdown().background()).map(value).orElse(null));
+    return new Row(
+        place.place(),
+        place.blocks().size(),
+        place.median(BackgroundBlocks.Block::commitsPerSecond),
+        place.medianNs(Latency::p99Ns),
+        ofUse.apply(use -> use.duringBursts().p99Ns()),
+        place.medianNs(Latency::maxNs),
+        place.blocks().stream()
+            .map(block -> block.latency().maxNs())
+            .max(Long::compare)
+            .orElse(null),
+        ofUse.apply(BackgroundUse::bytesPerSecond));
+  }
+
+  @JsonValue
+  Object json() {
+    return new Json(log, background, separateDisk.conclusion(), separateDisk.sentence(), rows());
+  }
+
+  public String title() {
+    return log + "; background: " + background;
+  }
+
+  public Columns<Row> columns() {
+    return Columns.of(rows())
+        .text("background", row -> row.place.words())
+        .number("commits/s", row -> Quantities.rate(row.commitsPerSecond))
+        .number("p99", row -> Quantities.time(row.p99Ns))
+        .number("p99 in", "bursts", row -> Quantities.time(row.burstP99Ns))
+        .number("max,", "median", row -> Quantities.time(row.maxNs))
+        .number("max,", "highest", row -> Quantities.time(row.longestNs))
+        .number(
+            "it wrote",
+            row ->
+                row.backgroundBytesPerSecond == null
+                    ? Quantities.NONE
+                    : Quantities.size(row.backgroundBytesPerSecond) + "/s")
+        .leastNeeded("p99 in bursts", "commits/s");
+  }
+
+  /** Returns a sentence for each place in which the background I/O fell behind. */
+  public List<String> notes() {
+    List<String> notes = new ArrayList<>();
+    for (BackgroundBlocks place : places) {
+      Double reached = row(place).backgroundBytesPerSecond;
+      place
+          .uses()
+          .findFirst()
+          .filter(use -> reached != null && reached < REACHED * use.targetBytesPerSecond())
+          .ifPresent(use ->
+              notes.add(
+                  "%s the background I/O reached only %s of %s/s."
+                      .formatted(
+                          place.place() == BackgroundPlace.BESIDE
+                              ? "Beside the log"
+                              : "In the second directory",
+                          Quantities.percent(100 * reached / use.targetBytesPerSecond()),
+                          Quantities.size(use.targetBytesPerSecond()))));
+    }
+    return notes;
+  }
+
+  /** Returns the comparisons for a terminal, each after a blank line. */
+  public static String render(List<BackgroundComparison> all, TableStyle style) {
+    Paragraphs text = new Paragraphs(style);
+    for (BackgroundComparison each : all) {
+      text.line("");
+      text.paragraph(each.title());
+      text.paragraph(each.separateDisk.sentence());
+      text.table(each.columns());
+      each.notes().forEach(text::paragraph);
+    }
+    return all.isEmpty() ? "" : text.shown();
+  }
+}

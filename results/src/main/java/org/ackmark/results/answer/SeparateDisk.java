@@ -1,0 +1,196 @@
+package org.ackmark.results.answer;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.ackmark.results.BackgroundUse;
+import org.ackmark.results.Labelled;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.verdict.Gap;
+
+/**
+ * Whether a disk of its own pays for a log that runs beside background I/O. Immutable.
+ *
+ * <p>One place is worse than another if its p99 or its maximum is higher in each block than in any
+ * block of the other, and by a clear factor in the median. The maximum counts because a closed loop
+ * sees a stall in only a few commits.
+ */
+public record SeparateDisk(Conclusion conclusion, String sentence) {
+  public static final int MIN_BLOCKS = 3;
+
+  private static final String AGAIN = "measure for longer on an idle machine";
+
+  /** What the measurements show. */
+  public enum Conclusion implements Labelled {
+    PAYS,
+    DOES_NOT_PAY,
+    /** The background I/O slows the log, and no second directory was given. */
+    MAY_PAY,
+    /** The second directory is on the log's disk. */
+    ONE_DISK,
+    INCONCLUSIVE
+  }
+
+  private enum Statistic {
+    P99("p99", Latency::p99Ns, 1.5, 1.25),
+    MAX("the maximum", Latency::maxNs, 2, 1.5);
+
+    private final String words;
+
+    @SuppressWarnings("ImmutableEnumChecker") // a method reference
+    private final Function<Latency, Long> value;
+
+    private final double worseFactor;
+    private final double alikeFactor;
+
+    Statistic(String words, Function<Latency, Long> value, double worseFactor, double alikeFactor) {
+      this.words = words;
+      this.value = value;
+      this.worseFactor = worseFactor;
+      this.alikeFactor = alikeFactor;
+    }
+
+    boolean isWorse(BackgroundBlocks one, BackgroundBlocks other) {
+      double[] own = one.each(value);
+      double[] others = other.each(value);
+      return own.length > 0
+          && others.length > 0
+          && own[0] > others[others.length - 1]
+          && one.medianNs(value) >= worseFactor * other.medianNs(value);
+    }
+
+    /** Compares with the other's best p99, so that noise in its blocks can't hide a difference. */
+    boolean isNoWorse(BackgroundBlocks one, BackgroundBlocks other) {
+      double[] others = other.each(value);
+      Double ns = one.medianNs(value);
+      return ns != null
+          && others.length > 0
+          && ns < alikeFactor * other.medianNs(value)
+          && ns < worseFactor * others[0];
+    }
+
+    String of(BackgroundBlocks place) {
+      return Quantities.time(place.medianNs(value));
+    }
+  }
+
+  /**
+   * Judges the measurements of one log and load.
+   *
+   * @param second null if no second directory was given
+   * @param dropped why the log's syncs do not reach a disk; empty if they may
+   */
+  static SeparateDisk of(
+      BackgroundBlocks alone,
+      BackgroundBlocks beside,
+      BackgroundBlocks second,
+      Optional<Gap> dropped) {
+    List<BackgroundBlocks> all = Stream.of(alone, beside, second).filter(Objects::nonNull).toList();
+    BackgroundUse.Disks disks =
+        second == null ? null : second.uses().map(BackgroundUse::disks).findFirst().orElse(null);
+    if (disks == BackgroundUse.Disks.SAME) {
+      return oneDisk();
+    }
+    Optional<Gap> gap =
+        dropped
+            .or(() ->
+                Gap.unless(
+                    disks != BackgroundUse.Disks.NO_DISK,
+                    "the second directory does not write to a disk",
+                    "choose one that does"))
+            .or(() ->
+                all.stream()
+                    .flatMap(BackgroundBlocks::uses)
+                    .map(BackgroundUse::problem)
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .map(text -> Gap.parse(text, AGAIN)))
+            .or(() ->
+                Gap.unless(
+                    all.stream().allMatch(it -> it.blocks().size() >= MIN_BLOCKS),
+                    "that takes " + MIN_BLOCKS + " measurements in each place",
+                    "measure more blocks"));
+    if (gap.isPresent()) {
+      return inconclusive(gap.get());
+    }
+    Optional<Statistic> gain = worse(beside, second == null ? alone : second);
+    if (gain.isPresent()) {
+      return second == null
+          ? mayPay(gain.get(), alone, beside)
+          : pays(gain.get(), alone, beside, second);
+    }
+    if (disks == BackgroundUse.Disks.SAME_BELOW) {
+      return oneDisk();
+    }
+    if (all.stream().anyMatch(BackgroundBlocks::mostlyDisturbed)) {
+      return inconclusive(new Gap("most measurements in one place were disturbed", AGAIN));
+    }
+    return withoutGain(alone, beside, second, disks);
+  }
+
+  private static SeparateDisk withoutGain(
+      BackgroundBlocks alone,
+      BackgroundBlocks beside,
+      BackgroundBlocks second,
+      BackgroundUse.Disks disks) {
+    if (isNoWorse(beside, alone)) {
+      return new SeparateDisk(
+          Conclusion.DOES_NOT_PAY,
+          "A separate disk does not pay: p99 is %s beside the background I/O, and %s alone."
+              .formatted(Statistic.P99.of(beside), Statistic.P99.of(alone)));
+    }
+    if (second == null || !isNoWorse(beside, second)) {
+      return inconclusive(new Gap("the measurements differ too much among themselves", AGAIN));
+    }
+    if (disks != BackgroundUse.Disks.SEPARATE) {
+      return inconclusive(
+          new Gap(
+              "the second directory gains nothing, but may be on the same disk",
+              "choose one whose device is visible"));
+    }
+    return new SeparateDisk(
+        Conclusion.DOES_NOT_PAY,
+        "This second disk does not pay: p99 is %s with the background I/O there, %s beside it and %s alone, so the disks may share a controller, a quota or the CPUs."
+            .formatted(
+                Statistic.P99.of(second), Statistic.P99.of(beside), Statistic.P99.of(alone)));
+  }
+
+  private static Optional<Statistic> worse(BackgroundBlocks one, BackgroundBlocks other) {
+    return Stream.of(Statistic.values()).filter(each -> each.isWorse(one, other)).findFirst();
+  }
+
+  private static boolean isNoWorse(BackgroundBlocks one, BackgroundBlocks other) {
+    return Stream.of(Statistic.values()).allMatch(each -> each.isNoWorse(one, other));
+  }
+
+  private static SeparateDisk pays(
+      Statistic by, BackgroundBlocks alone, BackgroundBlocks beside, BackgroundBlocks second) {
+    return new SeparateDisk(
+        Conclusion.PAYS,
+        "The second disk pays: %s is %s beside the background I/O, %s with it on the second disk, and %s alone."
+            .formatted(by.words, by.of(beside), by.of(second), by.of(alone)));
+  }
+
+  private static SeparateDisk mayPay(
+      Statistic by, BackgroundBlocks alone, BackgroundBlocks beside) {
+    return new SeparateDisk(
+        Conclusion.MAY_PAY,
+        "A separate disk may pay: %s is %s beside the background I/O, and %s alone; measure one with --background-dir."
+            .formatted(by.words, by.of(beside), by.of(alone)));
+  }
+
+  private static SeparateDisk oneDisk() {
+    return new SeparateDisk(
+        Conclusion.ONE_DISK,
+        "The two directories are on one disk, so this does not show whether a separate disk pays;"
+            + " give --background-dir on another.");
+  }
+
+  private static SeparateDisk inconclusive(Gap gap) {
+    return new SeparateDisk(
+        Conclusion.INCONCLUSIVE, "Inconclusive whether a separate disk pays: " + gap.text() + ".");
+  }
+}

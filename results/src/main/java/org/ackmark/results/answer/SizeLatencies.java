@@ -1,0 +1,107 @@
+package org.ackmark.results.answer;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.ackmark.results.BackgroundPlace;
+import org.ackmark.results.Breakdown;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Quartiles;
+import org.ackmark.results.summary.Groups;
+import org.ackmark.results.summary.Summary;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.Phrases;
+import org.ackmark.results.text.TableStyle;
+
+/**
+ * The commit times of each record size, for one log under a load of mixed sizes. Immutable.
+ *
+ * @param rows by ascending size
+ */
+public record SizeLatencies(String title, List<Row> rows) {
+  /** The percentiles are medians of the measurements, and null unless each of them has one. */
+  public record Row(long recordBytes, long commits, Double p50Ns, Double p99Ns, Long maxNs) {}
+
+  /** Returns a table for each point with mixed sizes. */
+  public static List<SizeLatencies> in(List<Observation> observations) {
+    List<Observation> mixed =
+        observations.stream().filter(each -> each.breakdown().sizes() != null).toList();
+    return Groups.by(mixed, each -> Arrays.asList(each.point(), each.arm())).values().stream()
+        .map(Summary::used)
+        .filter(used -> !used.isEmpty())
+        .map(SizeLatencies::of)
+        .toList();
+  }
+
+  /** Returns the table of some measurements of one point, of which there must be one. */
+  public static SizeLatencies of(List<Observation> used) {
+    Observation first = used.getFirst();
+    BackgroundPlace place = BackgroundPlace.of(first.point());
+    List<Breakdown.OfSize> all =
+        used.stream().flatMap(each -> each.breakdown().sizes().stream()).toList();
+    return new SizeLatencies(
+        Phrases.joined(
+            ", ",
+            BackgroundComparison.title(first.point()),
+            first.arm(),
+            first
+                .point()
+                .params()
+                .value(BackgroundPlace.IO)
+                .map(io -> io + " (" + place.words() + ")")
+                .orElse("")),
+        Groups.by(all, Breakdown.OfSize::recordBytes).values().stream()
+            .map(SizeLatencies::row)
+            .toList());
+  }
+
+  private static Row row(List<Breakdown.OfSize> blocks) {
+    return new Row(
+        blocks.getFirst().recordBytes(),
+        blocks.stream().mapToLong(Breakdown.OfSize::commits).sum(),
+        median(blocks, Latency::p50Ns),
+        median(blocks, Latency::p99Ns),
+        blocks.stream()
+            .map(each -> each.latency().maxNs())
+            .filter(Objects::nonNull)
+            .max(Long::compare)
+            .orElse(null));
+  }
+
+  private static Double median(List<Breakdown.OfSize> blocks, Function<Latency, Long> statistic) {
+    double[] all =
+        blocks.stream()
+            .map(each -> statistic.apply(each.latency()))
+            .filter(Objects::nonNull)
+            .mapToDouble(Long::doubleValue)
+            .toArray();
+    return all.length < blocks.size() ? null : Quartiles.of(all).median();
+  }
+
+  /** Adds the columns of the figures to others. */
+  public Columns<Row> columns(UnaryOperator<Columns<Row>> first) {
+    return first
+        .apply(Columns.of(rows))
+        .number("record", row -> Quantities.size(row.recordBytes))
+        .number("commits", row -> Quantities.number(row.commits))
+        .number("p50", row -> Quantities.time(row.p50Ns))
+        .number("p99", row -> Quantities.time(row.p99Ns))
+        .number("max", row -> Quantities.time(row.maxNs));
+  }
+
+  /** Returns the tables for a terminal, each after a blank line. */
+  public static String render(List<SizeLatencies> all, TableStyle style) {
+    Paragraphs text = new Paragraphs(style);
+    for (SizeLatencies each : all) {
+      text.line("");
+      text.paragraph("By record size: " + each.title);
+      text.table(each.columns(UnaryOperator.identity()));
+    }
+    return all.isEmpty() ? "" : text.shown();
+  }
+}
