@@ -69,7 +69,7 @@ final class LoadMain {
       OpenLoad load = (OpenLoad) trial.load();
       trial.warmUpReplicas(new WatchedLoad(load));
       trial.measure(new WatchedLoad(load), request.rules.warmUp().lastIterationNs(), true);
-      load.endWarmUp(trial::backgroundEndNs);
+      load.endWarmUp();
       WatchedLoad watched = new WatchedLoad(load);
       Sample sample = trial.measure(watched, request.windowNs, false);
       if (request.offer.ratePerSecond() > 0) {

@@ -17,6 +17,9 @@ final class OpenLoad implements Load {
   /** A rate at which the sender still sleeps between records, but enough are soon sent. */
   private static final long WARM_UP_PER_SECOND = 50_000;
 
+  /** Moves no record, but runs the code of bursts in the warm-up. */
+  private static final Bursts NO_BURSTS = new Bursts(10_000_000, 5_000_000, 2_000_000, 50);
+
   /**
    * The records that are offered to a log.
    *
@@ -37,7 +40,8 @@ final class OpenLoad implements Load {
 
     Load.Kind by(Ticker ticker) {
       Offer small =
-          new Offer(threads, Math.min(bound, 4 * FEW_WRITERS), arrival, WARM_UP_PER_SECOND, seed);
+          new Offer(
+              threads, Math.min(bound, 4 * FEW_WRITERS), arrival, WARM_UP_PER_SECOND, seed, bursts);
       return new Load.Kind() {
         @Override
         public String name() {
@@ -60,7 +64,6 @@ final class OpenLoad implements Load {
   private boolean measured;
   private OpenLoop loop;
   private Thread sender;
-  private LongSupplier backgroundEndNs = () -> Long.MIN_VALUE;
   private long windowNs;
 
   private OpenLoad(Target target, WriterGroup group, Offer offer, Ticker ticker) {
@@ -70,13 +73,8 @@ final class OpenLoad implements Load {
     this.inFlight = new InFlight(target, group, ticker, offer.threads, offer.bound);
   }
 
-  /**
-   * From now on, the arrivals are those of the seed, and late records are still sent.
-   *
-   * @param backgroundEnd the time by {@link System#nanoTime} before which no window ends
-   */
-  void endWarmUp(LongSupplier backgroundEnd) {
-    backgroundEndNs = backgroundEnd;
+  /** From now on, the arrivals are those of the seed, and late records are still sent. */
+  void endWarmUp() {
     measured = true;
     // Only now, so that the code for a full list of slow commits was compiled in the warm-up.
     inFlight.slowest().clear();
@@ -102,7 +100,7 @@ final class OpenLoad implements Load {
       LongSupplier end =
           () ->
               startNs
-                  + Math.max(systemStartNs + durationNs, backgroundEndNs.getAsLong())
+                  + Math.max(systemStartNs + durationNs, group.bursts().windowEndNs())
                   - systemStartNs;
       inFlight.begin(end, seed);
       loop.run(arrivals, startNs, end, measured ? SEND_TIMEOUT_NS : 0);
@@ -114,9 +112,8 @@ final class OpenLoad implements Load {
   }
 
   private LongSupplier inBursts(LongSupplier even) {
-    return offer.bursts == null || !measured
-        ? even
-        : () -> (long) offer.bursts.timeOf((double) even.getAsLong());
+    Bursts bursts = measured ? offer.bursts : NO_BURSTS;
+    return offer.bursts == null ? even : () -> (long) bursts.timeOf((double) even.getAsLong());
   }
 
   @Override

@@ -16,7 +16,7 @@ import org.ackmark.results.Latency;
 
 /**
  * Makes {@link BackgroundIo} on a thread of its own: bursts for the length of a window, or steady
- * writes. One thread starts and finishes it; any thread may ask about its progress.
+ * writes. Not thread-safe.
  */
 public final class BackgroundWriter implements AutoCloseable {
   private static final long SECOND_NS = 1_000_000_000;
@@ -35,6 +35,7 @@ public final class BackgroundWriter implements AutoCloseable {
   private final BooleanSupplier busy; // null for bursts, which never wait for the log
   private HelperThread thread; // null while it rests
   private long startNs;
+  private BurstClock clock;
 
   // written by the thread
   private final List<BackgroundUse.Burst> bursts = new ArrayList<>();
@@ -42,8 +43,6 @@ public final class BackgroundWriter implements AutoCloseable {
   private long readBytes;
   private long pausedNs;
   private volatile boolean whole;
-  private volatile long endNs = Long.MIN_VALUE;
-  private volatile long burstEndNs = Long.MIN_VALUE; // MAX_VALUE during a burst
   private volatile IOException failure;
 
   private BackgroundWriter(
@@ -63,6 +62,11 @@ public final class BackgroundWriter implements AutoCloseable {
    */
   public static BackgroundWriter ofBursts(BackgroundIo io, Path folder, Path log)
       throws IOException {
+    BackgroundRehearsal.once(io);
+    return prepared(io, folder, log);
+  }
+
+  static BackgroundWriter prepared(BackgroundIo io, Path folder, Path log) throws IOException {
     BackgroundWriter writer = new BackgroundWriter(io, folder, io.bytes(), log, null);
     try {
       writer.file.prepare();
@@ -107,14 +111,15 @@ public final class BackgroundWriter implements AutoCloseable {
    *
    * @param failed is told at once if a read, write or sync fails
    */
-  public void start(long windowNs, Consumer<IOException> failed) {
+  public void start(long windowNs, BurstClock shown, Consumer<IOException> failed) {
     bursts.clear();
     writtenBytes = 0;
     readBytes = 0;
     pausedNs = 0;
     whole = false;
     startNs = System.nanoTime();
-    endNs = isSteady() ? Long.MIN_VALUE : startNs + windowNs + Trial.MAX_EXTENSION_NS;
+    clock = shown;
+    clock.windowEndsAt(isSteady() ? startNs : startNs + windowNs + Trial.MAX_EXTENSION_NS);
     thread = new HelperThread("ackmark-background", self -> work(self, windowNs, failed)).start();
   }
 
@@ -123,7 +128,7 @@ public final class BackgroundWriter implements AutoCloseable {
     try {
       boolean complete = true;
       for (long atNs = 0;
-          complete && (isSteady() || Math.max(atNs, elapsedNs()) < windowNs);
+          complete && (isSteady() || atNs == 0 || Math.max(atNs, elapsedNs()) < windowNs);
           atNs += io.periodNs()) {
         complete = burst(self, atNs + marginNs);
       }
@@ -132,8 +137,8 @@ public final class BackgroundWriter implements AutoCloseable {
       failure = named(e instanceof IOException known ? known : new IOException(e.toString(), e));
       failed.accept(failure);
     } finally {
-      burstEndNs = Math.min(burstEndNs, System.nanoTime());
-      endNs = Math.min(endNs, System.nanoTime() + marginNs);
+      clock.burstEnded();
+      clock.windowEndsAt(Math.min(clock.windowEndNs(), System.nanoTime() + marginNs));
     }
   }
 
@@ -145,7 +150,7 @@ public final class BackgroundWriter implements AutoCloseable {
     long beganNs = elapsedNs();
     if (!isSteady()) {
       file.rewind();
-      burstEndNs = Long.MAX_VALUE;
+      clock.burstBegan();
     }
     long done = 0;
     // Steady writes that fall behind are still synced each second.
@@ -159,7 +164,7 @@ public final class BackgroundWriter implements AutoCloseable {
     }
     file.endBurst(!isSteady());
     if (!isSteady()) {
-      burstEndNs = System.nanoTime();
+      clock.burstEnded();
       if (bursts.size() < MAX_LISTED_BURSTS) {
         bursts.add(new BackgroundUse.Burst(beganNs, elapsedNs()));
       }
@@ -185,19 +190,6 @@ public final class BackgroundWriter implements AutoCloseable {
 
   private long elapsedNs() {
     return System.nanoTime() - startNs - pausedNs;
-  }
-
-  /**
-   * Returns until when, by {@link System#nanoTime}, a window must last to hold the last burst. That
-   * lies ahead until the burst has ended, or the window has been extended for too long.
-   */
-  public long endNs() {
-    return endNs;
-  }
-
-  /** Returns whether a burst was in progress at any time since this one. */
-  public boolean burstSince(long ns) {
-    return burstEndNs > ns;
   }
 
   /**

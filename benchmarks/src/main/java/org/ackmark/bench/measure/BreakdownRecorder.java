@@ -20,16 +20,18 @@ public final class BreakdownRecorder {
 
   private final SizeMix sizes; // null if all records have one size
   private final boolean keepsTimeline;
+  private final BurstClock clock;
 
   // guarded by this
   private final List<LatencyHistogram> bySize;
-  private final LatencyHistogram duringBursts = new LatencyHistogram();
+  private final LatencyHistogram[] byBursts = {new LatencyHistogram(), new LatencyHistogram()};
   private final long[] maxNs = new long[MAX_STEPS];
   private BackgroundWriter background; // null while there is none
   private long startNs = System.nanoTime();
   private long stepNs = 1;
 
-  public BreakdownRecorder(Scenario scenario) {
+  public BreakdownRecorder(Scenario scenario, BurstClock clock) {
+    this.clock = clock;
     this.sizes = scenario.sizes();
     this.keepsTimeline = scenario.background() != null;
     this.bySize =
@@ -41,7 +43,7 @@ public final class BreakdownRecorder {
   /** Forgets all commits. A window begins now; {@code beside} is null if the log is alone in it. */
   public synchronized void begin(long windowNs, BackgroundWriter beside) {
     bySize.forEach(LatencyHistogram::reset);
-    duringBursts.reset();
+    byBursts[1].reset();
     Arrays.fill(maxNs, 0);
     background = beside;
     startNs = System.nanoTime();
@@ -52,9 +54,7 @@ public final class BreakdownRecorder {
   public synchronized void record(int size, long fromNs, long toNs) {
     long ns = Math.max(0, toNs - fromNs);
     bySize.get(size).record(ns);
-    if (background != null && background.burstSince(fromNs)) {
-      duringBursts.record(ns);
-    }
+    byBursts[clock.burstsSince(fromNs)].record(ns);
     long atNs = Math.max(0, fromNs - startNs);
     while (atNs / stepNs >= MAX_STEPS) {
       doubleSteps();
@@ -79,7 +79,7 @@ public final class BreakdownRecorder {
     BackgroundWriter beside = background;
     background = null;
     return new Breakdown(
-        beside == null ? null : beside.finish(duringBursts.latency()),
+        beside == null ? null : beside.finish(byBursts[1].latency()),
         keepsTimeline
             ? new Breakdown.Timeline(stepNs, Arrays.stream(maxNs, 0, steps).boxed().toList())
             : null,

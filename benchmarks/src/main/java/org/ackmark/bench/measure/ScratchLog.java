@@ -51,9 +51,7 @@ record ScratchLog(Assignment assignment) implements AutoCloseable {
         || Runtime.getRuntime().maxMemory() < neededBytes) {
       return Optional.empty();
     }
-    removeLeftovers();
-    Path directory =
-        Files.createTempDirectory(SHARED_MEMORY, PREFIX + ProcessHandle.current().pid() + "-");
+    Path directory = newDirectory();
     MeasuredLog small =
         new MeasuredLog(
             small(log.options()),
@@ -87,6 +85,12 @@ record ScratchLog(Assignment assignment) implements AutoCloseable {
             real.groupCapBytes(),
             Math.min(real.groupDelayNs(), MAX_GROUP_DELAY_NS),
             Math.min(real.groupSiblings(), 1));
+  }
+
+  /** Creates a directory in shared memory. If this process is killed, a later one removes it. */
+  static Path newDirectory() throws IOException {
+    removeLeftovers();
+    return Files.createTempDirectory(SHARED_MEMORY, PREFIX + ProcessHandle.current().pid() + "-");
   }
 
   /** Deletes the scratch logs of this user's JVMs that were killed. */

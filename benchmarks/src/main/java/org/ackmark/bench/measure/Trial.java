@@ -83,13 +83,6 @@ public final class Trial implements AutoCloseable {
     assignment.leaveRemark(sentence);
   }
 
-  /**
-   * Returns until when a window must last to hold the last burst of background I/O. Thread-safe.
-   */
-  public long backgroundEndNs() {
-    return background.endNs();
-  }
-
   /** Returns the watchdog, for steps that the caller performs on the log. */
   public Watchdog watchdog() {
     return watchdog;

@@ -52,19 +52,14 @@ final class TrialBackground implements AutoCloseable {
       group.breakdown().begin(durationNs, starts ? writer : null);
     }
     if (starts) {
-      writer.start(durationNs, group::fail);
+      writer.start(durationNs, group.bursts(), group::fail);
     }
     running = starts;
   }
 
-  /** See {@link BackgroundWriter#endNs}. Any thread may call it. */
-  long endNs() {
-    return writer == null ? Long.MIN_VALUE : writer.endNs();
-  }
-
   /** Returns whether the window must go on, because a burst has not ended. */
   boolean isUnfinished() {
-    return System.nanoTime() < endNs();
+    return System.nanoTime() < group.bursts().windowEndNs();
   }
 
   Breakdown finish() throws IOException {

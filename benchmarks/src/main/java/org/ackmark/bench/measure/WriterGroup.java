@@ -21,6 +21,7 @@ public final class WriterGroup {
   private final int[] sizesBytes;
   private final SizeMix sizes; // null if all records have one size
   private final AtomicLong seeds;
+  private final BurstClock bursts = new BurstClock();
   private final BreakdownRecorder breakdown; // null for a plain load
   private final boolean repeatsRecord;
   private final List<Writer> writers = new CopyOnWriteArrayList<>();
@@ -44,7 +45,9 @@ public final class WriterGroup {
                 .toArray();
     this.seeds = new AtomicLong(seed);
     this.breakdown =
-        sizes == null && scenario.background() == null ? null : new BreakdownRecorder(scenario);
+        sizes == null && scenario.background() == null
+            ? null
+            : new BreakdownRecorder(scenario, bursts);
     this.repeatsRecord = repeatsRecord;
   }
 
@@ -70,6 +73,10 @@ public final class WriterGroup {
   /** Returns the indexes of record sizes that a seed gives. Not thread-safe. */
   public IntSupplier draws(long seed) {
     return sizes == null ? () -> 0 : sizes.draws(seed);
+  }
+
+  public BurstClock bursts() {
+    return bursts;
   }
 
   /** Returns null for a plain load. */

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import org.ackmark.bench.machine.probe.CpuLoad;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.watch.BlindSpot;
@@ -39,6 +40,9 @@ final class WatchSummary {
    * no below 0.7, and its rounds vary.
    */
   private static final double MIN_OWN_HEADROOM = 0.8;
+
+  /** On CPUs that are less busy, hardly a sync waits for one. */
+  private static final double MIN_BUSY_PERCENT = 10;
 
   private static final long PAGE_BYTES = 4096;
   private static final double NS_PER_SECOND = 1e9;
@@ -97,7 +101,15 @@ final class WatchSummary {
         leftOutPercent(log, rest),
         unseen(log, kept, rest),
         Math.min(watched.watchedNs() / 1_000_000 * 1_000_000, TimeUnit.HOURS.toNanos(24)),
-        Optional.ofNullable(log.disk()).flatMap(identity).orElse(null));
+        Optional.ofNullable(log.disk()).flatMap(identity).orElse(null),
+        cpuBusyPercent());
+  }
+
+  private int cpuBusyPercent() {
+    double percent = Objects.requireNonNullElse(watched.cpuBusyPercent(), 0.0);
+    return percent < MIN_BUSY_PERCENT
+        ? 0
+        : (int) Math.min(Math.round(percent), CpuLoad.MAX_PERCENT);
   }
 
   private boolean matters(List<FileFamily> families) {

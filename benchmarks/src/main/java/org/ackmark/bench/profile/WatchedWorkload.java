@@ -20,6 +20,7 @@ import org.ackmark.results.watch.WatchResult;
  * @param leftOutPercent the percentage of the program's I/O on this disk that is not included in
  *     {@code files}
  * @param unseen descriptions of I/O that could not be traced, or can't be imitated
+ * @param cpuBusyPercent how busy a check keeps the CPUs while it times syncs; 0 to leave them alone
  * @param watchedNs the length of the trace; 0 if unknown
  * @param watchedDisk what {@link org.ackmark.bench.machine.DiskIdentity} calls the traced disk;
  *     null if unknown
@@ -32,7 +33,8 @@ public record WatchedWorkload(
     int leftOutPercent,
     List<String> unseen,
     long watchedNs,
-    String watchedDisk) {
+    String watchedDisk,
+    int cpuBusyPercent) {
   public static final String FILE = "workload.yaml";
 
   static final int VERSION = 2;

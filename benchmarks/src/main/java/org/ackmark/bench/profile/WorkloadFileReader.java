@@ -11,6 +11,7 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.input.YamlReader;
+import org.ackmark.bench.machine.probe.CpuLoad;
 import org.ackmark.results.watch.FileFamily.Blocks;
 import org.ackmark.results.watch.SyncMethod;
 
@@ -31,7 +32,8 @@ final class WorkloadFileReader {
           "leftOutPercent",
           "unseen",
           "watchedFor",
-          "watchedDisk");
+          "watchedDisk",
+          "cpuBusyPercent");
 
   private static final List<String> SYNC_KEYS =
       Stream.concat(
@@ -102,7 +104,8 @@ final class WorkloadFileReader {
             fields.one("leftOutPercent", Rule.count(0, WatchedWorkload.MAX_LEFT_OUT_PERCENT), 0),
             fields.many("unseen", Rule.text(), List.of()),
             fields.one("watchedFor", TIME, 0L),
-            fields.one("watchedDisk", Rule.text(), null));
+            fields.one("watchedDisk", Rule.text(), null),
+            fields.one("cpuBusyPercent", Rule.count(0, CpuLoad.MAX_PERCENT), 0));
     WorkloadContradictions.reject(workload, entries);
     return workload;
   }

@@ -29,6 +29,11 @@ final class WorkloadFileText {
           "watchedDisk: " + quoted(workload.watchedDisk()),
           "a hash; delete it if you change the load");
     }
+    if (workload.cpuBusyPercent() > 0) {
+      commented(
+          "cpuBusyPercent: " + workload.cpuBusyPercent(),
+          "delete it to time the disk with idle CPUs");
+    }
     if (workload.oneSyncAtATime()) {
       commented("oneSyncAtATime: true", "syncs of these files never overlap");
     }

@@ -10,12 +10,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.probe.CpuLoad;
 import org.ackmark.bench.machine.probe.MixedProbe;
 import org.ackmark.bench.machine.probe.MixedProbe.Paced;
 import org.ackmark.bench.machine.probe.UnavailableException;
 import org.ackmark.bench.machine.probe.WriteStream;
 import org.ackmark.bench.measure.BackgroundWriter;
 import org.ackmark.bench.measure.BreakdownRecorder;
+import org.ackmark.bench.measure.BurstClock;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.scenario.Scenario;
@@ -79,7 +81,11 @@ record BackgroundCheck(
 
   /** The writes that are timed; the first stream is the log's, and must be synced. */
   record Writes(
-      String name, List<WriteStream> streams, boolean oneSyncAtATime, Optional<Slo> slo) {}
+      String name,
+      List<WriteStream> streams,
+      boolean oneSyncAtATime,
+      Optional<Slo> slo,
+      int cpuBusyPercent) {}
 
   /**
    * Measures all blocks, and blocks meanwhile.
@@ -106,7 +112,8 @@ record BackgroundCheck(
     Map<BackgroundPlace, List<BackgroundBlocks.Block>> blocks =
         new EnumMap<>(BackgroundPlace.class);
     List<Paced> ofJudged = new ArrayList<>();
-    try (MixedProbe probe = MixedProbe.open(directory, writes.streams, writes.oneSyncAtATime)) {
+    try (MixedProbe probe = MixedProbe.open(directory, writes.streams, writes.oneSyncAtATime);
+        CpuLoad _ = CpuLoad.start(writes.cpuBusyPercent).orElse(null)) {
       probe.paced(WARM_UP_NS);
       int total = SeparateDisk.MIN_BLOCKS * places.size();
       for (int i = 0; i < total; i++) {
@@ -152,14 +159,15 @@ record BackgroundCheck(
   private Measured measure(
       MixedProbe probe, MeasuredDirectory directory, BackgroundPlace place, long windowNs)
       throws IOException, UnavailableException {
-    BreakdownRecorder recorder = new BreakdownRecorder(new Scenario(null, null, io, place));
+    BurstClock clock = new BurstClock();
+    BreakdownRecorder recorder = new BreakdownRecorder(new Scenario(null, null, io, place), clock);
     try (BackgroundWriter writer =
         place == BackgroundPlace.ALONE
             ? null
             : BackgroundWriter.ofBursts(io, folders.get(place), directory.path())) {
       recorder.begin(windowNs, writer);
       if (writer != null) {
-        writer.start(windowNs, _ -> {}); // finishing throws its failure
+        writer.start(windowNs, clock, _ -> {}); // finishing throws its failure
       }
       List<Paced> paced =
           probe.paced(
@@ -172,7 +180,7 @@ record BackgroundCheck(
 
                 @Override
                 public long endNs() {
-                  return writer == null ? Long.MIN_VALUE : writer.endNs();
+                  return clock.windowEndNs();
                 }
               });
       return new Measured(paced.getFirst(), recorder.finish());

@@ -106,7 +106,7 @@ final class DiskCheck {
     if (background.isPresent() && result.alone().skipped() == null) {
       BackgroundCheck.Writes writes =
           new BackgroundCheck.Writes(
-              system.name(), List.of(paced(result.alone().opsPerSecond())), false, need.slo());
+              system.name(), List.of(paced(result.alone().opsPerSecond())), false, need.slo(), 0);
       try {
         result =
             judge.apply(

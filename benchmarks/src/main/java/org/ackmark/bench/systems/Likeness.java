@@ -48,7 +48,7 @@ final class Likeness {
     String remedy =
         2 * pacedNs < workload.watchedNs()
             ? "watch for a shorter time, or check for a longer one"
-            : "reads, CPU load and other programs are not imitated, so trust only the headroom";
+            : "trust only the headroom, or watch again";
     return usual
         .or(() ->
             telling ? apart("maximum", watchedNs, here.maxNs(), MAX_FACTOR) : Optional.empty())

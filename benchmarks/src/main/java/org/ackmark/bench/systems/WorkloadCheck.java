@@ -9,8 +9,10 @@ import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.BusyCpus;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.doctor.Diagnosis;
+import org.ackmark.bench.machine.probe.CpuLoad;
 import org.ackmark.bench.machine.probe.MixedProbe;
 import org.ackmark.bench.machine.probe.MixedProbe.Paced;
 import org.ackmark.bench.machine.probe.UnavailableException;
@@ -204,7 +206,12 @@ final class WorkloadCheck {
     Headroom headroom = Headroom.of(rounds.build().toArray(), unpacedNs / count);
     Long p50Ns = paced.getFirst().commits().p50Ns();
     BackgroundCheck.Writes writes =
-        new BackgroundCheck.Writes(workload.log().name(), streams, workload.oneSyncAtATime(), slo);
+        new BackgroundCheck.Writes(
+            workload.log().name(),
+            streams,
+            workload.oneSyncAtATime(),
+            slo,
+            workload.cpuBusyPercent());
     return new Measured(
         paced,
         pacedNs,
@@ -235,7 +242,10 @@ final class WorkloadCheck {
   /** Rare syncs would not occur in the paced phase, so they are timed after it. */
   private List<Paced> paced(MixedProbe probe, long pacedNs, long roundNs)
       throws IOException, UnavailableException {
-    List<Paced> all = new ArrayList<>(probe.paced(pacedNs));
+    List<Paced> all;
+    try (CpuLoad _ = CpuLoad.start(workload.cpuBusyPercent()).orElse(null)) {
+      all = new ArrayList<>(probe.paced(pacedNs));
+    }
     for (int i = 0; i < all.size(); i++) {
       if (imitations.get(i).rarelySynced()) {
         Paced each = all.get(i);
@@ -302,10 +312,20 @@ final class WorkloadCheck {
                 ? null
                 : "Bursts and rare syncs came every %s, not every %s."
                     .formatted(Quantities.time(measured.pacedNs()), Quantities.time(periodNs())),
+            cpus(),
             workload.watchedDisk() == null || measured.onWatchedDisk()
                 ? null
                 : "Only a check on the watched disk shows how close the imitation comes.");
     return words.isEmpty() ? null : words;
+  }
+
+  private String cpus() {
+    if (workload.cpuBusyPercent() == 0) {
+      return null;
+    }
+    return BusyCpus.fromNow().isPresent()
+        ? "While syncs were timed, the CPUs were kept " + workload.cpuBusyPercent() + " % busy."
+        : "The CPU load was not imitated, because Ackmark may use only a part of the CPUs.";
   }
 
   private Optional<Gap> unlike(Measured measured) {

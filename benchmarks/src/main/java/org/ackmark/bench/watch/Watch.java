@@ -1,8 +1,10 @@
 package org.ackmark.bench.watch;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import org.ackmark.bench.machine.BusyCpus;
 import org.ackmark.bench.machine.trace.ProgramTrace;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.watch.WatchResult;
@@ -36,10 +38,17 @@ record Watch(
       if (!interrupted.getAsBoolean()) {
         start.run();
       }
+      Optional<BusyCpus> cpus = BusyCpus.fromNow();
       Ending ending = follow(trace, ledger.startNs);
+      Double busyPercent = cpus.flatMap(BusyCpus::takePercent).orElse(null);
       end =
           new WatchResultBuilder.End(
-              ending, trace.stop(), trace.processes(), trace.lostEvents(), trace.forgottenFiles());
+              ending,
+              trace.stop(),
+              trace.processes(),
+              trace.lostEvents(),
+              trace.forgottenFiles(),
+              busyPercent);
     }
     return new WatchResultBuilder(ledger).result(program, end);
   }

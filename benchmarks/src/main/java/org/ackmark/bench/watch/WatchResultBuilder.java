@@ -29,7 +29,13 @@ final class WatchResultBuilder {
   private static final long GRACE_NS = 1_000_000_000L;
 
   /** How a trace ended; {@code ns} is on the clock of its calls. */
-  record End(Ending ending, long ns, long processes, long lostEvents, long forgottenFiles) {}
+  record End(
+      Ending ending,
+      long ns,
+      long processes,
+      long lostEvents,
+      long forgottenFiles,
+      Double cpuBusyPercent) {}
 
   private final CallAggregator ledger;
   private final Redactor redactor;
@@ -61,6 +67,7 @@ final class WatchResultBuilder {
         end.ending(),
         end.lostEvents(),
         Steps.stepNs(watchedNs),
+        end.cpuBusyPercent(),
         families.stream().map(each -> each.result(name(each), path(each), watchedNs)).toList(),
         families.stream()
             .map(each -> each.disk)

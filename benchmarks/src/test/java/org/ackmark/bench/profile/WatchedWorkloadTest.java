@@ -92,6 +92,7 @@ class WatchedWorkloadTest {
             WatchResult.Ending.TIME_UP,
             lostEvents,
             SECOND_NS,
+            null,
             List.of(families),
             List.of(
                 new WatchedDisk("vda", "ext4", false, syncingNs),

@@ -58,7 +58,7 @@ class WorkloadCheckTest {
   private static WorkloadCheck check(WatchedFiles log, String slo) {
     return new WorkloadCheck(
         new WatchedWorkload(
-            "db", false, List.of(log), List.of("syncs of folders"), 0, List.of(), 0, null),
+            "db", false, List.of(log), List.of("syncs of folders"), 0, List.of(), 0, null, 0),
         Optional.ofNullable(slo).map(Slo::parse));
   }
 
@@ -130,7 +130,8 @@ class WorkloadCheckTest {
             percent,
             Stream.ofNullable(unseen).toList(),
             0,
-            null);
+            null,
+            0);
     WorkloadResult result =
         new WorkloadCheck(workload, Optional.empty())
             .judged(measured(headroom, headroom, null), "vda", FLUSHED);

@@ -103,7 +103,7 @@ class CallAggregatorTest {
 
   private WatchResult end(long atMs, Ending ending) {
     return new WatchResultBuilder(ledger)
-        .result("db", new WatchResultBuilder.End(ending, START_NS + atMs * MS, 1, 0, 0));
+        .result("db", new WatchResultBuilder.End(ending, START_NS + atMs * MS, 1, 0, 0, null));
   }
 
   private WatchResult end(long atMs) {

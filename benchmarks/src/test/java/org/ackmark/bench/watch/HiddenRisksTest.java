@@ -39,7 +39,8 @@ class HiddenRisksTest {
     Ending ending = story.contains("running") ? Ending.TIME_UP : Ending.PROGRAM_ENDED;
     return new WatchResultBuilder(ledger)
         .result(
-            "db", new WatchResultBuilder.End(ending, nowNs, 1, story.contains("lossy") ? 1 : 0, 0));
+            "db",
+            new WatchResultBuilder.End(ending, nowNs, 1, story.contains("lossy") ? 1 : 0, 0, null));
   }
 
   private void step(String word) {

@@ -46,14 +46,14 @@ public record BackgroundComparison(
    * The figures of one place, as medians of its blocks.
    *
    * @param longestNs the longest commit of all blocks
-   * @param burstP99Ns the p99 of the commits that overlapped a burst
+   * @param burstP50Ns the median of the commits that overlapped a burst
    */
   public record Row(
       BackgroundPlace place,
       int blocks,
       Double commitsPerSecond,
       Double p99Ns,
-      Double burstP99Ns,
+      Double burstP50Ns,
       Double maxNs,
       Long longestNs,
       Double backgroundBytesPerSecond) {}
@@ -189,7 +189,7 @@ public record BackgroundComparison(
         place.blocks().size(),
         place.median(BackgroundBlocks.Block::commitsPerSecond),
         place.medianNs(Latency::p99Ns),
-        ofUse.apply(use -> use.duringBursts().p99Ns()),
+        ofUse.apply(use -> use.duringBursts().p50Ns()),
         place.medianNs(Latency::maxNs),
         place.blocks().stream()
             .map(block -> block.latency().maxNs())
@@ -211,8 +211,8 @@ public record BackgroundComparison(
     return Columns.of(rows())
         .text("background", row -> row.place.words())
         .number("commits/s", row -> Quantities.rate(row.commitsPerSecond))
+        .number("p50 in", "bursts", row -> Quantities.time(row.burstP50Ns))
         .number("p99", row -> Quantities.time(row.p99Ns))
-        .number("p99 in", "bursts", row -> Quantities.time(row.burstP99Ns))
         .number("max,", "median", row -> Quantities.time(row.maxNs))
         .number("max,", "highest", row -> Quantities.time(row.longestNs))
         .number(
@@ -221,7 +221,7 @@ public record BackgroundComparison(
                 row.backgroundBytesPerSecond == null
                     ? Quantities.NONE
                     : Quantities.size(row.backgroundBytesPerSecond) + "/s")
-        .leastNeeded("p99 in bursts", "commits/s");
+        .leastNeeded("p50 in bursts", "commits/s");
   }
 
   /** Returns a sentence for each place in which the background I/O fell behind. */

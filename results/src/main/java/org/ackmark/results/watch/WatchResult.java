@@ -20,6 +20,8 @@ import org.ackmark.results.json.JsonReader;
  * @param lostEvents events that the kernel dropped; unless it is 0, counts are too low and data may
  *     seem unsynced for too long
  * @param stepNs the length of one step in the {@link FileFamily#steps} of each family
+ * @param cpuBusyPercent how busy all CPUs of the machine were, with any work; absent before 1.5, or
+ *     if the watch could use only a part of them
  * @param families groups of similarly named files, ordered by total I/O wait time, longest first
  * @param disks the file systems that hold them
  * @param renames rename counts by file name pattern
@@ -38,6 +40,7 @@ public record WatchResult(
     Ending ending,
     long lostEvents,
     long stepNs,
+    Double cpuBusyPercent,
     List<FileFamily> families,
     List<WatchedDisk> disks,
     List<Renames> renames,

@@ -170,6 +170,7 @@ public final class SampleWatch {
         ending,
         lostEvents,
         WATCHED_NS / STEPS,
+        null,
         files.stream().map(Files::family).toList(),
         List.of(
             new WatchedDisk("vda", "ext4", false, syncingNs),

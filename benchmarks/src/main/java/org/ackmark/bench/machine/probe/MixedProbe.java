@@ -53,7 +53,8 @@ public final class MixedProbe implements Closeable {
   /**
    * Creates the files.
    *
-   * @param oneSyncAtATime whether one thread writes all streams that are synced
+   * @param oneSyncAtATime whether one thread writes all streams that are synced, except those in
+   *     bursts: they overlap too briefly for a trace to show it
    * @throws org.ackmark.bench.machine.DirectoryException if the directory is not writable
    */
   public static MixedProbe open(
@@ -86,7 +87,7 @@ public final class MixedProbe implements Closeable {
         StreamWriter writer = new StreamWriter(disk, byStream.size() + "." + i + "-", stream);
         writers.add(writer);
         writer.open();
-        if (oneSyncAtATime && stream.synced()) {
+        if (oneSyncAtATime && stream.synced() && stream.variation().bursts() == null) {
           shared.add(writer);
         } else {
           byThread.add(List.of(writer));

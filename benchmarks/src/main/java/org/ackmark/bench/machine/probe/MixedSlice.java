@@ -148,9 +148,7 @@ final class MixedSlice {
         observer.committed(endNs - responseNs, endNs);
       }
     }
-    if (schedule.advance()) {
-      writer.settle();
-    }
+    schedule.advance();
   }
 
   private void fail(Exception cause) {

@@ -1,5 +1,6 @@
 package org.ackmark.bench.machine.probe;
 
+import java.io.IOException;
 import org.ackmark.bench.scenario.Bursts;
 
 /**
@@ -59,12 +60,15 @@ final class StepSchedule {
     return steps > 0;
   }
 
-  /** Counts a step, and returns whether one of the rare syncs follows it. */
-  boolean advance() {
+  /** Counts a step, and makes the rare sync that follows it, if one does. */
+  void advance() throws IOException, UnavailableException {
     steps++;
-    return (syncsAfterBursts
-            && bursts.endedBefore(evenNs(steps)) > bursts.endedBefore(evenNs(steps - 1)))
-        || (syncPeriodNs > 0 && ticksBefore(dueNs(steps)) > ticksBefore(dueNs(steps - 1)));
+    if (syncsAfterBursts
+        && bursts.endedBefore(evenNs(steps)) > bursts.endedBefore(evenNs(steps - 1))) {
+      writer.endBurst();
+    } else if (syncPeriodNs > 0 && ticksBefore(dueNs(steps)) > ticksBefore(dueNs(steps - 1))) {
+      writer.settle();
+    }
   }
 
   private long ticksBefore(double ns) {

@@ -137,6 +137,14 @@ final class StreamWriter implements Closeable {
     return System.nanoTime() - startNs;
   }
 
+  /**
+   * Makes a burst durable. A file that has grown is replaced, as after a rewrite or a compaction.
+   */
+  void endBurst() throws IOException, UnavailableException {
+    settle();
+    startAgain();
+  }
+
   private void startAgain() throws IOException, UnavailableException {
     if (stream.variation().syncPeriodNs() == 0 || stream.layout() != Layout.ZEROED) {
       settle();

@@ -13,8 +13,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import org.ackmark.bench.scenario.Bursts;
 import org.ackmark.results.watch.FileFamily.Blocks;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.ForwardingDisk;
@@ -81,6 +83,33 @@ class MixedProbeTest {
 
   private Set<String> threads() {
     return calls.stream().map(Call::thread).collect(Collectors.toSet());
+  }
+
+  @Test
+  void shouldCountAStallForEachStepThatWasDueMeanwhile() throws Exception {
+    try (MixedProbe probe = open(false, stream(1_000, 7))) {
+      syncNs = 20_000_000; // each step begins at least 19 ms later than the one before
+      AtomicLong made = new AtomicLong();
+      MixedProbe.Paced paced =
+          probe.paced(200_000_000, (_, _) -> made.incrementAndGet()).getFirst();
+      assertTrue(paced.responses().maxNs() >= paced.commits().maxNs());
+      assertTrue(paced.responses().maxNs() >= 19_000_000 * made.get(), paced::toString);
+    }
+  }
+
+  @Test
+  void shouldSyncAfterEachBurstAndNotBetween() throws Exception {
+    Bursts bursts = new Bursts(400_000_000, 1_000_000, 0, 100);
+    WriteStream.Variation rounds = new WriteStream.Variation(null, bursts, 0, 400_000_000);
+    try (MixedProbe probe =
+        open(
+            false,
+            new WriteStream(
+                FileMethod.FSYNC, Blocks.OVERWRITTEN, false, 7.5, 7, 7, 1, 1, rounds))) {
+      probe.paced(1_200_000_000);
+      assertEquals(
+          List.of(7L, 7L, 7L, SYNC, 7L), calls.stream().map(Call::bytes).limit(5).toList());
+    }
   }
 
   @Test

@@ -1,0 +1,106 @@
+package org.ackmark.bench.measure;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.ackmark.bench.scenario.BackgroundIo;
+import org.ackmark.bench.scenario.Scenario;
+import org.ackmark.bench.scenario.SizeMix;
+import org.ackmark.results.BackgroundPlace;
+import org.ackmark.results.BackgroundUse;
+import org.ackmark.results.Breakdown;
+import org.ackmark.results.Latency;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(60)
+class BackgroundWriterTest {
+  private static final long MS = 1_000_000;
+  private static final long BYTES = (1 << 20) + 100;
+
+  @TempDir private Path folder;
+  private final BurstClock clock = new BurstClock();
+
+  private BackgroundWriter writer(long withinNs, boolean newFile) throws IOException {
+    return BackgroundWriter.prepared(
+        new BackgroundIo(
+            BYTES, 2 * Math.max(withinNs, 50 * MS), withinNs, 64 << 10, 0, 0, newFile, newFile),
+        folder,
+        folder);
+  }
+
+  private void awaitWindowEnd() throws InterruptedException {
+    while (System.nanoTime() < clock.windowEndNs()) {
+      Thread.sleep(5);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldHoldAWindowOpenUntilItsBurstIsWhole(boolean newFile) throws Exception {
+    try (BackgroundWriter writer = writer(200 * MS, newFile)) {
+      long startNs = System.nanoTime();
+      writer.start(1, clock, _ -> {});
+      awaitWindowEnd();
+      BackgroundUse use = writer.finish(Latency.none());
+      assertEquals(
+          List.of(BYTES, newFile ? BYTES : 0), List.of(use.writtenBytes(), use.readBytes()));
+      assertEquals(BackgroundUse.Disks.SAME, use.disks());
+      assertEquals(1, use.bursts().size());
+      assertTrue(use.problem() == null || use.problem().contains("cache"), use::problem);
+      assertEquals(
+          List.of(1, 0), List.of(clock.burstsSince(startNs), clock.burstsSince(System.nanoTime())));
+    }
+    assertEquals(List.of("data"), List.of(folder.toFile().list()));
+    assertEquals(BYTES, Files.size(folder.resolve("data")));
+  }
+
+  @Test
+  void shouldNotPassOffACutBurstAsWhole() throws IOException {
+    try (BackgroundWriter writer = writer(600_000 * MS, false)) {
+      writer.start(1, clock, _ -> {});
+      assertTrue(writer.finish(Latency.none()).problem().contains("before the last burst"));
+    }
+  }
+
+  @Test
+  void shouldNotSwallowAnError() throws Exception {
+    try (BackgroundWriter writer = writer(0, true)) {
+      Files.delete(folder.resolve("data"));
+      CompletableFuture<IOException> told = new CompletableFuture<>();
+      writer.start(100 * MS, clock, told::complete);
+      assertTrue(told.get().getMessage().contains("the background I/O in " + folder + " failed"));
+      awaitWindowEnd();
+      assertEquals(
+          told.get(), assertThrows(IOException.class, () -> writer.finish(Latency.none())));
+    }
+  }
+
+  @Test
+  void shouldNotLoseALateOrLargeCommitInTheBreakdown() throws IOException {
+    SizeMix sizes = SizeMix.parse("1B:1,1MiB:1", SizeMix.OF_RECORDS);
+    BreakdownRecorder recorder =
+        new BreakdownRecorder(
+            new Scenario(sizes, null, BackgroundIo.CHECKPOINT, BackgroundPlace.ALONE), clock);
+    recorder.record(0, System.nanoTime(), System.nanoTime() + 999 * MS); // of the warm-up
+    recorder.begin(200_000 * MS, null);
+    long nowNs = System.nanoTime();
+    recorder.record(0, nowNs, nowNs + 1_000);
+    recorder.record(1, nowNs + 900_000 * MS, nowNs + 900_000 * MS + 2_000);
+    Breakdown all = recorder.finish();
+    assertEquals(
+        List.of(1_000L, 2_000L), all.sizes().stream().map(size -> size.latency().maxNs()).toList());
+    assertEquals(
+        List.of(1_000L, 2_000L), all.timeline().maxNs().stream().filter(ns -> ns > 0).toList());
+    assertEquals(4_000 * MS, all.timeline().stepNs());
+  }
+}
