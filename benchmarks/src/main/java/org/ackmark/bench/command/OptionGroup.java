@@ -32,7 +32,10 @@ public record OptionGroup(String heading, List<OptionSpec> options) {
               "--slo --rate --lose --variant --class --fs --states --time --dir --out -p"
                   + " --dry-run"),
           new Topic(
-              "Workload", "--record-bytes --writers --threads --arrival --warm-up --workload"),
+              "Workload",
+              "--record-bytes --record-sizes --writers --threads --arrival --bursts --warm-up"
+                  + " --workload"),
+          new Topic("Background I/O", "--background --background-dir"),
           new Topic(
               "Testing another program",
               "--run --prepare --check --cut-after --exec --promise --operations --cost --user"),

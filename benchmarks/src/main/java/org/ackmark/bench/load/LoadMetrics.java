@@ -211,15 +211,16 @@ record LoadMetrics(
                 null),
             result.remark() == null,
             result.deviceFlushes() == null ? null : result.deviceFlushes() / all);
-    return subject.replication().isPresent() ? cost : withUsage(cost);
+    return subject.replication().isPresent() || plan.scenario().running().isPresent()
+        ? cost
+        : withUsage(cost);
   }
 
   /** Adds the kernel's counts. What a log never syncs is mostly still in the page cache. */
   private Cost withUsage(Cost cost) {
     MachineUse machine = result.evidence().machine();
     double secondsEach = machine.elapsedNs() / 1e9 / result.acknowledged();
-    double bytesPerSecond =
-        subject.syncs() && plan.scenario().running().isEmpty() ? machine.deviceBytesPerSecond() : 0;
+    double bytesPerSecond = subject.syncs() ? machine.deviceBytesPerSecond() : 0;
     double cpus = machine.usedCpus() == null ? 0 : machine.usedCpus();
     return cost.withUsage(
         bytesPerSecond == 0 ? null : bytesPerSecond * secondsEach,

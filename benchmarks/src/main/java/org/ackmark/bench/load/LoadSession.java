@@ -123,8 +123,7 @@ public final class LoadSession implements Experiment {
       trials.add(trial);
       rates.ended(trial.passed(slo));
       // after each rate, so that an interrupted load has the outcome so far
-      variants.removeIf(earlier -> earlier.subject().equals(subject));
-      variants.add(
+      keep(
           new VariantOutcome(
               subject, capacity, List.copyOf(trials), plan.slo(), rates.found(), droppedSyncs));
       // a failed log would fail at other rates too
@@ -137,9 +136,19 @@ public final class LoadSession implements Experiment {
       // If no rate meets the objective, a tiny one would have too few commits to say why.
       long compared =
           rates.found().orElse(LoadPlan.roundedRate(capacity * LoadPlan.COMPARED_PERCENT / 100.0));
+      OptionalLong found = rates.found();
       for (int block = 0; block < SeparateDisk.MIN_BLOCKS; block++) {
-        observer.compare(subject, block, compared, capacity, plan.windowNs(compared));
+        trials.add(observer.compare(subject, block, compared, capacity, plan.windowNs(compared)));
+        found = trials.getLast().passed(slo) ? found : OptionalLong.empty();
+        keep(
+            new VariantOutcome(
+                subject, capacity, List.copyOf(trials), plan.slo(), found, droppedSyncs));
       }
     }
+  }
+
+  private void keep(VariantOutcome outcome) {
+    variants.removeIf(earlier -> earlier.subject().equals(outcome.subject()));
+    variants.add(outcome);
   }
 }

@@ -64,6 +64,7 @@ final class Meter {
     Iteration next = new Iteration();
     boolean client = log.replication() != null && log.replication().protocol() == Protocol.ETCD;
     next.fault = fault;
+    next.readBytes = sharesDisk ? Optional.empty() : next.readBytes;
     next.series = new TimeSeries(group, log.runDirectory() != null, durationNs, fault);
     next.watch = new IterationWatch(target, group, usage, limit, next.series);
     next.client = client ? ClientShare.fromNow(UsageCounter.of(directory).withoutDevice()) : null;

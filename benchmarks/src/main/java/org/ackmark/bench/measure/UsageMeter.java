@@ -44,12 +44,12 @@ final class UsageMeter {
   static UsageMeter of(Assignment assignment, boolean sharesDisk) {
     MeasuredLog log = assignment.log();
     Replication replication = log.replication();
-    if (replication != null && replication.placement() == Placement.HOSTS) {
+    if (sharesDisk || (replication != null && replication.placement() == Placement.HOSTS)) {
       return new UsageMeter(() -> Usage.UNKNOWN, OptionalLong::empty, null);
     }
     UsageCounter all =
         UsageCounter.of(MeasuredDirectory.of(Path.of(log.directory()))).withDescendants();
-    UsageCounter counter = ownsDeviceBytes(assignment) && !sharesDisk ? all : all.withoutDevice();
+    UsageCounter counter = ownsDeviceBytes(assignment) ? all : all.withoutDevice();
     boolean writesBack = counter.deviceBytes().isPresent() && assignment.turns() == null;
     return new UsageMeter(
         counter::read,

@@ -6,9 +6,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.machine.probe.WriteStream;
 import org.ackmark.bench.scenario.Bursts;
 import org.ackmark.bench.scenario.SizeMix;
 import org.ackmark.results.watch.FileFamily;
@@ -43,6 +45,8 @@ public record FileShape(
 
   /** With more syncs in a burst, they pace its writes. */
   private static final int MIN_SYNCS_IN_BURST = 3;
+
+  private static final int MAX_SYNCS_IN_ROUND = 32;
 
   /** Rarer syncs would hardly occur in a round of a check. */
   static final double MIN_SYNCS_PER_SECOND = 0.5;
@@ -86,10 +90,13 @@ public record FileShape(
     boolean pacedBySyncs =
         writeBackBytes == 0
             && shape.bursts().stream().anyMatch(burst -> burst.syncs() >= MIN_SYNCS_IN_BURST);
-    boolean inRounds = syncs > 0 && !pacedBySyncs && (!frequent || (writeBackBytes > 0 && !isLog));
+    boolean grouped = syncs <= MAX_SYNCS_IN_ROUND * shape.syncGroups();
+    boolean inRounds =
+        syncs > 0 && !pacedBySyncs && (!frequent || (writeBackBytes > 0 && !isLog && grouped));
+    boolean timer = isLog && family.writes().count() > WriteStream.MAX_WRITES_PER_COMMIT * syncs;
     return new FileShape(
         syncs > 0 && sized ? sizes(shape.syncSizes()) : null,
-        bursts(family, watchedNs, syncs > 0 && !inRounds),
+        bursts(family, watchedNs, syncs > 0 && !inRounds && !timer),
         writeBackBytes,
         inRounds
             ? Math.clamp(
@@ -112,28 +119,30 @@ public record FileShape(
     return weights.isEmpty() ? null : SizeMix.of(weights);
   }
 
-  /** Repeats the largest burst, as often as keeps the bytes of all bursts. */
+  /** Repeats the largest burst, as often as keeps the syncs, or else the bytes, of all bursts. */
   private static Bursts bursts(FileFamily family, long watchedNs, boolean ofSyncs) {
-    List<Shape.Burst> all = family.shape().bursts();
-    long bytes = all.stream().mapToLong(Shape.Burst::writtenBytes).sum();
-    if (bytes == 0) {
+    ToLongFunction<Shape.Burst> amount = ofSyncs ? Shape.Burst::syncs : Shape.Burst::writtenBytes;
+    List<Shape.Burst> all = // one large commit is a size, not a burst
+        family.shape().bursts().stream()
+            .filter(burst -> !ofSyncs || burst.syncs() >= MIN_SYNCS_IN_BURST)
+            .toList();
+    double sum = all.stream().mapToLong(amount).sum();
+    if (sum == 0) {
       return null;
     }
-    Shape.Burst largest = Collections.max(all, Comparator.comparingLong(Shape.Burst::writtenBytes));
-    double share =
-        ofSyncs
-            ? (double) all.stream().mapToLong(Shape.Burst::syncs).sum() / family.syncs().count()
-            : (double) bytes / family.writtenBytes();
-    long periodNs =
-        Math.min(wholeMs((double) watchedNs * largest.writtenBytes() / bytes), MAX_PERIOD_NS);
+    Shape.Burst largest = Collections.max(all, Comparator.comparingLong(amount));
+    double share = Math.min(1, sum / (ofSyncs ? family.syncs().count() : family.writtenBytes()));
+    long periodNs = Math.min(wholeMs(watchedNs / sum * amount.applyAsLong(largest)), MAX_PERIOD_NS);
     long withinNs = Math.max(MS, wholeMs((double) largest.lengthNs()));
-    share = Math.min(1, share);
     if (share < MIN_BURST_SHARE
         || periodNs < 10 * MS
         || share * periodNs < MIN_PEAK_FACTOR * withinNs) {
       return null;
     }
-    long atNs = Math.min(wholeMs((double) largest.startNs()) % periodNs, periodNs - withinNs);
+    // Commits must go on after a burst, to meet its last sync.
+    long atNs =
+        Math.min(
+            wholeMs((double) largest.startNs()) % periodNs, wholeMs(0.75 * (periodNs - withinNs)));
     return new Bursts(periodNs, withinNs, atNs, Math.rint(1000 * share) / 10);
   }
 

@@ -1,5 +1,9 @@
 package org.ackmark.bench.profile;
 
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.ackmark.bench.machine.probe.WriteStream;
+import org.ackmark.bench.scenario.SizeMix;
 import org.ackmark.results.watch.FileFamily.Blocks;
 import org.ackmark.results.watch.SyncMethod;
 
@@ -37,16 +41,33 @@ public record WatchedFiles(
   static final long MAX_BYTES = 1L << 30;
   static final int MAX_CONCURRENT = 64;
 
-  /** A program that syncs more rarely, or after more writes, syncs by a timer. */
+  /** A program that syncs more rarely syncs by a timer. */
   private static final double MIN_COMMITS_PER_SECOND = 2;
 
-  private static final double MAX_WRITES_PER_COMMIT = 100;
+  /** Sizes that explain less of the written bytes leave out unsynced files of the same name. */
+  private static final double MIN_SIZED_SHARE = 0.75;
 
   /** Returns whether a check plays its syncs one by one, each after its writes. */
   public boolean syncsOften() {
     boolean inBursts = shape.bursts() != null && syncsPerSecond > 0;
     return shape.syncPeriodNs() == 0
         && (inBursts || syncsPerSecond >= FileShape.MIN_SYNCS_PER_SECOND);
+  }
+
+  /**
+   * Returns the sizes of its syncs within these bounds; empty if they do not add up to its writes.
+   */
+  public Optional<SizeMix> sizes(long minBytes, long maxBytes) {
+    return Optional.ofNullable(shape.sizes())
+        .filter(mix -> mix.meanBytes() * syncsPerSecond >= MIN_SIZED_SHARE * bytesPerSecond())
+        .map(mix ->
+            SizeMix.of(
+                mix.sizes().stream()
+                    .collect(
+                        Collectors.toMap(
+                            size -> Math.clamp(size.bytes(), minBytes, maxBytes),
+                            SizeMix.Size::weight,
+                            Double::sum))));
   }
 
   public double bytesPerSecond() {
@@ -56,7 +77,7 @@ public record WatchedFiles(
   /** Returns whether a sync ends a commit. If not, a write does, and syncs follow a timer. */
   public boolean syncsEachCommit() {
     return syncsPerSecond >= Math.min(MIN_COMMITS_PER_SECOND, writesPerSecond / 2)
-        && writesPerSecond <= MAX_WRITES_PER_COMMIT * syncsPerSecond;
+        && writesPerSecond <= WriteStream.MAX_WRITES_PER_COMMIT * syncsPerSecond;
   }
 
   /** Returns the rate of the syncs or of the writes, whichever {@link #syncsEachCommit} names. */

@@ -3,7 +3,6 @@ package org.ackmark.bench.profile;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.scenario.Bursts;
 import org.ackmark.bench.scenario.SizeMix;
@@ -21,17 +20,10 @@ public record WorkloadScenario(WatchedWorkload workload) {
 
   /** Returns the sizes of the log's commits; empty unless each sync is one, and they differ. */
   public Optional<SizeMix> sizes() {
-    return Optional.ofNullable(workload.log().shape().sizes())
-        .filter(_ -> workload.log().syncsEachCommit())
-        .map(all ->
-            all.sizes().stream()
-                .collect(
-                    Collectors.toMap(
-                        size -> Math.clamp(size.bytes(), 1, MAX_RECORD_BYTES),
-                        SizeMix.Size::weight,
-                        Double::sum)))
-        .filter(weights -> weights.size() > 1)
-        .map(SizeMix::of);
+    return workload
+        .log()
+        .sizes(1, MAX_RECORD_BYTES)
+        .filter(mix -> workload.log().syncsEachCommit() && mix.sizes().size() > 1);
   }
 
   /** Returns the bursts of the log's commits, with shorter pauses. */

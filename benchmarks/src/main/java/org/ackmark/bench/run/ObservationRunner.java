@@ -25,6 +25,7 @@ import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.replicas.HostMeter;
 import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.Recording;
@@ -96,7 +97,7 @@ record ObservationRunner(
       Preparation ready = prepare(arm, floors);
       boolean probed = arm.arm() == null && arm.log().syncs();
       Long beforeNs = probed ? pulse.p50Ns() : null;
-      long windowNs = arm.point().scenario().windowNs(profile.limits().timeNs());
+      long windowNs = windowNs(arm.point(), floors);
       ObservationAttempt attempt = measure(arm, ready, null, windowNs, 1);
       recording.settle(List.of(ready.folder));
       attempts.add(attempt.between(beforeNs, probed ? pulse.p50Ns() : null));
@@ -149,6 +150,17 @@ record ObservationRunner(
     return Math.clamp((long) neededNs, timeNs, timeNs + Trial.MAX_EXTENSION_NS);
   }
 
+  /** A window with bursts is not extended either, and is as long as its byte limit allows. */
+  private long windowNs(Point point, Floors floors) {
+    BackgroundIo io = point.scenario().background();
+    long timeNs = profile.limits().timeNs();
+    if (io == null) {
+      return timeNs;
+    }
+    long maxNs = profile.limits().bytes() / 2 / io.bytes() * io.periodNs();
+    return io.windowNs(Math.max(timeNs, Math.min(windowInTurnsNs(point, floors), maxNs)));
+  }
+
   private static List<ObservationAttempt> ended(List<Future<ObservationAttempt>> jvms)
       throws IOException, InterruptedException {
     List<ObservationAttempt> attempts = new ArrayList<>();
@@ -188,7 +200,7 @@ record ObservationRunner(
     WarmUp warmUp = arms.reuse().warmUp(subject.point(), profile.limits(), host.isFresh());
     long warmUpNs =
         arms.compatible() ? warmUp.expectedNs(subject.log(), true) : warmUp.lastIterationNs();
-    Assignment assignment = assignment(subject, files, table, host.isFresh());
+    Assignment assignment = assignment(subject, files, table, host.isFresh(), iterationNs);
     ForkResult result =
         new JmhFork(host, resultFile, outputFile, files.logBytes)
             .run(
@@ -236,7 +248,9 @@ record ObservationRunner(
     TrialRules rules =
         TrialRules.of(warmUp, LogSpace.isCleaned(subject.point()))
             .with(scenario, recording.run().seed(), recording.backgroundFolder(scenario));
-    return profile.showsResults() && !subject.inTurns() ? rules.withP99() : rules;
+    return profile.showsResults() && !subject.inTurns() && scenario.background() == null
+        ? rules.withP99()
+        : rules;
   }
 
   private Latency latency(PlannedObservation subject) {
@@ -247,7 +261,7 @@ record ObservationRunner(
   }
 
   private Assignment assignment(
-      PlannedObservation subject, Preparation files, Path table, boolean freshJvm) {
+      PlannedObservation subject, Preparation files, Path table, boolean freshJvm, long windowNs) {
     Limits limits = profile.limits();
     Point point = subject.point();
     return new Assignment(
@@ -266,7 +280,7 @@ record ObservationRunner(
         point.value(Parameter.LOG_BYTES),
         new LogSpace(point, limits, arms.compatible()).warmUpBytes(freshJvm)
             * point.log().replicas(),
-        limits.bytes() * point.log().replicas() - point.scenario().backgroundBytes(limits.timeNs()),
+        limits.bytes() * point.log().replicas() - point.scenario().backgroundBytes(windowNs),
         table == null ? null : table.toString());
   }
 

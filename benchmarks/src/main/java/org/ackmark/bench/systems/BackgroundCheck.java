@@ -135,23 +135,35 @@ record BackgroundCheck(
     }
     String title = "%s at %s syncs/s".formatted(writes.name, Quantities.rate(log.stepsPerSecond()));
     return new Result(
-        BackgroundComparison.of(title, io.toString(), blocks, SyncDoubts.of(syncs).dropped()),
+        BackgroundComparison.of(
+            title,
+            io.toString(),
+            blocks,
+            SyncDoubts.of(syncs)
+                .dropped()
+                .or(() ->
+                    BackgroundComparison.overload(
+                        lags(blocks.get(BackgroundPlace.ALONE), log, windowNs)))),
         ofJudged,
         gap(blocks.get(judged), log, windowNs));
   }
 
   private static Optional<Gap> gap(
       List<BackgroundBlocks.Block> blocks, WriteStream log, long windowNs) {
-    double allowed = (1 - MAX_LAG) * log.stepsPerSecond() - log.threads() * 1e9 / windowNs;
     return blocks.stream()
         .flatMap(block -> block.breakdown().problem().stream())
         .findFirst()
         .map(text -> Gap.parse(text, CheckAnswer.MEASURE_AGAIN))
         .or(() ->
             Gap.unless(
-                blocks.stream().allMatch(block -> block.commitsPerSecond() >= allowed),
+                !lags(blocks, log, windowNs),
                 "with the background I/O, the syncs fell behind their rate",
                 "move that I/O to another disk"));
+  }
+
+  private static boolean lags(List<BackgroundBlocks.Block> blocks, WriteStream log, long windowNs) {
+    double allowed = (1 - MAX_LAG) * log.stepsPerSecond() - log.threads() * 1e9 / windowNs;
+    return blocks.stream().anyMatch(block -> block.commitsPerSecond() < allowed);
   }
 
   private record Measured(Paced paced, Breakdown breakdown) {}

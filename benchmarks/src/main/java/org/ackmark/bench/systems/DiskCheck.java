@@ -229,7 +229,9 @@ final class DiskCheck {
               case PLAUSIBLE_TIMES -> CheckAnswer.implausible(carried.tooFast());
               case COMMIT_LATENCY -> unjudgedBound(carried);
               case EVERY_ROUND -> undecided(carried);
-              case BACKGROUND -> beside.flatMap(it -> it.missing(need.slo(), this::bounded));
+              case BACKGROUND ->
+                  beside.flatMap(
+                      it -> it.missing(need.slo(), paced -> bounded(paced).times(setting.syncs())));
             },
         CheckAnswer.tried(system.name(), syncs));
   }

@@ -38,7 +38,8 @@ import picocli.CommandLine.Spec;
           + " setting.",
       "If the disk is too slow, suggests other settings. Takes 30 s.",
       "With --workload, checks a workload recorded by ackmark watch instead. That takes up to 50 s"
-          + " more, like --background."
+          + " more.",
+      "--background adds six or nine measurements of 4 to 20 s, or of its period."
     },
     exitCodeList = {
       "0:yes, or no requirement was given",

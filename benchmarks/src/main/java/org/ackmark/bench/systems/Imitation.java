@@ -14,7 +14,7 @@ import org.ackmark.wal.io.FileMethod;
  * Generates a synthetic stream of writes and syncs that imitates a program's I/O on one group of
  * files, as recorded by {@code ackmark watch}. Immutable.
  */
-record Imitation(WatchedFiles files) {
+record Imitation(WatchedFiles files, boolean isLog) {
   /** More writes without a sync are made in batches: a thread can't wake for each. */
   private static final double MAX_WAKES_PER_SECOND = 1_000;
 
@@ -48,7 +48,12 @@ record Imitation(WatchedFiles files) {
             ? 1
             : Math.max(1, Math.round(files.writesPerSecond() / files.syncsPerSecond())),
         files.concurrentSyncs(),
-        variation(files.shape().sizes()));
+        variation(files.sizes(least, MAX_STEP_BYTES).orElse(null)));
+  }
+
+  /** Bursts of commits do not move the syncs of a timer, whose sizes show them. */
+  private Bursts bursts() {
+    return isLog && synced() && !files.syncsEachCommit() ? null : files.shape().bursts();
   }
 
   private double meanBytes() {
@@ -76,7 +81,7 @@ record Imitation(WatchedFiles files) {
   private WriteStream.Variation variation(SizeMix sizes) {
     FileShape shape = files.shape();
     return new WriteStream.Variation(
-        sizes, shape.bursts(), shape.bytesPerWriteBack(), shape.syncPeriodNs());
+        sizes, bursts(), shape.bytesPerWriteBack(), shape.syncPeriodNs());
   }
 
   /** With {@code O_DIRECT}, the probe has only {@code fdatasync} to stand for {@code fsync}. */
@@ -96,7 +101,7 @@ record Imitation(WatchedFiles files) {
   /** Returns a description of what the probe does. */
   String words() {
     FileShape shape = files.shape();
-    Bursts bursts = shape.bursts();
+    Bursts bursts = bursts();
     String blocks =
         Phrases.joined(
             ", ",

@@ -103,7 +103,10 @@ final class WorkloadCheck {
   WorkloadCheck(WatchedWorkload workload, Optional<Slo> slo) {
     this.workload = workload;
     this.slo = slo;
-    this.imitations = workload.files().stream().map(Imitation::new).toList();
+    this.imitations =
+        IntStream.range(0, workload.files().size())
+            .mapToObj(i -> new Imitation(workload.files().get(i), i == 0))
+            .toList();
     this.streams = imitations.stream().map(Imitation::stream).toList();
     if (slo.isPresent() && !imitations.getFirst().synced()) {
       throw new UsageException(
@@ -230,9 +233,11 @@ final class WorkloadCheck {
         Math.max(
             plannedNs,
             given ? 0 : Math.min(Math.max(workload.watchedNs(), periodNs()), MAX_EXTENDED_NS));
-    return periodNs() == 0 || periodNs() > wantedNs
-        ? wantedNs
-        : Math.round((double) wantedNs / periodNs()) * periodNs();
+    if (periodNs() == 0 || periodNs() > wantedNs) {
+      return wantedNs;
+    }
+    long maxPeriods = Math.max(wantedNs, MAX_EXTENDED_NS) / periodNs();
+    return Math.min(Math.round((double) wantedNs / periodNs()), maxPeriods) * periodNs();
   }
 
   private long periodNs() {
@@ -313,10 +318,20 @@ final class WorkloadCheck {
                 : "Bursts and rare syncs came every %s, not every %s."
                     .formatted(Quantities.time(measured.pacedNs()), Quantities.time(periodNs())),
             cpus(),
-            workload.watchedDisk() == null || measured.onWatchedDisk()
-                ? null
-                : "Only a check on the watched disk shows how close the imitation comes.");
+            notCompared(measured));
     return words.isEmpty() ? null : words;
+  }
+
+  private String notCompared(Measured measured) {
+    if (workload.watchedDisk() == null) {
+      return null;
+    }
+    if (!imitations.getFirst().synced() || workload.log().watchedP50Ns() == null) {
+      return "The watch has too few syncs to show how close the imitation comes.";
+    }
+    return measured.onWatchedDisk()
+        ? null
+        : "Only a check on the watched disk shows how close the imitation comes.";
   }
 
   private String cpus() {

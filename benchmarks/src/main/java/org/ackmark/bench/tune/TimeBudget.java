@@ -67,7 +67,12 @@ record TimeBudget(Requirement requirement, long budgetNs, Scenario scenario) {
    * is left out.
    */
   long comparisonNs() {
-    int places = scenario.place().ordinal() + 1;
+    int places =
+        switch (scenario.place()) {
+          case ALONE -> 1;
+          case BESIDE -> 2;
+          case SECOND_DIRECTORY -> 3;
+        };
     long ns = SeparateDisk.MIN_BLOCKS * (overheadNs() + blockWindowNs()) * places;
     return places > 1 && ns <= COMPARISON_SHARE * budgetNs ? ns : 0;
   }

@@ -336,6 +336,9 @@ public final class TuneCommand extends RecordingCommand {
       tunedFile.ifPresent(file -> tree.put("tunedFile", file.toString()));
       unverified.ifPresent(file -> tree.put("unverifiedFile", file.toString()));
       found.ifPresent(result -> tree.put("answer", result));
+      if (!sizes.isEmpty()) {
+        tree.put("sizes", sizes.getFirst().rows());
+      }
       if (!beside.isEmpty()) {
         tree.put("background", beside);
       }

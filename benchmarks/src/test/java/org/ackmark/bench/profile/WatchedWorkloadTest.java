@@ -231,8 +231,8 @@ class WatchedWorkloadTest {
       quoteCharacter = '"',
       value = {
         "(?s).*          |                     | w.yaml: the workload file is empty",
-        "version: 1      | version: 2          | w.yaml:3:10: 'version' must be 1",
-        "syncRate:       | syncRat:            | w.yaml:12:5: unknown key 'syncRat'",
+        "version: 2      | version: 3          | w.yaml:3:10: 'version' must be 1 or 2",
+        "syncRate:       | syncRat:            | w.yaml:13:5: unknown key 'syncRat'",
         "syncRate: \\S+  | syncRate: 0/s       | 'syncRate' must be from 0.01/s to 10M/s",
         "syncRate: \\S+  | syncRate: 11M/s     | 'syncRate' must be from 0.01/s to 10M/s",
         "syncRate: \\S+  | syncRate: 2.900/s   | is ambiguous",

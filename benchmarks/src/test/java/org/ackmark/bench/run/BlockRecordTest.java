@@ -13,6 +13,7 @@ import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Floors;
+import org.ackmark.results.Breakdown;
 import org.ackmark.results.Conditions;
 import org.ackmark.results.Latency;
 import org.ackmark.results.files.RunDirectory;
@@ -84,6 +85,7 @@ class BlockRecordTest {
             null,
             new ForkResult(metrics, 1, null, null),
             Latency.none(),
+            Breakdown.NONE,
             Conditions.unknown(),
             new ClosedLoopBottleneck(2, null, new WriteCaps(null, null), false, false))
         .between(

@@ -13,6 +13,7 @@ import java.util.stream.LongStream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.probe.MixedProbe.Paced;
 import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.profile.WatchedFiles;
 import org.ackmark.bench.profile.WatchedWorkload;
 import org.ackmark.bench.profile.WorkloadScenario;
 import org.ackmark.results.Finding;
@@ -147,6 +148,15 @@ class PlayedWorkloadTest {
         assertThrows(UsageException.class, () -> read(edited))
             .getMessage()
             .contains("delete 'syncSizes'"));
+  }
+
+  @Test
+  void shouldNotDropWrittenBytesThatTheSizesLack() throws IOException {
+    WatchedFiles log =
+        read(FILE.replace("syncRate: 1000/s", "syncRate: 1000/s\n    bytesPerWrite: 1MiB")).log();
+    assertEquals(null, new Imitation(log, true).stream().variation().sizes());
+    assertEquals(
+        4, new Imitation(read(FILE).log(), true).stream().variation().sizes().sizes().size());
   }
 
   @Test

@@ -261,20 +261,20 @@ class WorkloadCheckTest {
   void shouldMeetBothTheMedianAndTheMeanOfTheBytes() {
     assertEquals(
         new WriteStream(FileMethod.FSYNC, Blocks.GROWING, true, 1_000, 1_000, 1_800, 2, 1),
-        new Imitation(log(1_000, null)).stream());
+        new Imitation(log(1_000, null), true).stream());
   }
 
   @Test
   void shouldNotShowAMedianAloneThatIsFarBelowTheMean() {
-    assertEquals("1,000 B per sync, fsync, growing", new Imitation(log(1_000, null)).words());
-    assertTrue(new Imitation(log(100, null)).words().contains("per sync (mean 11.7 KiB)"));
+    assertEquals("1,000 B per sync, fsync, growing", new Imitation(log(1_000, null), true).words());
+    assertTrue(new Imitation(log(100, null), true).words().contains("per sync (mean 11.7 KiB)"));
   }
 
   @Test
   void shouldImitateOnlyTheBytesOfFilesThatAreRarelySynced() {
     assertEquals(
         new WriteStream(FileMethod.FSYNC, Blocks.GROWING, false, 1_000, 1_200, 1_200, 2, 1),
-        new Imitation(log(0.1, null)).stream());
+        new Imitation(log(0.1, null), true).stream());
     assertThrows(UsageException.class, () -> check(log(0.1, null), "p99<1ms"));
   }
 }

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.BackgroundUse;
@@ -80,7 +82,7 @@ public record BackgroundComparison(
       String log,
       String background,
       Map<BackgroundPlace, List<BackgroundBlocks.Block>> byPlace,
-      Optional<Gap> dropped) {
+      Optional<Gap> doubt) {
     Map<BackgroundPlace, BackgroundBlocks> places = new EnumMap<>(BackgroundPlace.class);
     byPlace.forEach((place, blocks) -> places.put(place, new BackgroundBlocks(place, blocks)));
     return new BackgroundComparison(
@@ -91,7 +93,7 @@ public record BackgroundComparison(
             places.get(BackgroundPlace.ALONE),
             places.get(BackgroundPlace.BESIDE),
             places.get(BackgroundPlace.SECOND_DIRECTORY),
-            dropped));
+            doubt));
   }
 
   /** Returns the comparisons in a run, the one with the longest stalls beside the log first. */
@@ -104,10 +106,15 @@ public record BackgroundComparison(
           .flatMap(each -> each.point().params().value(BackgroundPlace.IO).stream())
           .distinct()
           .forEach(io -> {
-            Map<BackgroundPlace, List<BackgroundBlocks.Block>> byPlace = byPlace(alike, io);
+            Map<BackgroundPlace, List<Observation>> byPlace = byPlace(alike, io);
             if (byPlace.containsKey(BackgroundPlace.ALONE)
                 && byPlace.containsKey(BackgroundPlace.BESIDE)) {
-              all.add(of(title(alike.getFirst().point()), io.toString(), byPlace, dropped));
+              all.add(
+                  of(
+                      title(alike.getFirst().point()),
+                      io.toString(),
+                      blocks(byPlace),
+                      dropped.or(() -> doubt(byPlace))));
             }
           });
     }
@@ -115,30 +122,62 @@ public record BackgroundComparison(
     return all;
   }
 
-  private static Map<BackgroundPlace, List<BackgroundBlocks.Block>> byPlace(
+  private static Map<BackgroundPlace, List<Observation>> byPlace(
       List<Observation> alike, Object io) {
-    Map<BackgroundPlace, List<BackgroundBlocks.Block>> byPlace =
-        new EnumMap<>(BackgroundPlace.class);
-    for (Observation each : alike) {
-      if (each.point().params().value(BackgroundPlace.IO).orElse(io).equals(io)) {
-        List<BackgroundBlocks.Block> blocks =
-            byPlace.computeIfAbsent(BackgroundPlace.of(each.point()), _ -> new ArrayList<>());
-        if (each.cost().commitsPerSecond() != null
-            && each.latency().maxNs() != null
-            && each.status() != Status.FAILED) {
-          blocks.add(BackgroundBlocks.Block.of(each));
-        }
-      }
-    }
+    List<Observation> own =
+        alike.stream()
+            .filter(each -> each.point().params().value(BackgroundPlace.IO).orElse(io).equals(io))
+            .toList();
+    Map<BackgroundPlace, List<Observation>> byPlace =
+        new HashMap<>(Groups.by(own, each -> BackgroundPlace.of(each.point())));
     // A search has more loads in one place, but only its last ones alternate with the others.
-    int count =
-        (int)
-            alike.stream()
-                .filter(each -> BackgroundPlace.of(each.point()) == BackgroundPlace.ALONE)
-                .count();
-    byPlace.replaceAll(
-        (_, blocks) -> blocks.subList(Math.max(0, blocks.size() - count), blocks.size()));
+    int count = byPlace.getOrDefault(BackgroundPlace.ALONE, List.of()).size();
+    byPlace.replaceAll((_, all) -> all.subList(Math.max(0, all.size() - count), all.size()));
     return byPlace;
+  }
+
+  private static Map<BackgroundPlace, List<BackgroundBlocks.Block>> blocks(
+      Map<BackgroundPlace, List<Observation>> byPlace) {
+    Map<BackgroundPlace, List<BackgroundBlocks.Block>> blocks =
+        new EnumMap<>(BackgroundPlace.class);
+    byPlace.forEach((place, all) ->
+        blocks.put(
+            place,
+            all.stream()
+                .filter(each ->
+                    each.cost().commitsPerSecond() != null
+                        && each.latency().maxNs() != null
+                        && each.status() != Status.FAILED)
+                .map(BackgroundBlocks.Block::of)
+                .toList()));
+    return blocks;
+  }
+
+  /** Returns why the figures of these measurements can't be compared; empty if they can. */
+  private static Optional<Gap> doubt(Map<BackgroundPlace, List<Observation>> byPlace) {
+    List<Observation> all = new TreeMap<>(byPlace).values().stream().flatMap(List::stream).toList();
+    return all.stream()
+        .filter(each -> each.status() == Status.FAILED || each.status() == Status.SKIPPED)
+        .findFirst()
+        .map(each ->
+            new Gap(
+                "a measurement gave no result (" + each.why() + ")",
+                "remove the cause, and measure again"))
+        .or(() ->
+            Gap.unless(
+                all.stream()
+                    .noneMatch(each -> each.metrics().getOrDefault("endedAtBytes", 0.0) > 0),
+                "the log reached its byte limit before the end of a measurement",
+                "raise observation.bytes"))
+        .or(() ->
+            overload(
+                byPlace.get(BackgroundPlace.ALONE).stream()
+                    .anyMatch(each -> each.status() == Status.MISSED)));
+  }
+
+  /** Returns the gap of a log whose backlog, and not the background I/O, sets its times. */
+  public static Optional<Gap> overload(boolean missedAlone) {
+    return Gap.unless(!missedAlone, "the log misses its rate even alone", "choose a lower rate");
   }
 
   /** Returns whether the observations are all part of comparisons, and none has failed. */

@@ -81,21 +81,28 @@ public record SeparateDisk(Conclusion conclusion, String sentence) {
    * Judges the measurements of one log and load.
    *
    * @param second null if no second directory was given
-   * @param dropped why the log's syncs do not reach a disk; empty if they may
+   * @param doubt why the measurements show nothing, such as dropped syncs; empty if they may
    */
   static SeparateDisk of(
       BackgroundBlocks alone,
       BackgroundBlocks beside,
       BackgroundBlocks second,
-      Optional<Gap> dropped) {
+      Optional<Gap> doubt) {
     List<BackgroundBlocks> all = Stream.of(alone, beside, second).filter(Objects::nonNull).toList();
     BackgroundUse.Disks disks =
         second == null ? null : second.uses().map(BackgroundUse::disks).findFirst().orElse(null);
-    if (disks == BackgroundUse.Disks.SAME) {
+    if (second != null
+        && disks == BackgroundUse.Disks.SAME
+        && second.uses().allMatch(use -> use.disks() == disks)) {
       return oneDisk();
     }
     Optional<Gap> gap =
-        dropped
+        doubt
+            .or(() ->
+                Gap.unless(
+                    second == null || second.uses().allMatch(use -> use.disks() == disks),
+                    "the second directory has moved during the run",
+                    "start a new run"))
             .or(() ->
                 Gap.unless(
                     disks != BackgroundUse.Disks.NO_DISK,
@@ -136,6 +143,11 @@ public record SeparateDisk(Conclusion conclusion, String sentence) {
       BackgroundBlocks beside,
       BackgroundBlocks second,
       BackgroundUse.Disks disks) {
+    if (beside.medianNs(Latency::p99Ns) == null || alone.medianNs(Latency::p99Ns) == null) {
+      return inconclusive(
+          new Gap(
+              "there were too few commits for a p99", "measure for longer, or at a higher rate"));
+    }
     if (isNoWorse(beside, alone)) {
       return new SeparateDisk(
           Conclusion.DOES_NOT_PAY,

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
@@ -79,6 +80,7 @@ public final class StoreRace {
   public static StoreRace of(List<Observation> observations) {
     List<Observation> single =
         observations.stream()
+            .filter(each -> BackgroundPlace.of(each.point()) == BackgroundPlace.ALONE)
             .filter(each -> each.arm() == null && Replication.of(each.point()).isEmpty())
             .toList();
     List<CandidateLog> points =

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
@@ -167,6 +168,8 @@ public record GuaranteeCheck(
 
   private Stream<Observation> counted() {
     return observations.stream()
+        .filter(
+            it -> BackgroundPlace.of(it.point()) == BackgroundPlace.ALONE) // others have no counts
         .filter(it -> CountedSyncs.applyTo(it.point()) && it.cost().commits() != null);
   }
 

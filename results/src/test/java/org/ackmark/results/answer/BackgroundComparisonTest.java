@@ -16,6 +16,7 @@ import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
+import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.ThreadKind;
@@ -109,6 +110,24 @@ class BackgroundComparisonTest {
         compared("10 10 10", "10 10 10", null, null, "it was cut; allow more").separateDisk();
     assertEquals(
         "Inconclusive whether a separate disk pays: it was cut; allow more.", answer.sentence());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"missed, even alone", "failed, No space left", "capped, raise observation.bytes"})
+  void shouldNotCallHarmlessWhatWasNotMeasuredAsPlanned(String fate, String sentence) {
+    ObservationBuilder odd =
+        Observation.of(ALONE, 0, 0)
+            .time(Instant.EPOCH, MS)
+            .metric("endedAtBytes", fate.equals("capped") ? 1 : 0);
+    observations.add(
+        switch (fate) {
+          case "missed" -> odd.missed("too slow");
+          case "failed" -> odd.failed("No space left");
+          default -> odd.ok();
+        });
+    SeparateDisk answer = compared("10 10 10", "10 10 10", null, null, null).separateDisk();
+    assertEquals(Conclusion.INCONCLUSIVE, answer.conclusion());
+    assertTrue(answer.sentence().contains(sentence), answer.sentence());
   }
 
   @Test

@@ -16,7 +16,6 @@ final class SecondThread implements AutoCloseable {
 
   private static final int WAITING_TASKS = 8;
   private static final long POLL_MS = 10;
-  private static final Runnable WAKE = () -> {};
 
   private final String name;
   private final BlockingQueue<Runnable> waiting = new ArrayBlockingQueue<>(WAITING_TASKS);
@@ -83,7 +82,7 @@ final class SecondThread implements AutoCloseable {
   public void close() {
     closed = true;
     if (thread != null) {
-      var _ = waiting.offer(WAKE); // a full queue wakes it too
+      var _ = waiting.offer(() -> {}); // wakes it, as a full queue does
       Joining.uninterruptibly(thread);
     }
   }

@@ -147,6 +147,9 @@ public final class MixedProbe implements Closeable {
   private MixedSlice run(boolean paced, long durationNs, long maxBytes, Observer observer)
       throws IOException, UnavailableException {
     for (StreamWriter writer : writers()) {
+      if (paced && writer.stream().periodNs() > 0) {
+        writer.endBurst(); // so that the first burst finds room in the file
+      }
       writer.syncs().reset();
       writer.commits().reset();
       writer.responses().reset();

@@ -127,6 +127,9 @@ final class MixedSlice {
       seconds.forceTermination();
       for (StepSchedule schedule : lane) {
         schedule.endedAt(nowNs());
+        if (paced && schedule.writer.stream().synced()) {
+          schedule.recordOverdue(endNs());
+        }
         schedule.writer.settle();
       }
     } catch (IOException | UnavailableException | RuntimeException e) {
@@ -141,7 +144,10 @@ final class MixedSlice {
     long lateNs = Math.max(0, nowNs() - (long) schedule.dueNs());
     writtenBytes.add(writer.step());
     if (paced && writer.stream().synced()) {
-      long responseNs = lateNs + writer.lastCommitNs();
+      // The many writes before the sync of a timer are made at once only here.
+      boolean timer = writer.stream().writes() > WriteStream.MAX_WRITES_PER_COMMIT;
+      long responseNs =
+          Math.max(lateNs + writer.lastCommitNs(), timer ? 0 : nowNs() - (long) schedule.dueNs());
       long endNs = System.nanoTime();
       writer.responses().record(responseNs);
       if (observed.contains(writer)) {

@@ -13,6 +13,8 @@ final class StepSchedule {
   /** The syncs of a timer fall at this share of its period, so that the others see them end. */
   private static final double SYNC_PHASE = 0.75;
 
+  private static final int OVERDUE_PARTS = 1_000;
+
   final StreamWriter writer;
   private final Bursts bursts; // null for none
   private final double rateFactor; // of shortened bursts
@@ -67,7 +69,7 @@ final class StepSchedule {
         && bursts.endedBefore(evenNs(steps)) > bursts.endedBefore(evenNs(steps - 1))) {
       writer.endBurst();
     } else if (syncPeriodNs > 0 && ticksBefore(dueNs(steps)) > ticksBefore(dueNs(steps - 1))) {
-      writer.settle();
+      writer.endRound();
     }
   }
 
@@ -77,6 +79,19 @@ final class StepSchedule {
 
   void endedAt(long ns) {
     endNs = ns;
+  }
+
+  /** Records the steps that were due before the end and never began, with their wait so far. */
+  void recordOverdue(long sliceEndNs) {
+    long ownNs = Math.max(0, sliceEndNs - upkeepNs());
+    long due =
+        (long) Math.ceil(((bursts == null ? ownNs : bursts.evenOf(ownNs)) - firstNs) / periodNs);
+    long each = Math.ceilDiv(Math.max(1, due - steps), OVERDUE_PARTS);
+    for (long step = steps; step < due; step += each) {
+      writer
+          .responses()
+          .record(Math.max(0, endNs - upkeepNs() - (long) dueNs(step)), Math.min(each, due - step));
+    }
   }
 
   /** Returns the time of the workload that its steps stand for. */

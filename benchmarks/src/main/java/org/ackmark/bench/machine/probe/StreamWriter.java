@@ -145,10 +145,16 @@ final class StreamWriter implements Closeable {
     startAgain();
   }
 
+  /**
+   * Makes a round of writes durable. The next overwrites it, so it has the whole file to itself.
+   */
+  void endRound() throws IOException {
+    settle();
+    offset = stream.layout() == Layout.ZEROED ? 0 : offset;
+  }
+
   private void startAgain() throws IOException, UnavailableException {
-    if (stream.variation().syncPeriodNs() == 0 || stream.layout() != Layout.ZEROED) {
-      settle();
-    }
+    settle();
     offset = 0;
     if (stream.layout() != Layout.ZEROED) {
       file.close();

@@ -34,6 +34,9 @@ public record WriteStream(
   /** The number of steps after which their sizes repeat. */
   public static final int CYCLE = 4;
 
+  /** A program that syncs after more writes syncs by a timer. */
+  public static final int MAX_WRITES_PER_COMMIT = 100;
+
   private static final long FILE_BYTES = 64L << 20;
   private static final long MAX_FILE_BYTES = 2L << 30;
   private static final double GOLDEN_RATIO = 0.6180339887498949;

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Fault;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
@@ -59,11 +60,20 @@ public record PointResult(
     return named(point()) + arm;
   }
 
-  /** Returns the variant of a point, with its quorum and fault if it has them. */
+  /** Returns the variant of a point, with its quorum, fault and background I/O if it has them. */
   public static String named(Point point) {
     String quorum = Replication.labelOf(point);
     String fault = Fault.of(point).map(f -> ", " + f.words()).orElse("");
-    return point.variant() + quorum + fault;
+    String background =
+        point
+            .params()
+            .value(BackgroundPlace.IO)
+            .map(io ->
+                BackgroundPlace.of(point) == BackgroundPlace.BESIDE
+                    ? " beside " + io
+                    : ", " + io + " apart")
+            .orElse("");
+    return point.variant() + quorum + fault + background;
   }
 
   public boolean replicated() {
