@@ -2,10 +2,11 @@
 """Checks what Ackmark says about commits beside background I/O.
 
 fio    compares the slowdown of one-writer `sync` beside each preset with that of fio jobs of the same shape.
-disks  asks whether a second disk pays: with two throttled loop devices, and with two directories on one. Needs root and
-       version 1 of the cgroup controller blkio.
+slow   does the same on a throttled loop device, where the slowdown is large.
+disks  asks whether a second disk pays: with two throttled loop devices, and with two directories on one.
 
-Each takes about four minutes, and exits with 1 if Ackmark is wrong.
+Each takes about four minutes, and exits with 1 if Ackmark is wrong. Throttling needs root and version 1 of the cgroup
+controller blkio.
 """
 import argparse
 import contextlib
@@ -89,6 +90,7 @@ def throttled_disk(folder: Path, name: str) -> Iterator[Path]:
     """Yields the mount point of a loop device whose writes are limited for all processes."""
     image, point = folder / f"{name}.img", folder / name
     point.mkdir()
+    Path("/sys/fs/cgroup/blkio/cgroup.procs").write_text(str(os.getpid()), encoding="ascii")
     output("dd", "if=/dev/zero", f"of={image}", "bs=1M", "count=1500", "conv=fsync")
     device = output("losetup", "--find", "--show", "--direct-io=on", str(image)).strip()
     number = output("lsblk", "-dno", "MAJ:MIN", device).strip()
@@ -103,8 +105,12 @@ def throttled_disk(folder: Path, name: str) -> Iterator[Path]:
         yield point
 
 
+def against_fio_when_slow(folder: Path) -> bool:
+    with throttled_disk(folder, "slow") as point:
+        return against_fio(point)
+
+
 def two_disks(folder: Path) -> bool:
-    Path("/sys/fs/cgroup/blkio/cgroup.procs").write_text(str(os.getpid()), encoding="ascii")
     right = True
     with throttled_disk(folder, "first") as first, throttled_disk(folder, "second") as second:
         for place, expected in ((second, "pays"), (first, "one-disk")):
@@ -116,12 +122,13 @@ def two_disks(folder: Path) -> bool:
 
 
 def main() -> int:
+    checks = {"fio": against_fio, "slow": against_fio_when_slow, "disks": two_disks}
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("check", choices=("fio", "disks"))
+    parser.add_argument("check", choices=checks)
     parser.add_argument("--dir", type=Path, required=True, help="a directory on the disk")
     options = parser.parse_args()
     with tempfile.TemporaryDirectory(dir=options.dir) as folder:
-        return int(not (against_fio if options.check == "fio" else two_disks)(Path(folder)))
+        return int(not checks[options.check](Path(folder)))
 
 
 if __name__ == "__main__":
