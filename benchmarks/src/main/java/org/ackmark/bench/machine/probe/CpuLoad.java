@@ -22,7 +22,7 @@ public final class CpuLoad implements AutoCloseable {
    * The mean length of a piece of work, which sets the length of those waits. It was fitted to
    * traces of PostgreSQL and Redis on two CPUs.
    */
-  private static final double WORK_NS = 300_000;
+  private static final double WORK_NS = 250_000;
 
   private static final int THREADS_PER_CPU = 2;
   private static final long CONTROL_NS = 250_000_000;
