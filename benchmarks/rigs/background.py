@@ -43,17 +43,18 @@ def fio_bursts(preset: str, at_ms: int) -> list[str]:
     if preset == "checkpoint":
         return [*job, "--filename=pages", "--size=128m", "--bs=8k", "--rw=write", "--overwrite=1", "--invalidate=0",
                 "--sync_file_range=write:32", "--end_fsync=1"]
-    return [*job, f"--filename=new-{at_ms}", "--size=64m", "--bs=1m", "--rw=write", "--fallocate=none", "--create_on_open=1",
-            "--end_fsync=1", "--unlink=1",
-            f"--name=input-{at_ms}", f"--startdelay={at_ms}ms", f"--filename=old-{at_ms}", "--size=64m", "--bs=1m", "--rw=read"]
+    return [*job, f"--filename=new-{at_ms}", "--size=64m", "--bs=1m", "--rw=write", "--fallocate=none",
+            "--create_on_open=1", "--end_fsync=1", "--unlink=1",
+            f"--name=input-{at_ms}", f"--startdelay={at_ms}ms", f"--filename=old-{at_ms}",
+            "--size=64m", "--bs=1m", "--rw=read"]
 
 
 def fio_log(folder: Path, preset: str) -> tuple[float, float]:
     """Returns the commits per second and the longest sync in ns, alone for an empty preset."""
     bursts = [word for at_ms in BURSTS_AT_MS for word in fio_bursts(preset, at_ms)] if preset else []
     text = output("fio", f"--directory={folder}", "--ioengine=psync", "--output-format=json",
-                  "--name=log", "--filename=log", "--size=64m", "--bs=1064", "--rw=write", "--overwrite=1", "--invalidate=0",
-                  "--fdatasync=1", "--time_based=1", f"--runtime={SECONDS}", *bursts)
+                  "--name=log", "--filename=log", "--size=64m", "--bs=1064", "--rw=write", "--overwrite=1",
+                  "--invalidate=0", "--fdatasync=1", "--time_based=1", f"--runtime={SECONDS}", *bursts)
     job = json.loads(text[text.index("{"):])["jobs"][0]
     return job["write"]["iops"], job["sync"]["lat_ns"]["max"]
 
@@ -66,8 +67,9 @@ def against_fio(folder: Path) -> bool:
     for preset in presets:
         fio_log(folder / "fio", preset)  # lays out the files
     for _ in range(ROUNDS):
-        run = ackmark(folder / "data", "run", "background", "--variant", "sync", "-p", "workloads.background=" + ",".join(presets))
-        for each in sorted(run["observations"], key=lambda each: each["block"]):
+        run = ackmark(folder / "data", "run", "background", "--variant", "sync",
+                      "-p", "workloads.background=" + ",".join(presets))
+        for each in sorted(run["observations"], key=lambda each: int(each["block"])):
             ours[each["params"].get("background", "")].append((each["commitsPerSecond"], each["maxNs"]))
         for _ in range(FIO_BLOCKS):
             for preset, blocks in theirs.items():

@@ -51,12 +51,13 @@ def postgresql(folder: Path, rate: int) -> Iterator[Server]:
     shutil.chown(folder, "postgres")
     quietly([str(programs / "initdb"), "-D", str(folder / "data")], "postgres")
     login = ["-h", str(folder), "-U", "postgres"]
-    with running([str(programs / "postgres"), "-D", str(folder / "data"), "-k", str(folder), "-h", ""], "postgres") as pid:
+    server = [str(programs / "postgres"), "-D", str(folder / "data"), "-k", str(folder), "-h", ""]
+    with running(server, "postgres") as pid:
         time.sleep(2)
         quietly([str(programs / "pgbench"), *login, "-i", "-s", "10", "postgres"])
         paced = ["-R", str(rate)] if rate else []
-        yield Server(pid, [str(programs / "pgbench"), *login, "-c", "4", "-M", "prepared", "-T", "3600", *paced, "postgres"],
-                     [str(programs / "psql"), *login, "-c", "CHECKPOINT"])
+        load = [str(programs / "pgbench"), *login, "-c", "4", "-M", "prepared", "-T", "3600", *paced, "postgres"]
+        yield Server(pid, load, [str(programs / "psql"), *login, "-c", "CHECKPOINT"])
 
 
 @contextlib.contextmanager
@@ -76,8 +77,8 @@ def watch(server: Server, out: Path) -> None:
         time.sleep(2)
         quietly(server.burst)
         time.sleep(2)
-        with subprocess.Popen([ACKMARK, "watch", "--pid", str(server.pid), "--time", f"{WATCH_SECONDS}s", "--out", str(out)],
-                              stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as watcher:
+        words = [ACKMARK, "watch", "--pid", str(server.pid), "--time", f"{WATCH_SECONDS}s", "--out", str(out)]
+        with subprocess.Popen(words, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as watcher:
             time.sleep(3)
             for _ in range(WATCH_SECONDS // BURST_EVERY_SECONDS):
                 start = time.monotonic()
@@ -90,8 +91,8 @@ def watch(server: Server, out: Path) -> None:
 
 
 def passes(workload: Path, folder: Path) -> bool:
-    done = subprocess.run([ACKMARK, "check", "--workload", str(workload), "--dir", str(folder), "--json", "--allow-busy"],
-                          check=False, stdout=subprocess.PIPE, text=True)
+    words = [ACKMARK, "check", "--workload", str(workload), "--dir", str(folder), "--json", "--allow-busy"]
+    done = subprocess.run(words, check=False, stdout=subprocess.PIPE, text=True)
     (workload / "check.json").write_text(done.stdout, encoding="utf-8")
     result = json.loads(done.stdout)
     log = result["files"][0]
@@ -108,10 +109,10 @@ def main() -> int:
         "postgresql": postgresql, "redis": redis}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("server", choices=servers)
-    parser.add_argument("--dir", type=Path, required=True, help="a directory on the disk, which the server's user can enter")
+    parser.add_argument("--dir", type=Path, required=True, help="a directory that the server's user can enter")
     parser.add_argument("--out", type=Path, required=True, help="a new directory for the watches")
     parser.add_argument("--tries", type=int, default=5)
-    parser.add_argument("--rate", type=int, default=0, help="transactions per second of pgbench; as many as possible by default")
+    parser.add_argument("--rate", type=int, default=0, help="transactions per second of pgbench; 0 for no limit")
     options = parser.parse_args()
     options.out.mkdir()
     passed = 0

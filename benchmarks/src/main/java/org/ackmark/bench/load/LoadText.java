@@ -81,7 +81,7 @@ final class LoadText {
     for (VariantOutcome variant : outcome.variants()) {
       text.append(new VariantText(outcome.plan(), variant, style).render());
     }
-    if (outcome.variants().isEmpty()) {
+    if (outcome.variants().isEmpty() && outcome.background().isEmpty()) {
       text.append("No rate was tried.").append(System.lineSeparator());
     }
     outcome.observations().stream()

@@ -80,7 +80,7 @@ public record Point(
         .ifPresent(io ->
             id.append('_')
                 .append(io.toString().replaceAll("[ =]", "-"))
-                .append(scenario.place() == BackgroundPlace.BESIDE ? "" : "-apart"));
+                .append(scenario.place() == BackgroundPlace.BESIDE ? "" : "-second"));
     log.replication().ifPresent(replicated -> id.append('_').append(replicated.label()));
     return id.toString();
   }

@@ -340,7 +340,9 @@ public class RunCommand extends RecordingCommand {
   private RunPlan plan(
       String name, List<String> variants, List<String> foreignLogs, Optional<LogBuilds> builds) {
     Optional<String> ackmark = Optional.ofNullable(against).filter(_ -> builds.isEmpty());
-    Stream<String> io = background.io().stream().map(each -> "workloads.background=" + each);
+    Stream<String> io =
+        (background.isOff() ? Stream.of("off") : background.io().stream())
+            .map(each -> "workloads.background=" + each);
     RunPlan plan =
         RunPlan.of(
             session(replication.source(), doctor).withSecondDirectory(background.directory(true)),

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
 
 /**
@@ -78,6 +79,13 @@ public record BackgroundIo(
     long bytes = plain ? fields.required("bytes", size) : fields.one("bytes", size, base.bytes);
     long periodNs =
         plain ? fields.required("period", period) : fields.one("period", period, base.periodNs);
+    if (bytes * 1e9 / periodNs > MAX_BYTES) {
+      throw new UsageException(
+          node.place(),
+          "'bytes' and 'period' ask for more than "
+              + Quantity.ofBytes(MAX_BYTES)
+              + "/s; lengthen the period");
+    }
     return new BackgroundIo(
         bytes,
         periodNs,

@@ -95,7 +95,8 @@ public final class RecordedSession {
       throws IOException {
     Checkout.requireRoomForResults(options.out());
     if (options.secondDirectory().isPresent()) {
-      WorkDirectory.check(options.secondDirectory().get(), experiment.neededSecondBytes());
+      WorkDirectory.checkSecond(
+          options.directory(), options.secondDirectory().get(), experiment.neededSecondBytes());
     }
     if (!experiment.isTimed()) {
       WorkDirectory.check(options.directory(), experiment.neededBytes());
@@ -112,6 +113,7 @@ public final class RecordedSession {
             work.claimSecond(options.secondDirectory(), experiment.neededSecondBytes())) {
       work.requireFree(experiment.neededBytes());
       experiment.announcement().forEach(console.notes()::println);
+      work.warningAbout(second).ifPresent(console.notes()::println);
       Diagnosis own = experiment.isTimed() ? diagnose() : new Diagnosis(List.of(), false);
       if (own.refused()) {
         show(own);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -61,7 +62,8 @@ record BackgroundCheck(
     Optional<Verdict> failure(Optional<Slo> slo, Function<Paced, Latency> times) {
       return slo.filter(bounds -> outcomes(bounds, times).allMatch(Outcome.NOT_MET::equals))
           .map(bounds ->
-              new Verdict.Failed("with the background I/O, latency does not meet " + bounds));
+              new Verdict.Failed(
+                  "with the background I/O, latency does not meet " + bounds + ": " + words()));
     }
 
     /** Returns what is missing for a pass. */
@@ -72,6 +74,21 @@ record BackgroundCheck(
                   new Gap(
                       "with the background I/O, not every measurement was shown to meet " + bounds,
                       "repeat the check on an idle disk, or at a higher rate")));
+    }
+
+    /** Returns a sentence, without its end, on the worst block. */
+    String words() {
+      Function<Function<Paced, Latency>, String> worst =
+          times ->
+              Quantities.time(
+                  judged.stream()
+                      .map(times)
+                      .map(Latency::p99Ns)
+                      .filter(Objects::nonNull)
+                      .max(Long::compare)
+                      .orElse(null));
+      return "p99 was up to %s for a write and its sync, and %s from when the write was due"
+          .formatted(worst.apply(Paced::commits), worst.apply(Paced::responses));
     }
 
     private Stream<Outcome> outcomes(Slo bounds, Function<Paced, Latency> times) {

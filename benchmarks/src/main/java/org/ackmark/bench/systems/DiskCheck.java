@@ -119,7 +119,8 @@ final class DiskCheck {
         throw new IOException("a write method that has worked failed later: " + e.getMessage(), e);
       }
     }
-    return result.withLimit(limit);
+    // The bottleneck of a disk that is alone does not explain a verdict beside background I/O.
+    return result.background() == null ? result.withLimit(limit) : result;
   }
 
   /**
@@ -200,7 +201,10 @@ final class DiskCheck {
         outcome == Outcome.INCONCLUSIVE || dropped.isPresent() || failsOnlyBeside
             ? verdict.sentence()
             : null,
-        outcome == Outcome.MET ? verdict.sentence() : null,
+        outcome == Outcome.MET
+            ? beside.map(it -> "With the background I/O, " + it.words() + ". ").orElse("")
+                + verdict.sentence()
+            : null,
         need.further().orElse(null),
         outcome == Outcome.NOT_MET && !failsOnlyBeside && DurableSyncs.of(syncs).passed()
             ? instead(carried)

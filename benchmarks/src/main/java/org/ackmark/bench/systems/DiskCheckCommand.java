@@ -151,6 +151,7 @@ final class DiskCheckCommand extends ResultCommand {
         terminal,
         work -> {
           try (WorkDirectory second = work.claimSecond(secondPath, backgroundBytes)) {
+            work.warningAbout(second).ifPresent(terminal.err()::println);
             Diagnosis diagnosis =
                 Doctor.examine(work.path(), occupiedBytes + backgroundBytes, false, allowBusy);
             if (diagnosis.refused()) {

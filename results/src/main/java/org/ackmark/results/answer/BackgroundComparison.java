@@ -252,10 +252,11 @@ public record BackgroundComparison(
         .number("commits/s", row -> Quantities.rate(row.commitsPerSecond))
         .number("p50 in", "bursts", row -> Quantities.time(row.burstP50Ns))
         .number("p99", row -> Quantities.time(row.p99Ns))
-        .number("max,", "median", row -> Quantities.time(row.maxNs))
-        .number("max,", "highest", row -> Quantities.time(row.longestNs))
+        .number("median", "max", row -> Quantities.time(row.maxNs))
+        .number("highest", "max", row -> Quantities.time(row.longestNs))
         .number(
-            "it wrote",
+            "background",
+            "writes",
             row ->
                 row.backgroundBytesPerSecond == null
                     ? Quantities.NONE

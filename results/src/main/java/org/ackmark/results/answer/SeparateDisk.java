@@ -94,7 +94,7 @@ public record SeparateDisk(Conclusion conclusion, String sentence) {
     if (second != null
         && disks == BackgroundUse.Disks.SAME
         && second.uses().allMatch(use -> use.disks() == disks)) {
-      return oneDisk();
+      return oneDisk(alone, beside);
     }
     Optional<Gap> gap =
         doubt
@@ -119,7 +119,7 @@ public record SeparateDisk(Conclusion conclusion, String sentence) {
                 Gap.unless(
                     all.stream().allMatch(it -> it.blocks().size() >= MIN_BLOCKS),
                     "that takes " + MIN_BLOCKS + " measurements in each place",
-                    "measure more blocks"));
+                    "complete the run, or give it more blocks"));
     if (gap.isPresent()) {
       return inconclusive(gap.get());
     }
@@ -130,7 +130,7 @@ public record SeparateDisk(Conclusion conclusion, String sentence) {
           : pays(gain.get(), alone, beside, second);
     }
     if (disks == BackgroundUse.Disks.SAME_BELOW) {
-      return oneDisk();
+      return oneDisk(alone, beside);
     }
     if (all.stream().anyMatch(BackgroundBlocks::mostlyDisturbed)) {
       return inconclusive(new Gap("most measurements in one place were disturbed", AGAIN));
@@ -194,11 +194,21 @@ public record SeparateDisk(Conclusion conclusion, String sentence) {
             .formatted(by.words, by.of(beside), by.of(alone)));
   }
 
-  private static SeparateDisk oneDisk() {
+  private static SeparateDisk oneDisk(BackgroundBlocks alone, BackgroundBlocks beside) {
+    String harm =
+        worse(beside, alone)
+            .or(() ->
+                Optional.of(Statistic.MAX)
+                    .filter(_ -> !alone.blocks().isEmpty() && !beside.blocks().isEmpty()))
+            .map(by ->
+                " (%s is %s beside the background I/O, and %s alone)"
+                    .formatted(by.words, by.of(beside), by.of(alone)))
+            .orElse("");
     return new SeparateDisk(
         Conclusion.ONE_DISK,
-        "The two directories are on one disk, so this does not show whether a separate disk pays;"
-            + " give --background-dir on another.");
+        "The two directories are on one disk"
+            + harm
+            + "; to see whether a separate disk pays, give --background-dir on another.");
   }
 
   private static SeparateDisk inconclusive(Gap gap) {

@@ -12,7 +12,6 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Quartiles;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.Phrases;
@@ -27,13 +26,14 @@ public record SizeLatencies(String title, List<Row> rows) {
   /** The percentiles are medians of the measurements, and null unless each of them has one. */
   public record Row(long recordBytes, long commits, Double p50Ns, Double p99Ns, Long maxNs) {}
 
-  /** Returns a table for each point with mixed sizes. */
+  /**
+   * Returns a table for each point with mixed sizes. A disturbed block may hold its longest commit,
+   * so all count.
+   */
   public static List<SizeLatencies> in(List<Observation> observations) {
     List<Observation> mixed =
         observations.stream().filter(each -> each.breakdown().sizes() != null).toList();
     return Groups.by(mixed, each -> Arrays.asList(each.point(), each.arm())).values().stream()
-        .map(Summary::used)
-        .filter(used -> !used.isEmpty())
         .map(SizeLatencies::of)
         .toList();
   }
@@ -54,7 +54,8 @@ public record SizeLatencies(String title, List<Row> rows) {
                 .params()
                 .value(BackgroundPlace.IO)
                 .map(io -> io + " (" + place.words() + ")")
-                .orElse("")),
+                .orElse(first.breakdown().timeline() == null ? "" : place.words()),
+            used.size() == 1 ? "" : "medians of " + used.size() + " blocks"),
         Groups.by(all, Breakdown.OfSize::recordBytes).values().stream()
             .map(SizeLatencies::row)
             .toList());

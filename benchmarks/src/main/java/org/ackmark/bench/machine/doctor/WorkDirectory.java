@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ackmark.bench.machine.DirectoryException;
 import org.ackmark.bench.machine.DirectoryException.Reason;
+import org.ackmark.bench.machine.DiskIdentity;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.device.FuseBlockDevices;
@@ -109,17 +110,38 @@ public final class WorkDirectory implements AutoCloseable {
     if (directory.isEmpty()) {
       return null;
     }
-    Path absolute = directory.get().toAbsolutePath().normalize();
-    Path existing = isToBeMade(absolute) ? absolute.getParent() : absolute;
-    if (Files.exists(existing) && existing.toRealPath().startsWith(path)) {
+    checkSecond(path, directory.get(), bytes);
+    return claim(directory.get());
+  }
+
+  /** Checks that {@link #claimSecond} would accept a directory, like {@link #check}. */
+  public static void checkSecond(Path first, Path second, long bytes) throws IOException {
+    if (resolved(second).startsWith(resolved(first))) {
       throw new DirectoryException(
           Reason.IN_USE,
-          directory.get()
+          second
               + " is the log's directory or lies in it; use another directory for the background"
               + " I/O");
     }
-    check(directory.get(), bytes);
-    return claim(directory.get());
+    check(second, bytes);
+  }
+
+  private static Path resolved(Path directory) throws IOException {
+    Path absolute = directory.toAbsolutePath().normalize();
+    return Files.exists(absolute)
+        ? absolute.toRealPath()
+        : resolved(absolute.getParent()).resolve(absolute.getFileName());
+  }
+
+  /** Returns a warning if a second directory is not on a disk of its own. */
+  public Optional<String> warningAbout(WorkDirectory second) throws IOException {
+    return second == null
+        ? Optional.empty()
+        : switch (DiskIdentity.relation(path, second.path)) {
+          case SAME -> Optional.of("warning  the two directories are on one disk");
+          case NO_DISK -> Optional.of("warning  the second directory does not write to a disk");
+          case SAME_BELOW, SEPARATE, UNKNOWN -> Optional.empty();
+        };
   }
 
   private static Path prepared(Path directory) throws IOException {

@@ -71,7 +71,7 @@ public record PointResult(
             .map(io ->
                 BackgroundPlace.of(point) == BackgroundPlace.BESIDE
                     ? " beside " + io
-                    : ", " + io + " apart")
+                    : ", " + io + " in the second directory")
             .orElse("");
     return point.variant() + quorum + fault + background;
   }
