@@ -125,24 +125,19 @@ final class LogScan {
   /** Returns false when a valid record is not the expected one and so ends the prefix. */
   private boolean walk(int index, Segment segment, EntryCursor cursor) throws IOException {
     long bound = boundOf(segment.header().epoch());
-    boolean followed = false; // a record of this segment, so that a later one says nothing new
     while (cursor.next()) {
       if (cursor.lsn() > bound) {
         return true; // a suffix that was cut off: the log continues in a later segment
       }
-      EntryType type = cursor.type();
-      if (!followed || cursor.lsn() != expectedLsn) {
-        note(index, cursor);
-      }
-      if (type != EntryType.RECORD) {
+      note(index, cursor);
+      if (cursor.type() != EntryType.RECORD) {
         absorb(cursor);
         tailOffset = index == endIndex ? cursor.endOffset() : tailOffset;
-        sealedIndex = type == EntryType.SEAL ? index : sealedIndex;
+        sealedIndex = cursor.type() == EntryType.SEAL ? index : sealedIndex;
       } else if (expectedLsn != 0 && cursor.lsn() != expectedLsn) {
         return false;
       } else {
         follow(segment, cursor);
-        followed = true;
         endIndex = index;
         endOffset = cursor.endOffset();
         tailOffset = endOffset;
