@@ -177,7 +177,7 @@ public final class LoadCommand extends RecordingCommand {
     return new LoadPlan(
         session(replication.source(), doctor, taken.options())
             .withSecondDirectory(shapes.directory(scenario)),
-        LoadPlan.subjects(
+        LoadSubjects.named(
             given.isEmpty() ? List.of("group") : given,
             settings,
             replicated,

@@ -2,18 +2,14 @@ package org.ackmark.bench.systems;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.BusyCpus;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.doctor.Diagnosis;
-import org.ackmark.bench.machine.probe.CpuLoad;
-import org.ackmark.bench.machine.probe.MixedProbe;
 import org.ackmark.bench.machine.probe.MixedProbe.Paced;
 import org.ackmark.bench.machine.probe.UnavailableException;
 import org.ackmark.bench.machine.probe.WriteStream;
@@ -46,13 +42,6 @@ final class WorkloadCheck {
   /** The share of its steps that a paced entry may miss, as after a stall near the end. */
   private static final double MAX_LAG = 0.1;
 
-  private static final int ROUNDS = 6;
-  private static final long ROUND_BYTES = 256L << 20;
-  private static final long LONG_ROUND_NS = 2_000_000_000L;
-  private static final long MAX_WARM_UP_NS = 500_000_000L;
-  private static final long MAX_PACED_NS = 120_000_000_000L;
-  private static final long MAX_EXTENDED_NS = 60_000_000_000L;
-  private static final long MAX_GROUP_BYTES = 1 << 20;
   private static final double NS_PER_SECOND = 1e9;
 
   /** It needs no reason in the result, because the headroom says all. */
@@ -62,6 +51,7 @@ final class WorkloadCheck {
   private final Optional<Slo> slo;
   private final List<Imitation> imitations;
   private final List<WriteStream> streams;
+  final WorkloadPlayer player;
 
   private enum Needed implements Evidence {
     DURABLE_SYNCS,
@@ -108,6 +98,7 @@ final class WorkloadCheck {
             .mapToObj(i -> new Imitation(workload.files().get(i), i == 0))
             .toList();
     this.streams = imitations.stream().map(Imitation::stream).toList();
+    this.player = new WorkloadPlayer(workload, slo, imitations, streams);
     if (slo.isPresent() && !imitations.getFirst().synced()) {
       throw new UsageException(
           "--slo can't be checked: it limits the sync latency of the workload's first entry, '%s', which is synced too rarely or never"
@@ -145,7 +136,9 @@ final class WorkloadCheck {
     List<Finding> syncs = CheckAnswer.aboutSyncs(diagnosis.findings());
     try {
       return judged(
-          measure(directory, time, background, syncs, progress), directory.describe(), syncs);
+          player.measure(directory, time, background, syncs, progress),
+          directory.describe(),
+          syncs);
     } catch (UnavailableException e) {
       Verdict verdict =
           CheckAnswer.dropped(syncs)
@@ -166,124 +159,6 @@ final class WorkloadCheck {
           syncs,
           null,
           null);
-    }
-  }
-
-  /**
-   * A short check measures sync latency first, before heavy writing slows the disk. A long check
-   * measures it last, to capture the effect of sustained load.
-   */
-  private Measured measure(
-      MeasuredDirectory directory,
-      Time time,
-      Optional<BackgroundCheck> background,
-      List<Finding> syncs,
-      Progress progress)
-      throws IOException, UnavailableException {
-    boolean isShort = time.totalNs <= DiskCheck.MAX_SHORT_NS;
-    long plannedNs = Math.min(time.totalNs / (isShort ? 2 : 4), MAX_PACED_NS);
-    long roundNs = isShort ? plannedNs / ROUNDS : LONG_ROUND_NS;
-    long pacedNs = pacedNs(plannedNs, time.given);
-    long totalNs = time.totalNs - plannedNs + pacedNs;
-    List<Paced> paced = List.of();
-    DoubleStream.Builder rounds = DoubleStream.builder();
-    long unpacedNs = 0;
-    int count = 0;
-    int totalSeconds = seconds(totalNs);
-    try (MixedProbe probe = MixedProbe.open(directory, streams, workload.oneSyncAtATime())) {
-      progress.passed(0, totalSeconds);
-      probe.paced(Math.min(roundNs, MAX_WARM_UP_NS)); // compiles the code and wakes the device
-      if (isShort) {
-        paced = paced(probe, pacedNs, roundNs);
-      }
-      long startNs = System.nanoTime();
-      for (; isShort ? count < ROUNDS : unpacedNs < totalNs - pacedNs; count++) {
-        progress.passed(seconds(unpacedNs + (isShort ? pacedNs : 0)), totalSeconds);
-        rounds.add(probe.unpaced(roundNs, isShort ? ROUND_BYTES : Long.MAX_VALUE));
-        unpacedNs = System.nanoTime() - startNs;
-      }
-      if (!isShort) {
-        paced = paced(probe, pacedNs, roundNs);
-      }
-    }
-    Headroom headroom = Headroom.of(rounds.build().toArray(), unpacedNs / count);
-    Long p50Ns = paced.getFirst().commits().p50Ns();
-    BackgroundCheck.Writes writes =
-        new BackgroundCheck.Writes(
-            workload.log().name(),
-            streams,
-            workload.oneSyncAtATime(),
-            slo,
-            workload.cpuBusyPercent());
-    return new Measured(
-        paced,
-        pacedNs,
-        headroom,
-        headroom.median() < 1 ? grouped(directory, roundNs) : null,
-        p50Ns != null && streams.getFirst().usualBytes() > 0 && directory.isImplausiblyFast(p50Ns),
-        Likeness.isWatchedDisk(workload, directory),
-        background.isEmpty()
-            ? Optional.empty()
-            : Optional.of(background.get().run(directory, writes, syncs, progress)));
-  }
-
-  /** Returns a time of whole periods. A maximum can be compared only over the same time. */
-  long pacedNs(long plannedNs, boolean given) {
-    long wantedNs =
-        Math.max(
-            plannedNs,
-            given ? 0 : Math.min(Math.max(workload.watchedNs(), periodNs()), MAX_EXTENDED_NS));
-    if (periodNs() == 0 || periodNs() > wantedNs) {
-      return wantedNs;
-    }
-    long maxPeriods = Math.max(wantedNs, MAX_EXTENDED_NS) / periodNs();
-    return Math.min(Math.round((double) wantedNs / periodNs()), maxPeriods) * periodNs();
-  }
-
-  private long periodNs() {
-    return streams.stream().mapToLong(WriteStream::periodNs).max().orElseThrow();
-  }
-
-  /** Rare syncs would not occur in the paced phase, so they are timed after it. */
-  private List<Paced> paced(MixedProbe probe, long pacedNs, long roundNs)
-      throws IOException, UnavailableException {
-    List<Paced> all;
-    try (CpuLoad _ = CpuLoad.start(workload.cpuBusyPercent()).orElse(null)) {
-      all = new ArrayList<>(probe.paced(pacedNs));
-    }
-    for (int i = 0; i < all.size(); i++) {
-      if (imitations.get(i).rarelySynced()) {
-        Paced each = all.get(i);
-        all.set(
-            i,
-            new Paced(
-                each.stepsPerSecond(),
-                each.syncs(),
-                probe.loneCommits(i, roundNs),
-                each.responses()));
-      }
-    }
-    return all;
-  }
-
-  private static int seconds(long ns) {
-    return (int) (ns / NS_PER_SECOND);
-  }
-
-  /** Returns null if the log has no commits that could share a sync. */
-  private Grouped grouped(MeasuredDirectory directory, long roundNs)
-      throws IOException, UnavailableException {
-    WriteStream log = streams.getFirst();
-    long meanBytes = Math.max(1, log.grouped(1).usualBytes());
-    int factor = (int) Math.min(WritePattern.GROUP, MAX_GROUP_BYTES / meanBytes);
-    if (factor < 2 || !log.synced() || !workload.log().syncsEachCommit()) {
-      return null;
-    }
-    List<WriteStream> fewer = new ArrayList<>(streams);
-    fewer.set(0, log.grouped(factor));
-    try (MixedProbe probe = MixedProbe.open(directory, fewer, workload.oneSyncAtATime())) {
-      double headroom = probe.unpaced(roundNs, ROUND_BYTES);
-      return new Grouped(factor, fewer.getFirst().usualBytes(), headroom, probe.firstCommits());
     }
   }
 
@@ -313,10 +188,11 @@ final class WorkloadCheck {
     String words =
         Phrases.joined(
             " ",
-            periodNs() <= measured.pacedNs()
+            player.periodNs() <= measured.pacedNs()
                 ? null
                 : "Bursts and rare syncs came every %s, not every %s."
-                    .formatted(Quantities.time(measured.pacedNs()), Quantities.time(periodNs())),
+                    .formatted(
+                        Quantities.time(measured.pacedNs()), Quantities.time(player.periodNs())),
             cpus(),
             notCompared(measured));
     return words.isEmpty() ? null : words;

@@ -283,7 +283,7 @@ class LoadSessionIT {
             false,
             true,
             List.of("load")),
-        LoadPlan.subjects(
+        LoadSubjects.named(
             variants, List.of("log.segmentBytes=1MiB"), replication, List.of(), Optional.empty()),
         List.of("log.segmentBytes=1MiB"),
         Arrival.POISSON,

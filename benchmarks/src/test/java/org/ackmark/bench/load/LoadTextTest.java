@@ -66,7 +66,7 @@ class LoadTextTest {
   private static LoadPlan plan(Optional<Slo> slo, List<Long> ratesPerSecond) {
     return new LoadPlan(
         SessionOptions.in(Path.of("data")),
-        LoadPlan.subjects(List.of("group"), List.of(), List.of(), List.of(), Optional.empty()),
+        LoadSubjects.named(List.of("group"), List.of(), List.of(), List.of(), Optional.empty()),
         List.of(),
         Arrival.POISSON,
         ratesPerSecond,

@@ -75,7 +75,7 @@ class PastTrialsTest {
             false,
             true,
             List.of("load")),
-        LoadPlan.subjects(
+        LoadSubjects.named(
             List.of("group"), List.of(), List.of(replication), List.of(), Optional.empty()),
         List.of(),
         Arrival.POISSON,

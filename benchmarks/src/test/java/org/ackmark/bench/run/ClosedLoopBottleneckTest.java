@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.jmh.ForkMetric;
-import org.ackmark.bench.load.LoadPlan;
+import org.ackmark.bench.load.LoadSubjects;
 import org.ackmark.bench.machine.WriteCaps;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Cost;
@@ -36,7 +36,7 @@ class ClosedLoopBottleneckTest {
       double lostPercent,
       double throttledNs) {
     LogSpec log =
-        LoadPlan.subjects(List.of(variant), List.of(), List.of(), List.of(), Optional.empty())
+        LoadSubjects.named(List.of(variant), List.of(), List.of(), List.of(), Optional.empty())
             .getFirst();
     Map<ForkMetric, Double> metrics =
         Map.of(

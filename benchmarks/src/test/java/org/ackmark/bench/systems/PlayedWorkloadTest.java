@@ -131,8 +131,8 @@ class PlayedWorkloadTest {
   @Test
   void shouldPlayWholePeriodsForAboutAsLongAsTheWatch() throws IOException {
     WorkloadCheck check = new WorkloadCheck(read(FILE), Optional.empty());
-    assertEquals(24_000 * MS, check.pacedNs(12_500 * MS, false));
-    assertEquals(5_000 * MS, check.pacedNs(5_000 * MS, true));
+    assertEquals(24_000 * MS, check.player.pacedNs(12_500 * MS, false));
+    assertEquals(5_000 * MS, check.player.pacedNs(5_000 * MS, true));
   }
 
   @Test

@@ -1,0 +1,99 @@
+package org.ackmark.bench.load;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.profile.Profile;
+import org.ackmark.bench.profile.ProfileReader;
+import org.ackmark.bench.replicas.ReplicaHosts;
+import org.ackmark.bench.replicas.spec.Fault;
+import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.subject.Logs;
+import org.ackmark.wal.spi.LogProvider;
+
+/** Finds the logs that the options of {@code ackmark load} name. */
+public final class LoadSubjects {
+  /**
+   * The embedded profile that contains every variant. Its segments are as small as in other runs.
+   */
+  private static final String ALL_VARIANTS = "standard";
+
+  private static final List<String> KNOB_SECTIONS = List.of("log.", "group.", "async.");
+
+  private LoadSubjects() {}
+
+  /**
+   * Returns the logs to measure.
+   *
+   * @param names names of variants, and of providers of third-party logs
+   * @param overrides settings of the variants, each {@code key=value}
+   * @param replication how to replicate the variants, as keys of a profile's workloads, each {@code
+   *     key=value}; empty for single logs
+   * @param foreignLogs names of providers of third-party logs, which may also be among the variants
+   * @throws UsageException if a variant or a setting is wrong, or the replicas can't be loaded like
+   *     this
+   */
+  public static List<LogSpec> named(
+      List<String> names,
+      List<String> overrides,
+      List<String> replication,
+      List<String> foreignLogs,
+      Optional<Hosts> hosts) {
+    overrides.forEach(LoadSubjects::requireKnob);
+    if (!foreignLogs.isEmpty() && !replication.isEmpty()) {
+      throw new UsageException(
+          "a log given with --log can't be replicated; omit --quorum and the other replication"
+              + " options");
+    }
+    List<String> variants = names.stream().filter(name -> !foreignLogs.contains(name)).toList();
+    List<LogSpec> subjects = new ArrayList<>();
+    if (!variants.isEmpty()) {
+      List<String> keys = new ArrayList<>(List.of("variants=" + String.join(",", variants)));
+      keys.addAll(replication);
+      keys.addAll(overrides);
+      Profile profile = ProfileReader.read(ALL_VARIANTS, keys).onlyVariants(variants);
+      List<Optional<Replication>> replications =
+          profile.points().stream().map(point -> point.log().replication()).distinct().toList();
+      replications.forEach(each -> requireLoadable(each, hosts));
+      for (LogSpec log : profile.logs()) {
+        replications.forEach(each -> subjects.add(log.on(each)));
+      }
+    } else if (!overrides.isEmpty()) {
+      throw new UsageException(
+          "-p " + overrides.getFirst() + " has no effect on a third-party log");
+    }
+    foreignLogs.forEach(name -> subjects.add(foreign(name)));
+    return subjects;
+  }
+
+  private static LogSpec foreign(String name) {
+    LogProvider provider =
+        Logs.foreign(name)
+            .orElseThrow(() -> new UsageException("there is no third-party log '" + name + "'"));
+    return LogSpec.of(provider);
+  }
+
+  private static void requireLoadable(Optional<Replication> replication, Optional<Hosts> hosts) {
+    ReplicaHosts.require(replication, hosts);
+    if (replication.filter(each -> each.fault() != Fault.NONE).isPresent()) {
+      throw new UsageException(
+          "--fault can't be combined with load, which measures a steady state; use ackmark quorum"
+              + " run quorum-faults");
+    }
+  }
+
+  private static void requireKnob(String override) {
+    String key = override.replaceFirst("=.*", "").strip();
+    List<String> knobs =
+        ProfileReader.overrideKeys().stream()
+            .filter(each -> KNOB_SECTIONS.stream().anyMatch(each::startsWith))
+            .toList();
+    if (ProfileReader.overrideKeys().contains(key) && !knobs.contains(key)) {
+      throw new UsageException(
+          "-p %s is not a log setting; load accepts %s".formatted(key, String.join(", ", knobs)));
+    }
+  }
+}
