@@ -35,8 +35,12 @@ class LoadCommandIT {
           load(folder, "--rate", "40/s", "--slo", "max<1us", "--variant", "buffered", "--json");
       JsonNode tree = new JsonMapper().readTree(invocation.out());
       String status = tree.at("/observations/0/status").textValue();
+      // After so short a warm-up, a window that takes some CPU time counts as cold.
+      boolean cold = tree.at("/observations/0/limit/cause").asText().equals("compiler");
       ExitCode expected = // a busy machine may miss even this rate
-          status.equals("missed") ? ExitCode.FAILED : ExitCode.NOT_MET;
+          status.equals("missed")
+              ? ExitCode.FAILED
+              : cold ? ExitCode.INCONCLUSIVE : ExitCode.NOT_MET;
       assertEquals(expected.code(), invocation.code(), invocation.err());
       assertEquals("complete", tree.get("status").textValue());
       assertEquals("max<1us", tree.get("variants").get(0).get("slo").textValue());
