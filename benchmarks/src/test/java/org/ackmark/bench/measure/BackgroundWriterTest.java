@@ -7,8 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
 import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.scenario.SizeMix;
@@ -62,6 +66,27 @@ class BackgroundWriterTest {
     }
     assertEquals(List.of("data"), List.of(folder.toFile().list()));
     assertEquals(BYTES, Files.size(folder.resolve("data")));
+  }
+
+  @Test
+  void shouldNotSkipTheSyncsOfABurst(@TempDir Path events) throws Exception {
+    BackgroundIo io = new BackgroundIo(BYTES, 100 * MS, 0, 64 << 10, 512 << 10, 0, false, false);
+    try (BackgroundWriter writer = BackgroundWriter.prepared(io, folder, folder);
+        Recording recording = new Recording()) {
+      recording.enable("jdk.FileForce").withoutThreshold();
+      recording.start();
+      writer.start(1, clock, _ -> {});
+      awaitWindowEnd();
+      recording.dump(events.resolve("syncs.jfr"));
+    }
+    List<Boolean> withMetadata =
+        RecordingFile.readAllEvents(events.resolve("syncs.jfr")).stream()
+            .filter(event -> event.getEventType().getName().equals("jdk.FileForce"))
+            .filter(event -> folder.resolve("data").toString().equals(event.getString("path")))
+            .sorted(Comparator.comparing(RecordedEvent::getStartTime))
+            .map(event -> event.getBoolean("metaData"))
+            .toList();
+    assertEquals(List.of(false, false, true), withMetadata);
   }
 
   @Test

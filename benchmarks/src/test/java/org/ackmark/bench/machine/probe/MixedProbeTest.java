@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.ackmark.bench.scenario.Bursts;
+import org.ackmark.results.Latency;
 import org.ackmark.results.watch.FileFamily.Blocks;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.ForwardingDisk;
@@ -94,6 +95,15 @@ class MixedProbeTest {
           probe.paced(200_000_000, (_, _) -> made.incrementAndGet()).getFirst();
       assertTrue(paced.responses().maxNs() >= paced.commits().maxNs());
       assertTrue(paced.responses().maxNs() >= 19_000_000 * made.get(), paced::toString);
+    }
+  }
+
+  @Test
+  void shouldCountAStallForTheStepsThatCatchUpAfterIt() throws Exception {
+    try (MixedProbe probe = open(false, stream(1_000, 7))) {
+      syncNs = 400_000_000; // only the first; the median step is due at 250 ms
+      Latency responses = probe.paced(500_000_000, (_, _) -> syncNs = 0).getFirst().responses();
+      assertTrue(responses.p50Ns() >= 100_000_000, responses::toString);
     }
   }
 
