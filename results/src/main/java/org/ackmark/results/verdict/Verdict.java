@@ -1,5 +1,6 @@
 package org.ackmark.results.verdict;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -12,7 +13,14 @@ import org.ackmark.results.Checks;
  */
 public sealed interface Verdict {
   /** Returns what was tried, what failed, or what is missing, without a full stop. */
+  @JsonProperty
   String sentence();
+
+  /** Returns which of the three answers it is. */
+  @JsonProperty("verdict")
+  default StoredVerdict.Kind kind() {
+    return StoredVerdict.of(this).verdict();
+  }
 
   default boolean passed() {
     return this instanceof Passed;

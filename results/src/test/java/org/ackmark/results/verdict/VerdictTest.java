@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Optional;
+import org.ackmark.results.json.JsonText;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -40,5 +41,18 @@ class VerdictTest {
     assertThrows(
         IllegalArgumentException.class,
         () -> Verdict.passIf(Nothing.class, _ -> Optional.empty(), "tried"));
+  }
+
+  private enum One implements Evidence {
+    PIECE
+  }
+
+  @Test
+  void shouldWriteEachKindAsJsonAndKeepTheReleasedFields() {
+    String passed = JsonText.pretty(Verdict.passIf(One.class, _ -> Optional.empty(), "tried"));
+    assertTrue(passed.contains("PASSED") && passed.contains("tried"), passed);
+    assertTrue(JsonText.pretty(new Verdict.Failed("lost")).contains("\"sentence\""));
+    assertTrue(
+        JsonText.pretty(new Verdict.NotJudged(new Gap("unseen", "look"))).contains("\"remedy\""));
   }
 }
