@@ -99,6 +99,24 @@ public record Summary(
     return !unreliable && worst != Status.FAILED;
   }
 
+  /** Returns a copy with other percentiles. */
+  public Summary with(Latency other) {
+    return new Summary(
+        point,
+        arm,
+        observations,
+        used,
+        unreliable,
+        worst,
+        cost,
+        minDeviceBytesPerCommit,
+        other,
+        metrics,
+        limit,
+        hosts,
+        reasons);
+  }
+
   public boolean measured() {
     return used > 0;
   }

@@ -1,8 +1,12 @@
 package org.ackmark.results.summary;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Observation;
+import org.ackmark.results.stats.PairedRatio;
 
 /**
  * Extracts the throughput of a benchmark: commits per second, or gets or scans per second for a
@@ -33,6 +37,21 @@ public final class Throughput {
     return cost.commitsPerSecond() == null
         ? metrics.getOrDefault(GETS_PER_SECOND, metrics.get(SCANS_PER_SECOND))
         : cost.commitsPerSecond();
+  }
+
+  /**
+   * Returns the ratio of two points' rates over the blocks that both use; empty if there is none.
+   */
+  public static Optional<PairedRatio> ratio(List<Observation> point, List<Observation> base) {
+    return PairedRatio.of(byBlock(point), byBlock(base));
+  }
+
+  private static Map<Integer, Double> byBlock(List<Observation> point) {
+    Map<Integer, Double> rates = new TreeMap<>();
+    Summary.used(point).stream()
+        .filter(it -> of(it) != null)
+        .forEach(it -> rates.put(it.block(), of(it)));
+    return rates;
   }
 
   public static boolean ofReads(Summary summary) {

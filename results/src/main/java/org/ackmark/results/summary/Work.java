@@ -1,5 +1,6 @@
 package org.ackmark.results.summary;
 
+import java.util.List;
 import java.util.stream.Collectors;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
@@ -23,6 +24,19 @@ public record Work(String benchmark, int recordBytes, Parameters params) {
       params = params.without(Replication.AXES);
     }
     return new Work(point.benchmark(), point.recordBytes(), params);
+  }
+
+  /** Returns this work without the placement of replicas and the links between them. */
+  public Work anywhere() {
+    return new Work(
+        benchmark,
+        recordBytes,
+        params.without(
+            List.of(
+                Replication.PLACEMENT,
+                "emulatedDelayNs",
+                "emulatedLossPercent",
+                "linkBytesPerSecond")));
   }
 
   /** Returns its description, with the separator between the parts. */

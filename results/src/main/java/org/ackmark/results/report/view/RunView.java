@@ -14,6 +14,9 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.environment.Environment;
+import org.ackmark.results.tradeoff.LossEvidence;
+import org.ackmark.results.tradeoff.PooledTails;
+import org.ackmark.results.tradeoff.Tradeoffs;
 import org.ackmark.results.tune.TuneResult;
 
 /**
@@ -48,6 +51,12 @@ public record RunView(
   /** Returns the most relevant crash result of a log; empty if unknown or if it is replicated. */
   public Optional<CrashRow> lossOf(PointResult measured) {
     return measured.replicated() ? Optional.empty() : losses.of(measured.point().variant());
+  }
+
+  /** Returns the tables of the run. Blocks while it reads histograms. */
+  public List<Tradeoffs> tradeoffs() {
+    return Tradeoffs.of(
+        observations, new LossEvidence(losses, replicaLosses, findings), new PooledTails(path));
   }
 
   public Answers answers() {

@@ -1,0 +1,47 @@
+package org.ackmark.results.tradeoff;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Observation;
+import org.ackmark.results.ResultsException;
+import org.ackmark.results.latency.HistogramFiles;
+import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.latency.LatencyInterval;
+import org.ackmark.results.latency.Timing;
+import org.ackmark.results.summary.Summary;
+
+/**
+ * Takes percentiles from the sum of a point's histograms. A median over short windows would hide a
+ * stall that falls into few of them. Immutable.
+ *
+ * @param run the directory with the histogram files; null if there is none
+ */
+public record PooledTails(Path run) {
+  /** Leaves the medians of the windows' percentiles. */
+  public static final PooledTails NONE = new PooledTails(null);
+
+  /** Returns the summary of one point's observations. Blocks while it reads their histograms. */
+  public Summary summary(List<Observation> ofPoint) {
+    Summary medians = Summary.of(ofPoint).getFirst();
+    return pooled(Summary.used(ofPoint)).map(medians::with).orElse(medians);
+  }
+
+  private Optional<Latency> pooled(List<Observation> used) {
+    List<LatencyInterval> intervals = new ArrayList<>();
+    for (Observation each : used) {
+      if (run == null || each.histogram() == null || !each.histogram().matches("[^/\\p{Cc}]+")) {
+        return Optional.empty();
+      }
+      try {
+        intervals.addAll(HistogramFiles.readLog(run.resolve(each.histogram() + ".hlog")));
+      } catch (ResultsException e) {
+        return Optional.empty(); // runs are shared without histograms; the report names the file
+      }
+    }
+    LatencyHistogram sum = LatencyInterval.merged(intervals, Timing.SERVICE);
+    return sum.count() == 0 ? Optional.empty() : Optional.of(sum.latency());
+  }
+}

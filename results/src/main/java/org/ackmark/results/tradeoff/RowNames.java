@@ -1,0 +1,49 @@
+package org.ackmark.results.tradeoff;
+
+import java.util.List;
+import java.util.Locale;
+import org.ackmark.results.Point;
+import org.ackmark.results.Replication;
+import org.ackmark.results.text.Phrases;
+
+/** Names the rows of one table by the settings in which they differ. Immutable. */
+public record RowNames(List<Point> points) {
+  /** Returns a name such as {@code group}, {@code group alone} or {@code group 2 of 3 written}. */
+  public String of(Point point) {
+    return Phrases.joined(" ", point.variant(), replicated() ? copies(point) : "", mode(point));
+  }
+
+  public boolean replicated() {
+    return points.stream().anyMatch(point -> Replication.of(point).isPresent());
+  }
+
+  static String copies(Point point) {
+    return Replication.of(point)
+        .map(it -> it.writeQuorum() + " of " + it.replicas())
+        .orElse("alone");
+  }
+
+  /** Returns the protocol, read quorum, level and zones, unless they go without saying. */
+  public String mode(Point point) {
+    return Replication.of(point)
+        .map(on ->
+            Phrases.joined(
+                " ",
+                Replication.protocolOf(point).replaceFirst("^(log|ratis|etcd)\\b,? ?", ""),
+                on.protocol().equals(point.variant())
+                        || on.readQuorum() + on.writeQuorum() == on.replicas() + 1
+                    ? ""
+                    : "R=" + on.readQuorum(),
+                on.protocol().equals(point.variant()) || hasOwnLevel(point)
+                    ? ""
+                    : on.level().toLowerCase(Locale.ROOT)))
+        .orElse("");
+  }
+
+  /** Returns whether the variant is also a row alone, and all its rows have that guarantee. */
+  private boolean hasOwnLevel(Point point) {
+    List<Point> same = points.stream().filter(it -> it.variant().equals(point.variant())).toList();
+    return same.stream().anyMatch(it -> Replication.of(it).isEmpty())
+        && same.stream().allMatch(it -> it.guarantee() == point.guarantee());
+  }
+}

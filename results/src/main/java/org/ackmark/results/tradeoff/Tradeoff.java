@@ -1,0 +1,74 @@
+package org.ackmark.results.tradeoff;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
+import org.ackmark.results.Status;
+import org.ackmark.results.stats.PairedRatio;
+import org.ackmark.results.summary.Summary;
+import org.ackmark.results.summary.Throughput;
+
+/**
+ * One row of {@link Tradeoffs}: a log under one load, with its cost and its loss. Immutable.
+ *
+ * @param name what tells it from the other rows of its load, such as {@code group 2 of 3}
+ * @param summary its medians; the percentiles are of the pooled histograms if the run has them
+ * @param ratio its rate divided by that of the reference row; null for that row, or if unknown
+ * @param lone the same log with one writer; null if that is a row of its own, or was not measured
+ */
+public record Tradeoff(
+    String name,
+    @JsonIgnore Summary summary,
+    @JsonIgnore List<Observation> observations,
+    PairedRatio ratio,
+    @JsonIgnore Summary lone,
+    @JsonUnwrapped Survival loses) {
+  @JsonProperty
+  @JsonUnwrapped
+  public Point point() {
+    return summary.point();
+  }
+
+  @JsonProperty
+  public String arm() {
+    return summary.arm();
+  }
+
+  /** Returns its median rate; null if it was not measured. */
+  @JsonProperty("operationsPerSecond")
+  public Double perSecond() {
+    return Throughput.of(summary);
+  }
+
+  /** Returns null if there are too few samples. */
+  @JsonProperty
+  public Long p99Ns() {
+    return summary.latency().p99Ns();
+  }
+
+  /** Returns the median latency with one writer; null without {@link #lone}. */
+  @JsonProperty
+  public Long loneP50Ns() {
+    return lone == null ? null : lone.latency().p50Ns();
+  }
+
+  /** Returns the status with which its values are marked. */
+  @JsonProperty
+  public Status status() {
+    return Summary.worstMarkOf(lone == null ? List.of(summary) : List.of(summary, lone));
+  }
+
+  /** Returns {@code alone}, or W and N as in {@code 2 of 3}. */
+  public String copies() {
+    return RowNames.copies(point());
+  }
+
+  /** Returns its rate divided by that of another row; empty if they share no block. */
+  public Optional<PairedRatio> ratioTo(Tradeoff other) {
+    return Throughput.ratio(observations, other.observations);
+  }
+}

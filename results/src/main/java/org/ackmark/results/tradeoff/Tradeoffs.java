@@ -1,0 +1,183 @@
+package org.ackmark.results.tradeoff;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ackmark.results.BackgroundPlace;
+import org.ackmark.results.Fault;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
+import org.ackmark.results.Replication;
+import org.ackmark.results.Zoning;
+import org.ackmark.results.summary.Groups;
+import org.ackmark.results.summary.Summary;
+import org.ackmark.results.summary.Work;
+
+/**
+ * The logs, alone or replicated, that did the same work under the same load. Immutable.
+ *
+ * @param reference the name of the row to which the ratios refer; null if there are no ratios
+ * @param rows by their number of replicas, then the safest first; not empty
+ */
+public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> rows) {
+  private static final String PUTS = "store-put";
+
+  /** The plainest durable log, against which the others are priced. */
+  private static final String BASELINE = "sync";
+
+  private static final Comparator<Point> BY_LOAD =
+      Comparator.comparingInt(Point::writers).thenComparing(Point::threadKind);
+
+  /** Speed is no key, so that two runs of a profile have their rows in the same order. */
+  private static final Comparator<Tradeoff> ORDER =
+      Comparator.comparing(
+              (Tradeoff row) -> Replication.of(row.point()).map(Replication::replicas).orElse(0))
+          .thenComparing(row -> Replication.of(row.point()).map(Replication::writeQuorum).orElse(0))
+          .thenComparing(row -> row.point().guarantee(), Comparator.reverseOrder())
+          .thenComparing(Tradeoff::loses, Survival.ORDER)
+          .thenComparing(row -> !row.point().variant().equals(BASELINE))
+          .thenComparing(row -> Zoning.of(row.point()).map(Zoning::down).orElse(""))
+          .thenComparing(Tradeoff::name)
+          .thenComparing(row -> Objects.toString(row.arm(), ""));
+
+  /** Returns one comparison for each work and load, the lightest load of a work first. */
+  public static List<Tradeoffs> of(
+      List<Observation> observations, LossEvidence evidence, PooledTails tails) {
+    List<Tradeoff> all = new ArrayList<>();
+    for (List<Observation> own :
+        Groups.by(observations, it -> Arrays.<Object>asList(it.point(), it.arm())).values()) {
+      Summary summary = tails.summary(own);
+      all.add(
+          new Tradeoff(
+              summary.point().variant(), summary, own, null, null, evidence.of(own.getFirst())));
+    }
+    List<Tradeoffs> tables = new ArrayList<>();
+    byWork(all).forEach((work, rows) -> tables.addAll(byLoad(work, rows)));
+    return tables;
+  }
+
+  /** Returns the comparison that a run is about: the largest, and of those the heaviest load. */
+  public static Optional<Tradeoffs> main(List<Tradeoffs> all) {
+    return all.stream()
+        .filter(Tradeoffs::comparesWrites)
+        .max(
+            Comparator.comparingInt((Tradeoffs it) -> it.rows.size())
+                .thenComparing(Tradeoffs::load, BY_LOAD)
+                .thenComparingInt(it -> -it.work.params().values().size())
+                .thenComparing(it -> it.work.titled(" "), Comparator.reverseOrder()));
+  }
+
+  /** Builds, faults, zones and background I/O have comparisons of their own. */
+  private boolean comparesWrites() {
+    return List.of("commit", PUTS).contains(work.benchmark())
+        && rows.stream()
+            .allMatch(row ->
+                row.arm() == null
+                    && Fault.of(row.point()).isEmpty()
+                    && Zoning.of(row.point()).isEmpty()
+                    && BackgroundPlace.of(row.point()) == BackgroundPlace.ALONE);
+  }
+
+  /** Returns a point with the writers that all rows have. */
+  public Point load() {
+    return rows.getFirst().point();
+  }
+
+  /** Returns what one write is called. */
+  public String operation() {
+    return work.benchmark().equals(PUTS) ? "put" : "commit";
+  }
+
+  /** A log alone has no placement and no links, and joins each table of replicas that have. */
+  private static Map<Work, List<Tradeoff>> byWork(List<Tradeoff> all) {
+    Map<Work, List<Tradeoff>> groups = Groups.by(all, row -> Work.of(row.summary()));
+    Map<Work, List<Tradeoff>> joined = new LinkedHashMap<>(groups);
+    groups.forEach((work, rows) -> {
+      List<Tradeoff> alone = groups.getOrDefault(work.anywhere(), List.of());
+      if (!work.equals(work.anywhere())
+          && alone.stream().allMatch(row -> Replication.of(row.point()).isEmpty())) {
+        joined.put(work, Stream.concat(alone.stream(), rows.stream()).toList());
+        joined.remove(work.anywhere());
+      }
+    });
+    return joined;
+  }
+
+  /** The lone puts of a store become a column beside its only other load. */
+  private static List<Tradeoffs> byLoad(Work work, List<Tradeoff> all) {
+    RowNames names = new RowNames(all.stream().map(Tradeoff::point).toList());
+    List<List<Tradeoff>> loads =
+        List.copyOf(
+            Groups.by(
+                    all.stream().sorted(Comparator.comparing(Tradeoff::point, BY_LOAD)).toList(),
+                    row -> row.point().writersLabel())
+                .values());
+    List<Tradeoff> lone = loads.getFirst();
+    boolean folds =
+        work.benchmark().equals(PUTS)
+            && loads.size() == 2
+            && lone.stream()
+                .allMatch(row -> row.point().writers() == 1 && twin(row, loads.getLast()) != null);
+    return folds
+        ? List.of(table(work, names, loads.getLast(), lone))
+        : loads.stream().map(rows -> table(work, names, rows, List.of())).toList();
+  }
+
+  /** Returns the same log among the rows of another load; null if they lack it. */
+  private static Summary twin(Tradeoff row, List<Tradeoff> others) {
+    return others.stream()
+        .filter(it ->
+            it.point().variant().equals(row.point().variant())
+                && it.point().params().equals(row.point().params())
+                && Objects.equals(it.arm(), row.arm()))
+        .map(Tradeoff::summary)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static Tradeoffs table(
+      Work work, RowNames names, List<Tradeoff> plain, List<Tradeoff> lone) {
+    List<Tradeoff> rows =
+        plain.stream()
+            .map(row ->
+                new Tradeoff(
+                    names.of(row.point()),
+                    row.summary(),
+                    row.observations(),
+                    null,
+                    twin(row, lone),
+                    row.loses()))
+            .sorted(ORDER)
+            .toList();
+    List<Tradeoff> priced =
+        rows.stream()
+            .filter(row -> row.perSecond() != null && row.arm() == null && !row.loses().broken())
+            .toList();
+    if (priced.size() < 2) {
+      return new Tradeoffs(work, null, rows);
+    }
+    Tradeoff base = priced.getFirst();
+    return new Tradeoffs(
+        work,
+        base.name(),
+        rows.stream()
+            .map(row ->
+                priced.indexOf(row) < 1
+                    ? row
+                    : new Tradeoff(
+                        row.name(),
+                        row.summary(),
+                        row.observations(),
+                        row.ratioTo(base).orElse(null),
+                        row.lone(),
+                        row.loses()))
+            .toList());
+  }
+}
