@@ -133,8 +133,11 @@ public final class ReplicationOptions {
   /**
    * Returns the options, and the replication in a {@code --tuned} file, as changes to the profile's
    * keys.
+   *
+   * @param majorities whether hosts or processes without {@code --quorum} mean the majorities of
+   *     three, five and all replicas, and not every W of all replicas
    */
-  public List<String> overrides(TunedOption tuned) {
+  public List<String> overrides(TunedOption tuned, boolean majorities) {
     Optional<Replication> replication = tuned.replication();
     if (replication.isPresent()) {
       if (!quorums.isEmpty() || !levels.isEmpty()) {
@@ -145,10 +148,10 @@ public final class ReplicationOptions {
       quorums = List.of("%s/%s/%s".formatted(quorum.n(), quorum.r(), quorum.w()));
       levels = List.of(quorum.level().name().toLowerCase(Locale.ROOT));
     }
-    return overrides();
+    return overrides(majorities);
   }
 
-  private List<String> overrides() {
+  private List<String> overrides(boolean majorities) {
     List<String> overrides = new ArrayList<>();
     OptionalInt replicas = places.replicas();
     Optional<Zones> zoned = zones.zones(places.hosts);
@@ -157,7 +160,10 @@ public final class ReplicationOptions {
 
       add(overrides, "placement", List.of(places.placement().label()));
     }
-    add(overrides, "quorum", quorums.isEmpty() ? impliedQuorums(replicas, zoned) : quorums);
+    add(
+        overrides,
+        "quorum",
+        quorums.isEmpty() ? impliedQuorums(replicas, zoned, majorities) : quorums);
     add(overrides, "zones", zones.source(places.hosts).stream().toList());
     add(overrides, "leader", zoned.map(zones::leader).orElseGet(zones::leader).stream().toList());
     add(overrides, "failures", given(failures));
@@ -205,10 +211,18 @@ public final class ReplicationOptions {
   }
 
   /** If any W survives the failure of each zone, then a majority does. */
-  private static List<String> impliedQuorums(OptionalInt replicas, Optional<Zones> zoned) {
+  private static List<String> impliedQuorums(
+      OptionalInt replicas, Optional<Zones> zoned, boolean majorities) {
     if (zoned.isPresent()) {
       int n = replicas.orElse(zoned.get().replicas());
       return List.of(everyW(n).get(n / 2));
+    }
+    if (majorities && replicas.isPresent()) {
+      return IntStream.of(3, 5, replicas.getAsInt())
+          .filter(n -> n <= replicas.getAsInt())
+          .distinct()
+          .mapToObj(n -> everyW(n).get(n / 2))
+          .toList();
     }
     return replicas.isPresent() ? everyW(replicas.getAsInt()) : List.of();
   }

@@ -37,7 +37,7 @@ public class LoopState extends HarnessState {
   @Param(ClosedLoop.COMMIT)
   public String work;
 
-  /** How writers wait: virtual, or only for commit callbacks and event-loop. */
+  /** How writers wait: virtual; callbacks for commit and store-put; event-loop for commit. */
   @Param("callbacks")
   public String threadKind;
 

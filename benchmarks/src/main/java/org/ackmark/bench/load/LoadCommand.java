@@ -170,7 +170,7 @@ public final class LoadCommand extends RecordingCommand {
     }
     List<String> given = tuned.variants(variants, List.of());
     List<String> settings = tuned.overrides(overrides);
-    List<String> replicated = replication.overrides(tuned);
+    List<String> replicated = replication.overrides(tuned, /* majorities= */ false);
     List<String> own = logs.named(given);
     boolean beside = given.isEmpty() && own.isEmpty() && replicated.isEmpty();
     Scenario scenario = shapes.scenario(taken);

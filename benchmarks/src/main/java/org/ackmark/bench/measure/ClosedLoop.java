@@ -11,10 +11,13 @@ import org.ackmark.results.ThreadKind;
 public record ClosedLoop(ThreadKind threads, int writers, String work) implements Load.Kind {
   public static final String COMMIT = "commit";
 
+  private static final String PUT = "store-put";
+
   public ClosedLoop {
-    if (threads != ThreadKind.PLATFORM && threads != ThreadKind.VIRTUAL && !work.equals(COMMIT)) {
+    boolean blocks = threads == ThreadKind.PLATFORM || threads == ThreadKind.VIRTUAL;
+    if (!blocks && !work.equals(COMMIT) && !(threads == ThreadKind.CALLBACKS && work.equals(PUT))) {
       throw new IllegalArgumentException(
-          "work=%s, but threadKind=%s supports only commits; use threadKind=virtual"
+          "work=%s, which threadKind=%s does not support; use threadKind=virtual"
               .formatted(work, threads.label()));
     }
   }
@@ -29,7 +32,11 @@ public record ClosedLoop(ThreadKind threads, int writers, String work) implement
   public Load on(Target target, WriterGroup group, boolean smallGroups) {
     int count = smallGroups ? Math.min(writers, Load.FEW_WRITERS) : writers;
     return switch (threads) {
-      case CALLBACKS -> new CallbackLoad(target, group, count);
+      case CALLBACKS ->
+          work.equals(PUT)
+              ? new AsyncPutLoad(
+                  target.opened().store(), new StoreKeys(target.assignment().keys()), group, count)
+              : new CallbackLoad(target, group, count);
       case EVENT_LOOP -> new EventLoopLoad(target, group, count);
       case VIRTUAL ->
           new ThreadLoad(Thread.ofVirtual(), WriterOperation.named(work, target), group, count);

@@ -13,6 +13,7 @@ import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.SyncCounter;
 import org.ackmark.bench.machine.UsageCounter;
 import org.ackmark.bench.subject.OpenedLog;
+import org.ackmark.wal.store.LogStore;
 
 /**
  * An open log under test together with its load generator, monitored for hangs by a {@link
@@ -79,7 +80,13 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
       if (opened.store() != null) {
         AtomicLong puts = new AtomicLong();
         watchdog.watch("put", puts::get);
-        new StoreKeys(assignment.keys()).fill(opened, group.records(), puts::incrementAndGet);
+        StoreKeys keys = new StoreKeys(assignment.keys());
+        if (rules.rehearsed() && opened.store() instanceof LogStore store) {
+          keys.fillInBatches(
+              store, group.records(), assignment.log().recordBytes(), puts::incrementAndGet);
+        } else {
+          keys.fill(opened, group.records(), puts::incrementAndGet);
+        }
       }
       return new LoadedLog(
           new Target(assignment, opened, rules.cleans(), group), group, watchdog, commits);

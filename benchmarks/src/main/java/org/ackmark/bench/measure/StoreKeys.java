@@ -9,9 +9,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntUnaryOperator;
 import org.ackmark.bench.subject.OpenedLog;
+import org.ackmark.wal.store.Batch;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.Entry;
 import org.ackmark.wal.store.KeyValue;
+import org.ackmark.wal.store.LogStore;
 
 /**
  * The keys used in a key-value store benchmark: the numbers 0 to count − 1, each encoded in eight
@@ -27,6 +29,8 @@ public record StoreKeys(int count) {
   /** Few transactions for a store that writes whole pages in each. */
   private static final int OUTSTANDING = 8_192;
 
+  private static final int BATCH_BYTES = 128 << 10;
+
   Bytes key(int number) {
     return Bytes.of(ByteBuffer.allocate(Long.BYTES).putLong(number).flip());
   }
@@ -35,6 +39,19 @@ public record StoreKeys(int count) {
   public void fill(OpenedLog opened, Records values, Runnable progress)
       throws IOException, InterruptedException {
     put(opened, count, i -> i, values, progress);
+  }
+
+  /** Like {@link #fill}, but with few commits, because a log may sync for each of them. */
+  void fillInBatches(LogStore store, Records values, int valueBytes, Runnable progress)
+      throws IOException, InterruptedException {
+    int each = Math.max(1, BATCH_BYTES / (valueBytes + Long.BYTES));
+    for (int next = 0; next < count; progress.run()) {
+      Batch.Builder batch = Batch.builder();
+      for (int i = 0; i < each && next < count; i++) {
+        batch.put(key(next++), values.nextValue());
+      }
+      store.write(batch.build());
+    }
   }
 
   /** Like {@link #fill}, for this many keys that are drawn at random. */

@@ -129,7 +129,9 @@ public final class Trial implements AutoCloseable {
         warmUp && !rules.compatible() ? limit.times(Warmer.LAST_BYTE_SHARE) : limit,
         durationNs,
         outage != null);
-    if (rules.warmUp().automatic() && (warmUp || assignment.turns() == null)) {
+    if (rules.warmUp().automatic()
+        ? warmUp || assignment.turns() == null
+        : rules.rehearsed() && !warmUp) {
       log.awaitCompiler(System.nanoTime() + MAX_COMPILER_WAIT_NS); // for the meter's own code
     }
     if (outage != null) {

@@ -21,6 +21,7 @@ import org.ackmark.results.latency.Quantile;
  * @param seed the seed of mixed record sizes
  * @param backgroundFolder an existing directory for the scenario's background I/O; null if none
  *     runs
+ * @param rehearsed whether it is one of many short trials in a JVM that has rehearsed them
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record TrialRules(
@@ -31,7 +32,8 @@ public record TrialRules(
     long stuckAfterNs,
     Scenario scenario,
     long seed,
-    String backgroundFolder) {
+    String backgroundFolder,
+    boolean rehearsed) {
   /** The system property that passes the rules to a JVM of JMH. */
   public static final String PROPERTY = "ackmark.rules";
 
@@ -42,7 +44,7 @@ public record TrialRules(
   /** Creates the rules of a plain load. */
   public TrialRules(
       WarmUp warmUp, boolean cleans, long minOperations, boolean compatible, long stuckAfterNs) {
-    this(warmUp, cleans, minOperations, compatible, stuckAfterNs, Scenario.PLAIN, 0, null);
+    this(warmUp, cleans, minOperations, compatible, stuckAfterNs, Scenario.PLAIN, 0, null, false);
   }
 
   /** Returns a copy for a scenario; {@code folder} is null unless its background I/O runs. */
@@ -55,7 +57,8 @@ public record TrialRules(
         stuckAfterNs,
         other,
         itsSeed,
-        folder == null ? null : folder.toString());
+        folder == null ? null : folder.toString(),
+        rehearsed);
   }
 
   /** Returns the rules for windows of exactly the requested length. */
@@ -79,6 +82,21 @@ public record TrialRules(
         stuckAfterNs,
         scenario,
         seed,
-        backgroundFolder);
+        backgroundFolder,
+        rehearsed);
+  }
+
+  /** Returns a copy for a rehearsed trial, whose window is extended to this many operations. */
+  public TrialRules rehearsedWith(long operations) {
+    return new TrialRules(
+        warmUp,
+        cleans,
+        operations,
+        compatible,
+        stuckAfterNs,
+        scenario,
+        seed,
+        backgroundFolder,
+        true);
   }
 }

@@ -39,6 +39,11 @@ public final class WarmWorkers implements AutoCloseable {
             MAX_WORKERS));
   }
 
+  /** Returns a pool that keeps its workers when memory is short, as each takes long to replace. */
+  public static WarmWorkers keepingAll(Class<?> main) {
+    return new WarmWorkers(main, MAX_WORKERS);
+  }
+
   WarmWorkers(Class<?> main, int capacity) {
     this.main = main;
     this.capacity = capacity;

@@ -72,9 +72,11 @@ public enum Benchmark implements Label {
   }
 
   public List<ThreadKind> threadKinds() {
-    return this == COMMIT
-        ? List.of(ThreadKind.values())
-        : List.of(ThreadKind.PLATFORM, ThreadKind.VIRTUAL);
+    return switch (this) {
+      case COMMIT -> List.of(ThreadKind.values());
+      case STORE_PUT -> List.of(ThreadKind.PLATFORM, ThreadKind.VIRTUAL, ThreadKind.CALLBACKS);
+      default -> List.of(ThreadKind.PLATFORM, ThreadKind.VIRTUAL);
+    };
   }
 
   public static Optional<Benchmark> labelled(String label) {

@@ -35,6 +35,8 @@ import org.ackmark.wal.spi.LogProvider;
  *     seed
  * @param keptWarmUpNs the minimum warm-up time of the JVMs that are reused for all measurements of
  *     replicated logs; 0 to start new JVMs for each measurement
+ * @param rehearsalNs how long a new JVM runs each of its loads before its first measurement; if
+ *     positive, all JVMs are kept and each later warm-up is short
  * @param powerCutsNs how long to simulate power cuts for each log variant; 0 to skip the simulation
  * @param finalists if positive, the first round measures every configuration of every third-party
  *     log, and later rounds measure only this number of the fastest configurations for each
@@ -54,6 +56,7 @@ public record Profile(
     OptionalLong seed,
     Limits limits,
     long keptWarmUpNs,
+    long rehearsalNs,
     long powerCutsNs,
     int finalists,
     List<Integer> openLoadPercents,
@@ -165,6 +168,7 @@ public record Profile(
         newSeed,
         limits,
         keptWarmUpNs,
+        rehearsalNs,
         powerCutsNs,
         finalists,
         openLoadPercents,
@@ -231,6 +235,9 @@ public record Profile(
     limits.warmUp().putInto(tree, "warmUp");
     if (keptWarmUpNs > 0) {
       tree.put("keptWarmUpNs", keptWarmUpNs);
+    }
+    if (rehearsalNs > 0) {
+      tree.put("rehearsalNs", rehearsalNs);
     }
     if (limits.hasOwnWarmUpBytes()) {
       tree.put("warmUpBytes", limits.warmUpBytes());
@@ -300,7 +307,12 @@ public record Profile(
           workload.replications().stream()
               .flatMap(Optional::stream)
               .map(Replication::label)
+              .map(label ->
+                  workload.ownLevel() ? label.replace("synced", ReplicationReader.OWN) : label)
               .toList());
+      if (workload.alone()) {
+        tree.put(ReplicationReader.ALONE, true);
+      }
     }
     return tree;
   }

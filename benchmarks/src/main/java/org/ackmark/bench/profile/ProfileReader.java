@@ -25,7 +25,7 @@ import org.ackmark.bench.measure.WarmUp;
  */
 public final class ProfileReader {
   static final List<String> OBSERVATION_KEYS =
-      List.of("time", "bytes", "warmUp", "warmUpBytes", "keptWarmUp", "ratisWarmUp");
+      List.of("time", "bytes", "warmUp", "warmUpBytes", "keptWarmUp", "rehearsal", "ratisWarmUp");
   static final List<String> RACE_KEYS = List.of("finalists", "openLoadPercent");
 
   private static final Rule<Boolean> FIGURES = Rule.choice(List.of(true, false), Profile::figures);
@@ -60,10 +60,25 @@ public final class ProfileReader {
    *     the values of a list; they replace the values in the profile
    */
   public static Profile read(String nameOrPath, List<String> overrides) {
+    return read(nameOrPath, overrides, List.of());
+  }
+
+  /** Reads a profile, and adds those of the {@code wanted} built-in variants that it lacks. */
+  public static Profile read(String nameOrPath, List<String> overrides, List<String> wanted) {
     ProfileSource source = named(nameOrPath);
     Mapping changes = Overrides.read(overrides);
     Mapping tree = Overrides.over(merged(source, List.of()), changes);
-    return profile(source.name(), tree, changes);
+    return profile(source.name(), tree, changes, wanted);
+  }
+
+  /** Returns whether a profile sets replicated logs beside the same logs alone. */
+  public static boolean comparesWithAlone(String nameOrPath) {
+    return new Fields(merged(named(nameOrPath), List.of()))
+        .node("workloads").stream()
+            .flatMap(all -> Fields.items("workloads", all).stream())
+            .anyMatch(item ->
+                item instanceof Mapping workload
+                    && new ReplicationReader(new Fields(workload)).alone());
   }
 
   private static ProfileSource named(String nameOrPath) {
@@ -115,7 +130,8 @@ public final class ProfileReader {
     return keys;
   }
 
-  private static Profile profile(String name, Mapping tree, Mapping overrides) {
+  private static Profile profile(
+      String name, Mapping tree, Mapping overrides, List<String> wanted) {
     Fields fields = new Fields(tree, keys());
     String description = fields.one("description", Rule.text(), "");
     boolean showsResults = fields.one("figures", FIGURES, true);
@@ -124,7 +140,7 @@ public final class ProfileReader {
     Fields observation = fields.section("observation", OBSERVATION_KEYS);
     Limits limits = limits(observation);
     VariantReader reader = new VariantReader(tree, overrides);
-    List<ProfileEntry> variants = reader.read(fields.requiredNode("variants"));
+    List<ProfileEntry> variants = reader.read(fields.requiredNode("variants"), wanted);
     Map<String, String> leftOut = new LinkedHashMap<>();
     List<Workload> workloads = workloads(fields, variants, blocks, overrides, leftOut);
     return new Profile(
@@ -135,6 +151,7 @@ public final class ProfileReader {
         seed,
         limits,
         observation.one("keptWarmUp", Rule.between("0s", "1h"), 0L),
+        observation.one("rehearsal", Rule.between("0s", "1h"), 0L),
         fields.one("powerCuts", Rule.between("0s", "1h"), 0L),
         fields.one("finalists", Rule.count(0, 1_000), 0),
         fields.many("openLoadPercent", Rule.count(0, 100), List.of()).stream()

@@ -24,8 +24,8 @@ record ProfileSource(String name, Path file) {
   /** The names of the profiles in this jar, quickest first. */
   static final List<String> EMBEDDED =
       List.of(
-          ("smoke quick background quorum quorum-peers quorum-ratis quorum-faults quorum-hedging"
-                  + " quorum-zones gate standard full quorum-full")
+          ("smoke quick tradeoffs background quorum quorum-peers quorum-ratis quorum-faults"
+                  + " quorum-hedging quorum-zones gate standard full quorum-full")
               .split(" "));
 
   private static final String YAML = ".yaml";

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.bench.replicas.spec.Hedge;
 import org.ackmark.bench.replicas.spec.Link;
@@ -25,11 +26,15 @@ import org.ackmark.wal.Level;
  */
 record ReplicationReader(Fields fields) {
   static final String QUORUM = "quorum";
+  static final String ALONE = "alone";
+
+  /** The level at which each variant acknowledges by itself. */
+  static final String OWN = "own";
 
   /** The keys of a workload that have no effect without a quorum. */
   private static final List<String> KEYS =
       List.of(
-          "protocol level sync reads hedging placement bandwidth delay loss fault zones leader failures"
+          "protocol level sync reads hedging placement bandwidth delay loss fault zones leader failures alone"
               .split(" "));
 
   /** These keys and the quorum. */
@@ -42,7 +47,10 @@ record ReplicationReader(Fields fields) {
     List<Protocol> protocols = fields.many("protocol", protocol(benchmark), List.of(Protocol.LOG));
     List<RatisSync> syncs = fields.many("sync", Rule.constant(RatisSync.class), List.of());
     List<RatisReads> reads = fields.many("reads", Rule.constant(RatisReads.class), List.of());
-    List<Level> levels = fields.many("level", Rule.constant(Level.class), List.of(Level.SYNCED));
+    List<Level> levels =
+        ownLevel()
+            ? List.of(Level.SYNCED)
+            : fields.many("level", Rule.constant(Level.class), List.of(Level.SYNCED));
     List<Fault> faults = fields.many("fault", Rule.constant(Fault.class), List.of(Fault.NONE));
     ZoneKeys zones = ZoneKeys.read(fields);
     Placement placement =
@@ -96,7 +104,21 @@ record ReplicationReader(Fields fields) {
           fields.placeOf("hedging"),
           "'hedging' has no effect unless the protocol is 'abd' or 'lww' and R < N");
     }
+    if (alone()) {
+      replications.addFirst(Optional.empty());
+    }
     return replications;
+  }
+
+  /** Returns whether each log is also measured without replicas. */
+  boolean alone() {
+    return fields.one(ALONE, Rule.choice(List.of(true, false), on -> on ? "on" : "off"), false);
+  }
+
+  /** Returns whether each variant replaces the level of the replications with its own. */
+  boolean ownLevel() {
+    return fields.node("level").orElse(null) instanceof YamlNode.Scalar level
+        && level.text().equalsIgnoreCase(OWN);
   }
 
   /** Returns the replication with each kind of hedging, or once if its reads can't be hedged. */

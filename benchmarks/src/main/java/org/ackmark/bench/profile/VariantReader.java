@@ -43,19 +43,22 @@ record VariantReader(Mapping profile, Mapping overrides) {
     return keys;
   }
 
-  List<ProfileEntry> read(YamlNode node) {
+  /**
+   * Returns the listed variants, and the built-in ones among {@code wanted} that are not listed.
+   */
+  List<ProfileEntry> read(YamlNode node, List<String> wanted) {
     knobs(profile, WalOptions.of(Variant.GROUP)); // checks settings that no variant reads
     List<ProfileEntry> setups =
         node instanceof Scalar scalar && scalar.text().equals(ALL)
             ? Variant.labels().stream().map(v -> setup(new Scalar(node.place(), v))).toList()
-            : listed(node);
+            : listed(node, wanted);
     List<Variant> variants =
         setups.stream().map(each -> each.log().options().orElseThrow().variant()).toList();
     requireEffect(overrides, variants, "the variants of this profile");
     return setups;
   }
 
-  private List<ProfileEntry> listed(YamlNode node) {
+  private List<ProfileEntry> listed(YamlNode node, List<String> wanted) {
     Map<String, ProfileEntry> byLabel = new LinkedHashMap<>();
     for (YamlNode item : Fields.items("variants", node)) {
       ProfileEntry setup = setup(item);
@@ -64,6 +67,12 @@ record VariantReader(Mapping profile, Mapping overrides) {
             item.place(),
             "variant '%s' is listed twice; give the second one its own 'label'"
                 .formatted(setup.label()));
+      }
+    }
+    for (String name : wanted) {
+      if (Variant.labelled(name).isPresent()
+          && byLabel.values().stream().noneMatch(it -> it.isNamed(name))) {
+        byLabel.put(name, setup(new Scalar(node.place(), name)));
       }
     }
     return List.copyOf(byLabel.values());

@@ -22,6 +22,7 @@ import org.ackmark.wal.spi.LogProvider;
  *
  * @param variants labels of the variants to measure, in the order of the profile
  * @param replications the replication settings to measure; an empty element means no replication
+ * @param ownLevel whether the replicas of each variant acknowledge at that variant's level
  * @param scenarios record sizes and background I/O in each of its places
  * @param thirdParty whether third-party logs and stores run it too, if they can
  */
@@ -31,6 +32,7 @@ record Workload(
     List<ThreadKind> threadKinds,
     Map<Parameter, List<Long>> values,
     List<Optional<Replication>> replications,
+    boolean ownLevel,
     List<Scenario> scenarios,
     boolean thirdParty) {
 
@@ -49,6 +51,11 @@ record Workload(
     values = Map.copyOf(values);
     replications = List.copyOf(replications);
     scenarios = List.copyOf(scenarios);
+  }
+
+  /** Returns whether it measures logs without replicas, perhaps beside replicated ones. */
+  boolean alone() {
+    return replications.contains(Optional.<Replication>empty());
   }
 
   boolean replicated() {
@@ -77,7 +84,7 @@ record Workload(
 
   Workload withVariants(List<String> labels) {
     return new Workload(
-        benchmark, labels, threadKinds, values, replications, scenarios, thirdParty);
+        benchmark, labels, threadKinds, values, replications, ownLevel, scenarios, thirdParty);
   }
 
   /** Returns a copy in which each background I/O also runs in a second directory. */
@@ -92,6 +99,7 @@ record Workload(
         threadKinds,
         values,
         replications,
+        ownLevel,
         Stream.concat(scenarios.stream(), apart).toList(),
         thirdParty);
   }
@@ -105,7 +113,7 @@ record Workload(
   /** Returns whether a third-party log, or its store, can run it. Neither can be replicated. */
   boolean takes(LogProvider log) {
     return thirdParty
-        && !replicated()
+        && alone()
         && (benchmark == Benchmark.COMMIT
             || benchmark == Benchmark.APPEND
             || (benchmark.usesStore() && log.store().isPresent()));
@@ -119,12 +127,7 @@ record Workload(
     List<Point> points = new ArrayList<>();
     for (ProfileEntry entry : entries) {
       if (variants.contains(entry.label())) {
-        points.addAll(
-            pointsOf(
-                replications.stream()
-                    .filter(each -> each.filter(Replication::onEngine).isEmpty())
-                    .map(entry.log()::on)
-                    .toList()));
+        points.addAll(pointsOf(placed(entry.log())));
       }
     }
     for (String engine : engines()) {
@@ -137,6 +140,15 @@ record Workload(
                   .toList()));
     }
     return points;
+  }
+
+  /** A third-party log runs only alone, and so does a log whose own level keeps nothing. */
+  private List<LogSpec> placed(LogSpec log) {
+    boolean replicates = log.provider().isEmpty() && (log.hasFiles() || !ownLevel || !alone());
+    return replications.stream()
+        .filter(each -> each.isEmpty() || (replicates && !each.get().onEngine()))
+        .map(each -> log.on(each.map(on -> ownLevel ? on.at(log.level()) : on)))
+        .toList();
   }
 
   /** Returns the points of one log in all its replications, which change fastest. */

@@ -28,7 +28,11 @@ record WorkloadReader(List<ProfileEntry> variants, Map<String, String> leftOut) 
     Benchmark benchmark = fields.required("benchmark", Rule.constant(Benchmark.class));
     requireRead(benchmark, fields);
     List<Optional<Replication>> replications = new ReplicationReader(fields).read(benchmark);
-    List<String> run = reachable(replications, fields, variants(benchmark, fields));
+    boolean ownLevel = new ReplicationReader(fields).ownLevel();
+    List<String> run =
+        ownLevel
+            ? variants(benchmark, fields)
+            : reachable(replications, fields, variants(benchmark, fields));
     Map<Parameter, List<Long>> values = new HashMap<>();
     Parameter.ALL.forEach(each -> values.put(each, each.read(fields)));
     if (values.get(Parameter.SNAPSHOTS).contains(1L)
@@ -49,6 +53,7 @@ record WorkloadReader(List<ProfileEntry> variants, Map<String, String> leftOut) 
             "threadKind", Rule.constant(benchmark.threadKinds()), List.of(ThreadKind.PLATFORM)),
         values,
         replications,
+        ownLevel,
         scenarios,
         fields.one("thirdParty", Rule.choice(List.of(true, false), on -> on ? "on" : "off"), true));
   }

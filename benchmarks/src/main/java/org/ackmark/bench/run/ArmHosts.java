@@ -35,12 +35,16 @@ final class ArmHosts implements AutoCloseable {
   private final Map<String, ArmHost> hosts = new HashMap<>(); // by arm; null for the only one
   private final List<Arm> arms = new ArrayList<>();
 
-  private final WarmWorkers reused = new WarmWorkers(HostMain.class);
+  private final WarmWorkers reused;
   private final JvmReuse reuse;
   private boolean compatible;
 
   private ArmHosts(JvmReuse reuse) {
     this.reuse = reuse;
+    this.reused =
+        reuse.rehearsalNs() > 0
+            ? WarmWorkers.keepingAll(HostMain.class)
+            : new WarmWorkers(HostMain.class);
   }
 
   /** Finds or compiles the builds. Their JVMs start with the first request. */

@@ -2,6 +2,7 @@ package org.ackmark.bench.run;
 
 import java.util.List;
 import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
@@ -16,29 +17,61 @@ import org.ackmark.bench.replicas.spec.Replication;
  * @param replicatedWarmUpNs the minimum warm-up time of the JVMs that are reused for replicated
  *     logs; 0 if those JVMs are not reused
  * @param acrossBlocks whether the JVMs are also reused from one round of measurements to the next
+ * @param rehearsalNs how long a new JVM runs each of its loads unrecorded; 0 if each measurement
+ *     warms up by itself
  */
-record JvmReuse(boolean singleLogs, long replicatedWarmUpNs, boolean acrossBlocks) {
+record JvmReuse(
+    boolean singleLogs, long replicatedWarmUpNs, boolean acrossBlocks, long rehearsalNs) {
   /** More blocks yield confidence intervals, which assume independent blocks. */
   private static final int MAX_SHARING_BLOCKS = 2;
 
+  /** With compiled code, a warm-up only has to fill the queues of a new log. */
+  private static final int REHEARSED_WARM_UP_SHARE = 4;
+
   /** Compared builds get forks, and so does a fixed warm-up, which must be equal for all points. */
   static JvmReuse of(Profile profile, List<RunArm> arms) {
-    List<Point> points = profile.points();
-    boolean replicated =
+    List<Point> points =
+        profile.points().stream().filter(point -> point.log().replication().isPresent()).toList();
+    boolean keepsNodes =
         arms.isEmpty()
-            && profile.keptWarmUpNs() > 0
             && points.stream().allMatch(JvmReuse::leavesNodes)
-            && points.stream().map(JvmReuse::place).distinct().count() == 1;
+            && points.stream().map(JvmReuse::place).distinct().count() <= 1;
+    if (keepsNodes && profile.rehearsalNs() > 0) {
+      return new JvmReuse(true, 0, true, profile.rehearsalNs());
+    }
+    boolean replicated = keepsNodes && profile.keptWarmUpNs() > 0 && !points.isEmpty();
     return new JvmReuse(
         arms.isEmpty() && profile.limits().warmUp().automatic(),
         replicated ? profile.keptWarmUpNs() : 0,
-        replicated || profile.blocks() <= MAX_SHARING_BLOCKS);
+        replicated || profile.blocks() <= MAX_SHARING_BLOCKS,
+        0);
+  }
+
+  /** Returns whether a point's JVM is warmed up once, for all its measurements. */
+  boolean rehearses(Point point) {
+    return rehearsalNs > 0 && !point.benchmark().needsFiles();
+  }
+
+  /**
+   * Returns what the new JVM of a point runs first: each of its logs under each load, on the most
+   * replicas. A log that came later would make the JVMs discard code in the middle of a block.
+   */
+  List<Point> rehearsal(Point first, List<Point> all) {
+    List<Point> own =
+        all.stream()
+            .filter(this::rehearses)
+            .filter(point -> WarmWorkers.key(point.log()).equals(WarmWorkers.key(first.log())))
+            .toList();
+    int most = own.stream().mapToInt(point -> point.log().replicas()).max().orElse(0);
+    return own.stream().filter(point -> point.log().replicas() == most).toList();
   }
 
   /** Returns whether a point runs in a reused JVM. A recovery or a snapshot needs a cold one. */
   boolean includes(Point point) {
     return !point.benchmark().needsFiles()
-        && (point.log().replication().isPresent() ? replicatedWarmUpNs > 0 : singleLogs);
+        && (point.log().replication().isPresent()
+            ? replicatedWarmUpNs + rehearsalNs > 0
+            : singleLogs);
   }
 
   /** Returns the warm-up of a point; {@code fresh} says whether it is the first in its JVM. */
@@ -47,6 +80,9 @@ record JvmReuse(boolean singleLogs, long replicatedWarmUpNs, boolean acrossBlock
       return WarmUp.NONE;
     }
     WarmUp given = limits.warmUpOf(point);
+    if (rehearses(point)) {
+      return given.automatic() ? WarmUp.fixed(limits.timeNs() / REHEARSED_WARM_UP_SHARE) : given;
+    }
     if (replicatedWarmUpNs > 0 && !given.automatic()) { // that one is meant for forks
       given = WarmUp.fixed(Math.min(given.ns(), limits.timeNs() / 2));
     }
@@ -55,7 +91,6 @@ record JvmReuse(boolean singleLogs, long replicatedWarmUpNs, boolean acrossBlock
 
   private static boolean leavesNodes(Point point) {
     return point.log().recycles() // or else the directories of the nodes are deleted
-        && point.log().replication().isPresent()
         && !KillingFaults.hit(point);
   }
 

@@ -28,10 +28,10 @@ final class KillingFaults {
   }
 
   /** Reads a profile with such defaults, if they apply. The user's overrides replace them. */
-  static Profile read(String name, List<String> overrides) {
-    Profile asked = ProfileReader.read(name, overrides);
+  static Profile read(String name, List<String> overrides, List<String> variants) {
+    Profile asked = ProfileReader.read(name, overrides, variants);
     if (!ProfileReader.embedded().contains(name)
-        || asked.keptWarmUpNs() == 0
+        || asked.keptWarmUpNs() + asked.rehearsalNs() == 0
         || asked.points().stream().noneMatch(KillingFaults::hit)) {
       return asked;
     }
@@ -40,6 +40,6 @@ final class KillingFaults {
       all.add("observation.time=1s");
     }
     all.addAll(overrides);
-    return ProfileReader.read(name, all);
+    return ProfileReader.read(name, all, variants);
   }
 }

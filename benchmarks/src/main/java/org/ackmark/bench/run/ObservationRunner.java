@@ -94,8 +94,12 @@ record ObservationRunner(
       throws IOException, InterruptedException {
     List<ObservationAttempt> attempts = new ArrayList<>();
     for (PlannedObservation arm : arms) {
+      boolean rehearsed = this.arms.reuse().rehearses(arm.point());
+      if (rehearsed && this.arms.of(arm).isFresh()) {
+        rehearse(arm, floors);
+      }
       Preparation ready = prepare(arm, floors);
-      boolean probed = arm.arm() == null && arm.log().syncs();
+      boolean probed = arm.arm() == null && arm.log().syncs() && !rehearsed;
       Long beforeNs = probed ? pulse.p50Ns() : null;
       long windowNs = windowNs(arm.point(), floors);
       ObservationAttempt attempt = measure(arm, ready, null, windowNs, 1);
@@ -103,6 +107,34 @@ record ObservationRunner(
       attempts.add(attempt.between(beforeNs, probed ? pulse.p50Ns() : null));
     }
     return attempts;
+  }
+
+  /** Warms up a new JVM. A failure ends that; it recurs in its measurement, which records it. */
+  private void rehearse(PlannedObservation first, Floors floors)
+      throws IOException, InterruptedException {
+    for (Point point : arms.reuse().rehearsal(first.point(), profile.points())) {
+      PlannedObservation subject = new PlannedObservation(0, 0, point, null);
+      recording.console().overwrite("warming up " + subject.title());
+      Preparation files = prepare(subject, floors);
+      WarmUp warmUp = WarmUp.fixed(arms.reuse().rehearsalNs());
+      long windowNs = point.scenario().windowNs(warmUp.lastIterationNs());
+      ForkResult result =
+          new JmhFork(
+                  arms.of(subject),
+                  parts.file("rehearsal.part"),
+                  parts.file("rehearsal.txt"),
+                  files.logBytes)
+              .run(
+                  point,
+                  assignment(subject, files, null, true, windowNs, parts.file("")),
+                  rules(subject, warmUp).rehearsedWith(0),
+                  new JmhFork.Iterations(warmUp.lastIterationNs(), windowNs, 1));
+      recording.throwIfStopped();
+      recording.settle(List.of(files.folder));
+      if (result.failure() != null) {
+        return;
+      }
+    }
   }
 
   /** Lets each arm warm up while the others rest, then measures them in alternating slices. */
@@ -200,7 +232,8 @@ record ObservationRunner(
     WarmUp warmUp = arms.reuse().warmUp(subject.point(), profile.limits(), host.isFresh());
     long warmUpNs =
         arms.compatible() ? warmUp.expectedNs(subject.log(), true) : warmUp.lastIterationNs();
-    Assignment assignment = assignment(subject, files, table, host.isFresh(), iterationNs);
+    Assignment assignment =
+        assignment(subject, files, table, host.isFresh(), iterationNs, recording.results().path());
     ForkResult result =
         new JmhFork(host, resultFile, outputFile, files.logBytes)
             .run(
@@ -248,9 +281,19 @@ record ObservationRunner(
     TrialRules rules =
         TrialRules.of(warmUp, LogSpace.isCleaned(subject.point()))
             .with(scenario, recording.run().seed(), recording.backgroundFolder(scenario));
-    return profile.showsResults() && !subject.inTurns() && scenario.background() == null
-        ? rules.withP99()
-        : rules;
+    boolean extended =
+        profile.showsResults() && !subject.inTurns() && scenario.background() == null;
+    if (arms.reuse().rehearses(subject.point())) {
+      return rules.rehearsedWith(extended ? pooledOperations(subject.point()) : 0);
+    }
+    return extended ? rules.withP99() : rules;
+  }
+
+  /** Returns a window's share of the samples for the table, even if some windows are dropped. */
+  private long pooledOperations(Point point) {
+    Quantile shown =
+        point.writers() == 1 && point.benchmark().usesStore() ? Quantile.P50 : Quantile.P99;
+    return Math.ceilDiv(shown.minCount(), Math.ceilDiv(2 * profile.blocks(), 3));
   }
 
   private Latency latency(PlannedObservation subject) {
@@ -261,7 +304,12 @@ record ObservationRunner(
   }
 
   private Assignment assignment(
-      PlannedObservation subject, Preparation files, Path table, boolean freshJvm, long windowNs) {
+      PlannedObservation subject,
+      Preparation files,
+      Path table,
+      boolean freshJvm,
+      long windowNs,
+      Path histograms) {
     Limits limits = profile.limits();
     Point point = subject.point();
     return new Assignment(
@@ -271,7 +319,7 @@ record ObservationRunner(
             files.folder,
             Math.toIntExact(point.recordBytes()),
             replicaHosts,
-            recording.results().path(),
+            histograms,
             subject.fileName()),
         point.writers(),
         point.value(Parameter.BACKGROUND_WRITER),

@@ -23,6 +23,7 @@ import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.load.LoadSession;
 import org.ackmark.bench.process.BuildTrees;
 import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.bench.systems.ListedLosses;
@@ -67,7 +68,8 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "",
-      "Example: ackmark run quick --dir /mnt/disk/ackmark-data --variant group",
+      "Example: ackmark run tradeoffs",
+      "         ackmark run quick --dir /mnt/disk/ackmark-data --variant group",
       "         ackmark run standard --dry-run",
       "         ackmark run quick -p group.maxDelay=200us",
       "         ackmark run gate --against main",
@@ -94,11 +96,12 @@ public class RunCommand extends RecordingCommand {
       arity = "0..1",
       paramLabel = "PROFILE",
       description =
-          "Profile to run: smoke, quick, gate, background (beside a checkpoint), peers (third-party"
-              + " logs), stores (third-party stores), quorum, quorum-peers (compared with Apache"
-              + " Ratis and etcd), quorum-ratis, quorum-faults, quorum-hedging, quorum-zones,"
-              + " standard, full, quorum-full, or a YAML file (default: quick; quorum for ackmark"
-              + " quorum run; quorum-ratis with --engine; background with --background).")
+          "Profile to run: tradeoffs (the store on four logs and three quorum sizes), smoke, quick,"
+              + " gate, background (beside a checkpoint), peers (third-party logs), stores"
+              + " (third-party stores), quorum, quorum-peers (compared with Apache Ratis and etcd),"
+              + " quorum-ratis, quorum-faults, quorum-hedging, quorum-zones, standard, full,"
+              + " quorum-full, or a YAML file (default: quick; quorum for ackmark quorum run;"
+              + " quorum-ratis with --engine; background with --background).")
   private String profile;
 
   @Option(
@@ -349,7 +352,7 @@ public class RunCommand extends RecordingCommand {
             name,
             variants,
             Stream.of(
-                    replication.overrides(tuned).stream(),
+                    replication.overrides(tuned, ProfileReader.comparesWithAlone(name)).stream(),
                     io,
                     tuned.profileOverrides(changes.overrides).stream())
                 .flatMap(each -> each)

@@ -77,8 +77,8 @@ record RunPlan(
       OptionalLong seed) {
     Profile read = // a comparison needs its blocks
         choice.arms().isEmpty()
-            ? KillingFaults.read(name, overrides)
-            : ProfileReader.read(name, overrides);
+            ? KillingFaults.read(name, overrides, variants)
+            : ProfileReader.read(name, overrides, variants);
     Map<String, LogProvider> foreign = providers(variants, foreignLogs, read, choice.logs());
     List<String> named = new ArrayList<>(variants); // none for all
     named.addAll(variants.isEmpty() ? List.of() : foreignLogs);

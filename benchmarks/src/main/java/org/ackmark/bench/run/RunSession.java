@@ -34,13 +34,13 @@ import org.ackmark.results.verdict.CountedSyncs;
  * benchmark profile once. Not thread-safe; single use.
  */
 final class RunSession implements Experiment {
-  private static final int METHOD_VERSION = 5;
+  private static final int METHOD_VERSION = 8;
 
   /** The version if replicas keep their JVMs. */
-  private static final int KEPT_METHOD_VERSION = 6;
+  private static final int KEPT_METHOD_VERSION = 9;
 
   /** The version with third-party logs, which run with their own libraries. */
-  private static final int THIRD_PARTY_METHOD_VERSION = 7;
+  private static final int THIRD_PARTY_METHOD_VERSION = 10;
 
   private final RunPlan plan;
   private final List<PlannedObservation> subjects;

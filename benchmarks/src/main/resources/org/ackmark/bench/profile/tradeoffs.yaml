@@ -1,0 +1,30 @@
+description: Puts into the store on four logs, alone and on three and five replicas, with what each survives; under five minutes.
+blocks: 8
+observation:
+  time: 250ms
+  bytes: 192MiB # of each replica
+  warmUpBytes: 96MiB
+  rehearsal: 1500ms
+powerCuts: 1s
+log:
+  segmentBytes: 8MiB
+variants: [sync, group, async, mmap]
+workloads:
+  - benchmark: store-put
+    threadKind: platform
+    writers: 1
+    recordBytes: 1KiB
+    keys: 1000
+    alone: on
+    quorum: [3/2/2, 5/3/3]
+    level: own
+    placement: processes
+  - benchmark: store-put
+    threadKind: callbacks
+    writers: 64
+    recordBytes: 1KiB
+    keys: 1000
+    alone: on
+    quorum: [3/2/2, 5/3/3]
+    level: own
+    placement: processes
