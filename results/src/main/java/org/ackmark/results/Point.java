@@ -80,6 +80,16 @@ public record Point(
     return "%s %s, %s writers (%s)".formatted(variant, benchmark, writers, threadKind.label());
   }
 
+  /** Describes the load, as in {@code 1 writer} or {@code 64 in flight}. */
+  public String loadWords() {
+    return switch (threadKind) {
+      case PLATFORM -> Quantities.count(writers, "writer");
+      case VIRTUAL -> Quantities.count(writers, "virtual thread");
+      case CALLBACKS -> writers + " in flight";
+      case EVENT_LOOP -> writers + " in an event loop";
+    };
+  }
+
   /** Describes the writers. The thread kind is omitted for platform threads, the default. */
   public String writersLabel() {
     return threadKind == ThreadKind.PLATFORM

@@ -50,6 +50,9 @@ import org.ackmark.results.systems.SystemsTable;
 import org.ackmark.results.table.OpenLoadTable;
 import org.ackmark.results.table.ResultTable;
 import org.ackmark.results.table.WorkingVariants;
+import org.ackmark.results.tradeoff.LossEvidence;
+import org.ackmark.results.tradeoff.PooledTails;
+import org.ackmark.results.tradeoff.Tradeoffs;
 import org.ackmark.results.verdict.CountedSyncs;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -76,7 +79,7 @@ import picocli.CommandLine.Parameters;
       "         ackmark run gate --log-path lib --build 'make jar' --against main",
       "         ackmark run --resume results/runs/2026-05-04T10-00-00-gate",
       "",
-      "--verbose adds the table legend and all findings of the environment checks."
+      "--verbose adds further metrics, a legend, and all findings of the doctor."
     })
 public class RunCommand extends RecordingCommand {
   public static final String NAME = "run";
@@ -151,6 +154,7 @@ public class RunCommand extends RecordingCommand {
       List<Observation> observations,
       List<CrashResult> crashes,
       List<ReplicaLoss> replicaLosses,
+      List<Tradeoffs> tradeoffs,
       Answers answers,
       List<BackgroundComparison> background) {}
 
@@ -233,8 +237,10 @@ public class RunCommand extends RecordingCommand {
 
     RunDirectory directory = RunDirectory.open(results);
     ReplicaLosses ofReplicas = ReplicaLosses.read(directory);
-    Answers answers =
-        Answers.of(directory.run(), observations, losses, ofReplicas, directory.findings());
+    LossEvidence evidence = new LossEvidence(losses, ofReplicas, directory.findings());
+    PooledTails tails = new PooledTails(results);
+    List<Tradeoffs> tradeoffs = Tradeoffs.of(observations, evidence, tails);
+    Answers answers = Answers.of(directory.run(), observations, evidence, tails);
     List<BackgroundComparison> beside = BackgroundComparison.in(observations, directory.findings());
     if (json) {
       Outcome outcome =
@@ -244,17 +250,17 @@ public class RunCommand extends RecordingCommand {
               observations,
               losses.results(),
               ofReplicas.rows(),
+              plan.profile().showsResults() ? tradeoffs : null,
               plan.profile().showsResults() ? answers : null,
               beside.isEmpty() ? null : beside);
       print(JsonText.pretty(outcome));
     } else if (plan.profile().showsResults()) {
-      ResultTable table =
-          ResultTable.of(observations, losses.on(directory.findings())).with(ofReplicas);
+
       boolean race = plan.profile().finalists() > 0 && rivals.peak().isPresent();
       StoreRace stores = StoreRace.of(observations);
       race |= stores.tellsAll() || BackgroundComparison.tellAll(observations);
       if (verbose || !race) { // a race has a row for each tuning under each load
-        print((verbose ? table : table.brief()).render(terminal.style()));
+        print(new ResultTable(tradeoffs, !verbose).render(terminal.style()));
       }
       showOtherLogs(plan, rivals);
       print(stores.render(terminal.style()));
@@ -265,7 +271,7 @@ public class RunCommand extends RecordingCommand {
         notes()
             .println("For the results of all logs and workloads, see the report or use --verbose.");
       }
-      print(answers.render(terminal.style()));
+      print(verbose ? answers.renderInFull(terminal.style()) : answers.render(terminal.style()));
     } else {
       print(WorkingVariants.render(observations, terminal.style()));
     }

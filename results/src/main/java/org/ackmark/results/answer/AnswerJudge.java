@@ -2,6 +2,7 @@ package org.ackmark.results.answer;
 
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.results.Finding;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.verdict.Evidence;
 import org.ackmark.results.verdict.Gap;
@@ -20,9 +21,18 @@ record AnswerJudge(RunStatus status, SyncDoubts syncs, boolean onHosts) {
     TEST
   }
 
-  /** Creates the judge of logs on the machine that measures. */
-  AnswerJudge(RunStatus status, SyncDoubts syncs) {
-    this(status, syncs, false);
+  static AnswerJudge of(RunStatus status, List<Finding> findings) {
+    return new AnswerJudge(
+        status, SyncDoubts.of(findings), findings.stream().anyMatch(it -> it.node() != null));
+  }
+
+  /** Returns the answer to a need that no row meets. */
+  Answer none(String need, boolean needsSyncs) {
+    return syncs
+        .dropped()
+        .filter(_ -> needsSyncs)
+        .map(dropped -> unmet(need, dropped))
+        .orElseGet(() -> new Answer(need, "no log with this guarantee has reliable results."));
   }
 
   /**
@@ -55,7 +65,7 @@ record AnswerJudge(RunStatus status, SyncDoubts syncs, boolean onHosts) {
         .dropped()
         .filter(_ -> needsSyncs)
         .map(dropped -> unmet(need, dropped))
-        .orElseGet(() -> new Answer(need, picks, remark, verdict));
+        .orElseGet(() -> new Answer(need, picks, remark, verdict, null));
   }
 
   private Answer unmet(String need, Gap dropped) {
@@ -67,6 +77,6 @@ record AnswerJudge(RunStatus status, SyncDoubts syncs, boolean onHosts) {
         onHosts
             ? "When the power fails, a replica loses writes that it has acknowledged: "
             : "When the power fails, every log loses acknowledged writes here: ";
-    return new Answer(need, List.of(), remark, new Verdict.Failed(loss + dropped.text()));
+    return new Answer(need, List.of(), remark, new Verdict.Failed(loss + dropped.text()), null);
   }
 }

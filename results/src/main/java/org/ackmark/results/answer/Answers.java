@@ -2,33 +2,27 @@ package org.ackmark.results.answer;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import org.ackmark.results.Finding;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.ackmark.results.Observation;
-import org.ackmark.results.Point;
+import org.ackmark.results.Replication;
 import org.ackmark.results.Run;
-import org.ackmark.results.Status;
-import org.ackmark.results.crash.Losses;
-import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
-import org.ackmark.results.verdict.SyncDoubts;
+import org.ackmark.results.tradeoff.LossEvidence;
+import org.ackmark.results.tradeoff.PooledTails;
+import org.ackmark.results.tradeoff.Tradeoffs;
 
 /**
- * The recommendations derived from a benchmark run. For each durability guarantee, one log is
- * recommended for the highest tested concurrency and one for the lowest. Each is the fastest at its
- * concurrency. If the run measured only a replicated log, a quorum setting is recommended instead.
+ * The recommendations of a run: at most four choices from its main table, and those for its zones.
  * Immutable.
  *
- * <p>Unreliable measurements are normally ignored. However, if JIT compilation slowed every
- * measurement of a log, that log is still considered and a warning is added.
- *
- * @param all one recommendation per guarantee, strongest first; empty if the results justify none
+ * @param all one recommendation per need, the strictest first; empty if the results justify none
  * @param notes notes that apply to all of them, one sentence each
  */
 public record Answers(List<Answer> all, List<String> notes) {
+  static final Answers NONE = new Answers(List.of(), List.of());
   private static final int INDENT = 4;
 
   public Answers {
@@ -36,88 +30,65 @@ public record Answers(List<Answer> all, List<String> notes) {
     notes = List.copyOf(notes);
   }
 
-  /** Returns the recommendations for single logs; none if it compares builds or has no commits. */
-  private static Answers ofSingleLogs(
-      Run run, List<Observation> observations, Losses losses, AnswerJudge judge) {
-    List<CandidateLog> contenders = run.arms() == null ? CandidateLog.of(observations) : List.of();
-    return contenders.isEmpty()
-        ? new Answers(List.of(), List.of())
-        : new Choices(run, contenders, losses, judge).answers();
-  }
-
-  /**
-   * Returns the recommendations for its single logs, or else for its replicated log, and for its
-   * zones.
-   */
+  /** Returns the recommendations of a run. Blocks while it reads histograms. */
   public static Answers of(
-      Run run,
-      List<Observation> observations,
-      Losses losses,
-      ReplicaLosses ofReplicas,
-      List<Finding> findings) {
-    if (StoreRace.of(observations).tellsAll() || BackgroundComparison.tellAll(observations)) {
-      return new Answers(List.of(), List.of()); // such a run asks another question
+      Run run, List<Observation> observations, LossEvidence evidence, PooledTails tails) {
+    if (StoreRace.of(observations).tellsAll()
+        || BackgroundComparison.tellAll(observations)
+        || observations.stream().anyMatch(Answers::onEngine)) {
+      return NONE; // such a run asks another question
     }
-    Set<Point> valid =
-        observations.stream()
-            .filter(o -> o.status() == Status.OK)
-            .map(Observation::point)
-            .collect(Collectors.toSet());
-    // The compiler only slows a log, so leaving that log out could recommend a slower one.
-    Predicate<Observation> standsIn = o -> o.cold() && !valid.contains(o.point());
-    Answers answers =
-        ofValid(
-            run,
-            observations.stream().map(o -> standsIn.test(o) ? o.unmarked() : o).toList(),
-            losses,
-            ofReplicas,
-            findings);
-    String cold =
-        observations.stream()
-            .filter(standsIn)
-            .map(o -> o.point().variant())
-            .distinct()
-            .collect(Collectors.joining(", "));
-    List<String> notes = new ArrayList<>(answers.notes);
-    if (!cold.isEmpty() && !answers.all.isEmpty()) {
-      notes.addFirst(
-          "The JIT compiler slowed a measurement of %s; a longer or automatic observation.warmUp may change this answer."
-              .formatted(cold));
-    }
-    notes.addAll(0, answers.all.stream().flatMap(it -> it.doubt().stream()).distinct().toList());
-    return new Answers(answers.all, notes);
-  }
-
-  private static Answers ofValid(
-      Run run,
-      List<Observation> observations,
-      Losses losses,
-      ReplicaLosses ofReplicas,
-      List<Finding> findings) {
-    List<Finding> own = findings.stream().filter(finding -> finding.node() == null).toList();
-    Answers ofSingleLogs =
-        ofSingleLogs(run, observations, losses, new AnswerJudge(run.status(), SyncDoubts.of(own)));
-    AnswerJudge judge =
-        new AnswerJudge(run.status(), SyncDoubts.of(findings), own.size() < findings.size());
-    List<QuorumSetting> settings = QuorumChoice.candidates(observations);
+    List<Tradeoffs> tables = Tradeoffs.of(observations, evidence, tails);
     Answers ofLogs =
-        settings.isEmpty() || !ofSingleLogs.all.isEmpty()
-            ? ofSingleLogs
-            : new QuorumAnswers(settings, ofReplicas, judge).answers();
+        Tradeoffs.main(tables)
+            .map(main ->
+                new Choices(
+                        run.status(),
+                        tables.stream().filter(it -> it.work().equals(main.work())).toList(),
+                        main,
+                        evidence.findings())
+                    .answers())
+            .orElse(NONE);
     List<Answer> all = new ArrayList<>(ofLogs.all);
-    all.addAll(ZoneAnswers.of(observations, ofReplicas, judge));
-    return new Answers(all, ofLogs.notes);
+    all.addAll(
+        ZoneAnswers.of(
+            observations,
+            evidence.replicated(),
+            AnswerJudge.of(run.status(), evidence.findings())));
+    return new Answers(
+        all,
+        Stream.concat(
+                all.stream().flatMap(it -> it.doubt().stream()).distinct(), ofLogs.notes.stream())
+            .toList());
   }
 
-  /** Returns the answers for a terminal, between blank lines; empty if there are none. */
+  private static boolean onEngine(Observation observation) {
+    return Replication.of(observation.point())
+        .filter(it -> it.protocol().equals(observation.point().variant()))
+        .isPresent();
+  }
+
+  /** Returns the first choice as a sentence; empty if no row was chosen. */
+  public Optional<String> headline() {
+    return all.stream().filter(it -> it.price() != null).map(Answer::line).findFirst();
+  }
+
+  /** Returns the answers for a terminal, one line for each choice; empty if there are none. */
   public String render(TableStyle style) {
+    return render(style, it -> it.price() == null ? it.lines() : List.of(it.line()));
+  }
+
+  /** Like {@link #render}, with the choice for each load and its evidence. */
+  public String renderInFull(TableStyle style) {
+    return render(style, Answer::lines);
+  }
+
+  private String render(TableStyle style, Function<Answer, List<String>> text) {
     List<String> lines = new ArrayList<>();
     for (Answer answer : all) {
       String indent = "";
-      for (String line : answer.lines()) {
-        for (String part : wrapped(line, style, indent)) {
-          lines.add(style.strong(part));
-        }
+      for (String line : text.apply(answer)) {
+        wrapped(line, style, indent).forEach(part -> lines.add(style.strong(part)));
         indent = " ".repeat(INDENT);
       }
     }
@@ -126,8 +97,7 @@ public record Answers(List<Answer> all, List<String> notes) {
   }
 
   private static List<String> wrapped(String text, TableStyle style, String indent) {
-    int width = style.width() - indent.length();
-    return Wrapping.lines(style.printable(text), width, INDENT).stream()
+    return Wrapping.lines(style.printable(text), style.width() - indent.length(), INDENT).stream()
         .map(line -> indent + line)
         .toList();
   }

@@ -7,10 +7,12 @@ import java.util.stream.DoubleStream;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
-import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.stats.Interval;
+import org.ackmark.results.stats.PairedRatio;
+import org.ackmark.results.stats.RankSum;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Throughput;
@@ -21,9 +23,11 @@ import org.ackmark.results.summary.Work;
  * Immutable.
  */
 public record CandidateLog(Summary summary, List<Observation> all) {
-  /** Logs whose throughput differs by less than this factor count as equally fast. */
+
+  /** Two runs of one machine often differ by this factor. */
   private static final double SAME = 1.05;
 
+  private static final double CONFIDENCE = 0.95;
   private static final String COMMITS = "commit";
 
   public CandidateLog {
@@ -32,9 +36,19 @@ public record CandidateLog(Summary summary, List<Observation> all) {
 
   /** Returns the competing logs: the unreplicated points of the work that has the most points. */
   public static List<CandidateLog> of(List<Observation> observations) {
+    return of(observations, COMMITS);
+  }
+
+  /** Like {@link #of(List)}, but takes the puts of a run that has no bare commits. */
+  public static List<CandidateLog> ofCommitsOrPuts(List<Observation> observations) {
+    List<CandidateLog> logs = of(observations);
+    return logs.isEmpty() ? of(observations, "store-put") : logs;
+  }
+
+  private static List<CandidateLog> of(List<Observation> observations, String benchmark) {
     List<Observation> competing =
         observations.stream()
-            .filter(observation -> observation.point().benchmark().equals(COMMITS))
+            .filter(observation -> observation.point().benchmark().equals(benchmark))
             .filter(observation -> observation.status() != Status.SKIPPED)
             .filter(observation -> BackgroundPlace.of(observation.point()) == BackgroundPlace.ALONE)
             .filter(observation -> Replication.of(observation.point()).isEmpty())
@@ -70,10 +84,21 @@ public record CandidateLog(Summary summary, List<Observation> all) {
     return Objects.requireNonNull(Throughput.of(summary));
   }
 
-  /** Returns whether it is clearly faster: its slowest block beats the other's fastest. */
+  /** Returns whether the interval of its ratio to a log of the same run lies above 1. */
   public boolean leads(CandidateLog other) {
+    return Throughput.ratio(all, other.all).filter(PairedRatio::above).isPresent();
+  }
+
+  /** Like {@link #leads}, for a log of another run, whose blocks can't be paired with these. */
+  public boolean leadsUnpaired(CandidateLog other) {
+    Interval shift =
+        RankSum.shiftInterval(
+            other.rates().map(Math::log).toArray(), rates().map(Math::log).toArray(), CONFIDENCE);
+    // Too few blocks for an interval: their ranges must lie apart.
     return perSecond() >= SAME * other.perSecond()
-        && rates().min().orElse(0) > other.rates().max().orElse(Double.MAX_VALUE);
+        && (shift.bounded()
+            ? shift.low() > 0
+            : rates().min().orElseThrow() > other.rates().max().orElseThrow());
   }
 
   public boolean once() {
@@ -96,16 +121,6 @@ public record CandidateLog(Summary summary, List<Observation> all) {
     @Override
     public int compareTo(LoadLevel other) {
       return ORDER.compare(this, other);
-    }
-
-    /** Describes the load. The thread kind is named only if it is needed to avoid ambiguity. */
-    String among(List<CandidateLog> contenders) {
-      boolean alone =
-          contenders.stream()
-              .map(CandidateLog::load)
-              .noneMatch(other -> other.writers == writers && other.kind != kind);
-      String count = Quantities.count(writers, "writer");
-      return alone ? count : count + " (" + kind.label() + ")";
     }
   }
 }

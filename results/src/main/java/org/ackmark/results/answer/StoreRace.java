@@ -226,7 +226,7 @@ public final class StoreRace {
     boolean repeated = !own.once() && !other.once() && other.valid();
     boolean clear = repeated && (own.leads(other) || other.leads(own));
     return Quantities.ratio(own.perSecond() / other.perSecond())
-        + (clear ? " times" : " times (inconclusive)");
+        + (clear ? " times" : " times (not told apart)");
   }
 
   /** Returns a paragraph on how to read the table, and one on each store in it. */

@@ -153,8 +153,8 @@ public final class ThirdPartyComparison {
     return pairs.stream().anyMatch(pair -> pair.times().startsWith(UNCLEAR))
         ? Optional.of(
             UNCLEAR
-                + " Inconclusive: the results differ by less than 5 %, their ranges overlap, or"
-                + " there are too few undisturbed measurements.")
+                + " Not told apart: the 95 % interval of the ratio includes 1, or there are too few"
+                + " undisturbed measurements.")
         : Optional.empty();
   }
 

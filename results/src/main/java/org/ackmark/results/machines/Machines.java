@@ -39,7 +39,7 @@ public record Machines(List<Group> groups) {
     private static boolean leads(MeasuredDisk first, MeasuredDisk other) {
       return !keepsData(other)
           || other.log() == null
-          || first.log().contender().leads(other.log().contender());
+          || first.log().contender().leadsUnpaired(other.log().contender());
     }
   }
 
@@ -114,9 +114,9 @@ public record Machines(List<Group> groups) {
       return "fastest";
     }
     long percent = Math.round(100 * own.commitsPerSecond() / best.commitsPerSecond());
-    return best.contender().leads(own.contender())
+    return best.contender().leadsUnpaired(own.contender())
         ? (percent == 0 ? "<1" : percent) + " % of fastest"
-        : "as fast";
+        : "not told apart";
   }
 
   private static List<String> remarks(MeasuredDisk disk, String usualVersion) {

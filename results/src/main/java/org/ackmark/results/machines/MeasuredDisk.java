@@ -85,7 +85,9 @@ public record MeasuredDisk(
     Losses losses = new Losses(CrashResult.read(files));
     Run run = stored.run();
     List<CandidateLog> logs =
-        run.claimsFigures() ? CandidateLog.of(ofBase(run, stored.observations())) : List.of();
+        run.claimsFigures()
+            ? CandidateLog.ofCommitsOrPuts(ofBase(run, stored.observations()))
+            : List.of();
     DurableLog one = fastest(logs, 1, losses);
     DurableLog many = fastest(logs, MANY, losses);
     Work work = logs.isEmpty() ? null : Work.of(logs.getFirst().summary());

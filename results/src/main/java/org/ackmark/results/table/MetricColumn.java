@@ -1,10 +1,9 @@
 package org.ackmark.results.table;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Quantities;
@@ -34,10 +33,6 @@ public record MetricColumn(
     Function<Number, String> words,
     Function<Summary, String> whyNot) {
 
-  /** These columns are kept on a narrow terminal; the others are dropped from the right. */
-  private static final Set<String> NEEDED =
-      Set.of(Throughput.COMMITS, Throughput.GETS, Throughput.SCANS, Quantile.P99.label());
-
   private static final List<MetricColumn> ALL =
       List.of(
           new MetricColumn(
@@ -66,7 +61,8 @@ public record MetricColumn(
               "syncs/",
               "commit",
               true,
-              "Syncs per commit. A value of 0.02 means that fifty commits share one sync.",
+              "Syncs per commit, of all replicas together. A value of 0.02 means that fifty commits"
+                  + " share one sync.",
               row -> row.cost().syncsPerCommit(),
               Quantities::ratio,
               _ -> "syncs were not counted"),
@@ -83,6 +79,28 @@ public record MetricColumn(
                   row.point().guarantee().compareTo(Guarantee.PROCESS_CRASH) > 0
                       ? "raw write-and-sync latency was not measured for this variant"
                       : "acknowledged without a sync: disk speed does not limit the rate"));
+
+  private static final List<MetricColumn> OF_REPLICAS =
+      List.of(
+          ofMetric(
+              "predicted",
+              "p50",
+              "predictedP50Ns",
+              "The round trip plus the sync time of the W-th fastest node, each measured without a"
+                  + " log. Latency above it is queueing delay.",
+              Quantities::time),
+          ofMetric(
+              "requests/",
+              "op",
+              "requestsPerOperation",
+              "How many replicas were contacted per read or write.",
+              Quantities::ratio),
+          ofMetric(
+              "wire/",
+              "commit",
+              Cost.WIRE_BYTES_PER_COMMIT,
+              "Bytes sent between all replicas per commit, without TCP and IP headers.",
+              bytes -> Quantities.size(Math.round(bytes.doubleValue()))));
 
   /** The bytes that reached the device. A terminal shows them only where they explain a row. */
   public static final MetricColumn DEVICE_BYTES =
@@ -105,6 +123,19 @@ public record MetricColumn(
           row -> row.cost().cpuNsPerCommit(),
           Quantities::time,
           _ -> "CPU time was not recorded");
+
+  /** Runs store 0 for some values that do not apply. */
+  private static MetricColumn ofMetric(
+      String above, String head, String metric, String meaning, Function<Number, String> words) {
+    return new MetricColumn(
+        above,
+        head,
+        false,
+        meaning,
+        row -> row.metrics().getOrDefault(metric, 0.0) == 0 ? null : row.metrics().get(metric),
+        words,
+        _ -> "this row waits for no network, or that was not measured");
+  }
 
   private static MetricColumn ofReads(String unit, String meaning) {
     return new MetricColumn(
@@ -146,15 +177,9 @@ public record MetricColumn(
   /** Returns the columns of a report, which also has room for the kernel's counters. */
   public static List<MetricColumn> ofPage(List<Summary> rows) {
     Stream<MetricColumn> counted =
-        Stream.of(DEVICE_BYTES, CPU_TIME).filter(column -> rows.stream().anyMatch(column::known));
+        Stream.concat(Stream.of(DEVICE_BYTES, CPU_TIME), OF_REPLICAS.stream())
+            .filter(column -> rows.stream().anyMatch(column::known));
     return Stream.concat(of(rows).stream(), counted).toList();
-  }
-
-  /** Returns the names of the columns that a narrow terminal may drop, least important first. */
-  static List<String> leastNeeded() {
-    List<String> names = new ArrayList<>(ALL.reversed().stream().map(MetricColumn::name).toList());
-    names.removeAll(NEEDED);
-    return names;
   }
 
   public String name() {

@@ -1,130 +1,167 @@
 package org.ackmark.results.table;
 
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.IntSummaryStatistics;
 import java.util.List;
-import org.ackmark.results.Guarantee;
-import org.ackmark.results.Status;
-import org.ackmark.results.crash.Losses;
-import org.ackmark.results.summary.Groups;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.ackmark.results.HostUse;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Replication;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Work;
+import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Footnotes;
 import org.ackmark.results.text.Grid;
+import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.tradeoff.Tradeoff;
+import org.ackmark.results.tradeoff.Tradeoffs;
 
-/**
- * Renders the result table of one unreplicated workload. Only rows of the same workload are
- * comparable.
- */
+/** Renders the result table of one work for a terminal, with a part for each load. Single use. */
 final class Section {
-  private final String title;
-  private final List<Summary> summaries;
-  private final Losses losses;
-  private final TableStyle style;
-  private final Cells cells;
-  private final boolean brief;
+  private static final int MARK_WIDTH = 2;
 
-  Section(
-      Work work,
-      List<Summary> summaries,
-      Losses losses,
-      TableStyle style,
-      Footnotes footnotes,
-      boolean brief) {
-    this.summaries = summaries.stream().sorted(order(losses)).toList();
-    this.losses = losses;
+  private final List<Tradeoffs> loads;
+  private final List<Tradeoff> rows;
+  private final TradeoffColumns columns;
+  private final Footnotes footnotes = new Footnotes();
+  private final TableStyle style;
+  private final boolean brief;
+  private final List<String> lines = new ArrayList<>();
+
+  Section(List<Tradeoffs> loads, TableStyle style, boolean brief) {
+    this.loads = loads;
+    this.rows = all().filter(row -> row.summary().measured()).toList();
+    this.columns = new TradeoffColumns(rows, footnotes);
     this.style = style;
-    this.cells = new Cells(losses, style, footnotes, brief);
     this.brief = brief;
-    this.title = String.join(style.dot(), work.titled(style.dot()), medians(summaries));
   }
 
-  /** Sorts logs that are struck out below all others of their guarantee. */
-  private static Comparator<Summary> order(Losses losses) {
-    return Comparator.comparing((Summary s) -> s.point().guarantee(), Comparator.reverseOrder())
-        .thenComparing(s -> losses.broken(s.point().variant()).isPresent())
-        .thenComparing(Summary.ORDER);
+  private Stream<Tradeoff> all() {
+    return loads.stream().flatMap(load -> load.rows().stream());
   }
 
   List<String> lines() {
-    List<String> lines = new ArrayList<>();
-    style.wrapped(title, 2).forEach(line -> lines.add(style.strong(line)));
-    lines.addAll(table());
-    lines.addAll(struckOut());
+    style.wrapped(title(), 2).forEach(line -> lines.add(style.strong(line)));
+    List<Summary> summaries =
+        all()
+            .flatMap(row -> Stream.of(row.summary(), row.lone()))
+            .filter(Objects::nonNull)
+            .toList();
+    if (!rows.isEmpty()) {
+      Columns<Tradeoff> shown = fitted();
+      table(shown);
+      key().forEach(note -> style.wrapped(note, 2).forEach(line -> lines.add(style.faint(line))));
+      footnotes.lines(style).forEach(line -> lines.add(style.faint(line)));
+      if (!brief) {
+        details(shown.heads());
+      }
+      hosts();
+    }
     lines.addAll(TableNotes.below(summaries, style, brief));
     return lines;
   }
 
-  private List<String> struckOut() {
-    List<String> lines = new ArrayList<>();
-    for (String variant : Groups.by(summaries, s -> s.point().variant()).keySet()) {
-      losses
-          .broken(variant)
-          .map(row ->
-              "x %s (%s) struck out: %s on %s: %s"
-                  .formatted(
-                      variant,
-                      row.log().guarantee().label(),
-                      row.crashClass().happened(),
-                      row.fileSystem(),
-                      row.reason()))
-          .ifPresent(
-              text -> style.wrapped(text, 4).forEach(line -> lines.add(style.warning(line))));
-    }
-    if (!lines.isEmpty()) {
-      lines.addFirst("");
-    }
-    return lines;
+  private String title() {
+    Work work = loads.getFirst().work();
+    Work placeless =
+        new Work(
+            work.benchmark(),
+            work.recordBytes(),
+            work.params().without(List.of(Replication.PLACEMENT)));
+    IntSummaryStatistics used =
+        rows.stream().mapToInt(row -> row.summary().used()).summaryStatistics();
+    String blocks =
+        rows.isEmpty()
+            ? "no valid block"
+            : (used.getMin() < used.getMax() ? used.getMin() + " to " : "")
+                + Quantities.count(used.getMax(), "block");
+    return Phrases.joined(
+        style.dot(),
+        placeless.titled(style.dot()),
+        loads.size() == 1 ? loads.getFirst().load().loadWords() : "",
+        blocks);
   }
 
-  private List<String> table() {
-    List<Summary> measured = summaries.stream().filter(Summary::measured).toList();
-    if (measured.isEmpty()) {
-      return List.of();
+  /** Drops columns until no name is truncated. */
+  private Columns<Tradeoff> fitted() {
+    Columns<Tradeoff> shown = columns.main();
+    for (String name : columns.leastNeeded()) {
+      shown = fits(shown) ? shown : shown.without(List.of(name));
     }
-    Cells.Table table = cells.table(measured);
-    Grid grid = table.grid();
-    List<String> lines = new ArrayList<>();
-    grid.head().forEach(line -> lines.add(style.strong("  " + line)));
+    return shown;
+  }
+
+  private boolean fits(Columns<Tradeoff> some) {
+    return some.grid(MARK_WIDTH, style).fitsWhole();
+  }
+
+  private void table(Columns<Tradeoff> shown) {
+    Grid grid = shown.grid(MARK_WIDTH, style);
+    grid.head().stream()
+        .filter(line -> !line.isBlank())
+        .forEach(line -> lines.add(style.strong("  " + line)));
     List<String> body = grid.body();
-    for (int i = 0; i < body.size(); i++) {
-      if (i == 0 || guarantee(measured, i) != guarantee(measured, i - 1)) {
-        String rule =
-            table.guarantees()
-                ? style.rule(grid.length())
-                : style.rule(guarantee(measured, i).label(), grid.length());
-        lines.add(style.faint("  " + rule));
+    for (int i = 0; i < rows.size(); i++) {
+      Tradeoff row = rows.get(i);
+      String load = row.point().loadWords();
+      if (loads.size() > 1 && (i == 0 || !load.equals(rows.get(i - 1).point().loadWords()))) {
+        lines.add(style.faint("  " + style.rule(load, grid.length())));
+      } else if (i == 0 || (loads.size() == 1 && !row.copies().equals(rows.get(i - 1).copies()))) {
+        lines.add(style.faint("  " + style.rule(grid.length())));
       }
-      Summary summary = measured.get(i);
-      boolean struck = losses.broken(summary.point().variant()).isPresent();
-      lines.add(struck ? struck(table, i) : marked(summary, body.get(i)));
+      String sign = row.loses().broken() ? "x" : row.status().sign();
+      lines.add(sign.isBlank() ? "  " + body.get(i) : style.warning(sign + " " + body.get(i)));
     }
-    return lines;
   }
 
-  /** Strikes out a row and hides its values, so that nobody compares them. */
-  private String struck(Cells.Table table, int row) {
-    return style.warning(
-        "x " + table.grid().struck(row, table.firstMetric(), "loses more than it promises"));
+  /** Returns what a reader must know to read the cells rightly. */
+  private List<String> key() {
+    List<String> key = new ArrayList<>();
+    if (columns.showsLosses()) {
+      boolean bounded =
+          rows.stream().anyMatch(row -> row.loses().powerLoss().label().contains("/"));
+      key.add(
+          "Right: the acknowledged %ss that a failure loses%s."
+              .formatted(loads.getFirst().operation(), bounded ? ", at most (time/count)" : ""));
+    }
+    if (rows.stream().anyMatch(row -> row.loses().broken())) {
+      key.add("x struck out: the log loses more than it promises.");
+    }
+    key.addAll(MachineNotes.of(rows));
+    return key;
   }
 
-  private String marked(Summary summary, String row) {
-    String line = summary.mark().sign() + " " + row;
-    return summary.mark() == Status.OK ? line : style.warning(line);
+  /** Adds the metrics that the table lacks, in as few further tables as fit. */
+  private void details(List<String> shown) {
+    List<MetricColumn> rest =
+        columns.metrics().stream()
+            .filter(it -> !shown.contains(it.name()) && !it.name().endsWith("/s"))
+            .toList();
+    while (!rest.isEmpty()) {
+      int count = rest.size();
+      while (count > 1 && !fits(columns.details(rest.subList(0, count)))) {
+        count--;
+      }
+      lines.add("");
+      table(columns.details(rest.subList(0, count)));
+      rest = rest.subList(count, rest.size());
+    }
   }
 
-  /** Describes the number of blocks behind the values. */
-  static String medians(List<Summary> summaries) {
-    int blocks = summaries.stream().mapToInt(Summary::used).max().orElse(0);
-    return switch (blocks) {
-      case 0 -> "no valid block";
-      case 1 -> "one block";
-      default -> "medians of " + blocks + " blocks";
-    };
-  }
-
-  private static Guarantee guarantee(List<Summary> rows, int index) {
-    return rows.get(index).point().guarantee();
+  /** A brief table of a store leaves the hosts to the report, unless one of them has a problem. */
+  private void hosts() {
+    boolean folded = brief && rows.stream().anyMatch(row -> row.lone() != null);
+    HostTable.mostDemandingFirst(rows.stream().map(Tradeoff::summary).toList()).stream()
+        .filter(row -> !folded || HostUse.problems(row.hosts()).isPresent())
+        .limit(brief ? 1 : rows.size())
+        .forEach(row ->
+            lines.addAll(
+                HostTable.lines(
+                    TableNotes.name(row) + ", " + row.point().loadWords(),
+                    row.hosts(),
+                    row.limit(),
+                    style)));
   }
 }

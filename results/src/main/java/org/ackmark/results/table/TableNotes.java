@@ -151,7 +151,7 @@ final class TableNotes {
   }
 
   /** Returns the variant with its quorum and, in a run with arms, its arm. */
-  private static String name(Summary summary) {
+  static String name(Summary summary) {
     String variant = summary.point().variant();
     String quorum = Replication.labelOf(summary.point());
     return summary.arm() == null ? variant + quorum : variant + quorum + ", " + summary.arm();

@@ -51,7 +51,12 @@ public final class Columns<R> {
   }
 
   public Columns<R> text(String head, Function<R, String> cell) {
-    columns.add(new Column<>("", head, false, cell));
+    return text("", head, cell);
+  }
+
+  /** Adds a column of text with a two-line heading. */
+  public Columns<R> text(String above, String head, Function<R, String> cell) {
+    columns.add(new Column<>(above, head, false, cell));
     return this;
   }
 

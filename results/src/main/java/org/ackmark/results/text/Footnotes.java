@@ -11,6 +11,9 @@ import java.util.Set;
  * columns that were omitted because the terminal is too narrow.
  */
 public final class Footnotes {
+  private static final String SIGNS = "*^#+";
+
+  private final List<String> starred = new ArrayList<>();
   private final List<String> texts = new ArrayList<>();
   private final Set<String> withoutRoom = new LinkedHashSet<>();
 
@@ -18,6 +21,7 @@ public final class Footnotes {
   public Footnotes copy() {
     Footnotes copy = new Footnotes();
     copy.texts.addAll(texts);
+    copy.starred.addAll(starred);
     return copy;
   }
 
@@ -42,8 +46,19 @@ public final class Footnotes {
     return text + "[" + (texts.indexOf(why) + 1) + "]";
   }
 
+  /** Like {@link #noted}, with a sign of one character, for a table that has no room for more. */
+  public String starred(String text, String why) {
+    if (!starred.contains(why) && starred.size() < SIGNS.length()) {
+      starred.add(why);
+    }
+    return starred.contains(why) ? text + SIGNS.charAt(starred.indexOf(why)) : noted(text, why);
+  }
+
   public List<String> lines(TableStyle style) {
     List<String> lines = new ArrayList<>();
+    for (int i = 0; i < starred.size(); i++) {
+      lines.addAll(style.wrapped(SIGNS.charAt(i) + " " + starred.get(i), 2));
+    }
     for (int i = 0; i < texts.size(); i++) {
       lines.addAll(style.wrapped("[" + (i + 1) + "] " + texts.get(i), 4));
     }

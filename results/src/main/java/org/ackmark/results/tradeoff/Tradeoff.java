@@ -24,6 +24,7 @@ public record Tradeoff(
     String name,
     @JsonIgnore Summary summary,
     @JsonIgnore List<Observation> observations,
+    @JsonIgnore boolean isReference,
     PairedRatio ratio,
     @JsonIgnore Summary lone,
     @JsonUnwrapped Survival loses) {

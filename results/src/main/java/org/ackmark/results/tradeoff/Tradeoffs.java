@@ -56,7 +56,13 @@ public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> 
       Summary summary = tails.summary(own);
       all.add(
           new Tradeoff(
-              summary.point().variant(), summary, own, null, null, evidence.of(own.getFirst())));
+              summary.point().variant(),
+              summary,
+              own,
+              false,
+              null,
+              null,
+              evidence.of(own.getFirst())));
     }
     List<Tradeoffs> tables = new ArrayList<>();
     byWork(all).forEach((work, rows) -> tables.addAll(byLoad(work, rows)));
@@ -151,6 +157,7 @@ public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> 
                     names.of(row.point()),
                     row.summary(),
                     row.observations(),
+                    false,
                     null,
                     twin(row, lone),
                     row.loses()))
@@ -169,13 +176,14 @@ public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> 
         base.name(),
         rows.stream()
             .map(row ->
-                priced.indexOf(row) < 1
+                !priced.contains(row)
                     ? row
                     : new Tradeoff(
                         row.name(),
                         row.summary(),
                         row.observations(),
-                        row.ratioTo(base).orElse(null),
+                        row.equals(base),
+                        row.equals(base) ? null : row.ratioTo(base).orElse(null),
                         row.lone(),
                         row.loses()))
             .toList());

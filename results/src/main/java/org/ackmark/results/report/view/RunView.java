@@ -60,7 +60,11 @@ public record RunView(
   }
 
   public Answers answers() {
-    return Answers.of(run, observations, losses, replicaLosses, findings);
+    return Answers.of(
+        run,
+        observations,
+        new LossEvidence(losses, replicaLosses, findings),
+        new PooledTails(path));
   }
 
   /** Returns whether the log violates its guarantee, which makes its results meaningless. */

@@ -1,0 +1,80 @@
+package org.ackmark.results.answer;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Replication;
+import org.ackmark.results.summary.Groups;
+import org.ackmark.results.tradeoff.RowLoss;
+import org.ackmark.results.tradeoff.Survival;
+import org.ackmark.results.tradeoff.Tradeoff;
+
+/**
+ * What a user may require of a log. Immutable.
+ *
+ * @param words the start of a sentence that ends with a choice
+ * @param power the most that a power loss on all machines may lose; null for anything
+ * @param machine whether a machine may be lost, after which writes must be able to go on
+ */
+record Need(String words, RowLoss power, boolean machine) {
+  /** More would make the answer too long; the table shows every row. */
+  private static final int MAX = 4;
+
+  /** Returns the needs for which these rows were made, the strictest first. */
+  static List<Need> of(List<Tradeoff> rows) {
+    List<Need> needs = new ArrayList<>();
+    List<Tradeoff> safestFirst =
+        rows.stream().sorted(Comparator.comparing(Tradeoff::loses, Survival.ORDER)).toList();
+    List<Tradeoff> synced =
+        safestFirst.stream()
+            .filter(row -> row.point().guarantee() == Guarantee.POWER_LOSS)
+            .toList();
+    List<Tradeoff> unsynced =
+        safestFirst.stream()
+            .filter(row -> !synced.contains(row) && row.point().guarantee() != Guarantee.NOTHING)
+            .toList();
+    RowLoss nothing = new RowLoss(RowLoss.Extent.NONE, null, null, RowLoss.Check.UNTESTED, 0, null);
+    if (!synced.isEmpty()) {
+      needs.add(new Need("To survive a power loss", nothing, false));
+    }
+    if (synced.stream().anyMatch(Need::survivesMachine)) {
+      needs.add(new Need("To survive a machine loss too", nothing, true));
+    }
+    Groups.by(
+            unsynced.stream()
+                .map(row -> row.loses().powerLoss())
+                .filter(loss -> loss.maxNs() != null)
+                .toList(),
+            RowLoss::maxNs)
+        .forEach((ns, losses) ->
+            needs.add(
+                new Need(
+                    "If " + Quantities.exactTime(ns) + " may be lost", losses.getLast(), false)));
+    if (unsynced.stream().anyMatch(Need::survivesMachine)) {
+      needs.add(new Need("For machine loss, no reboots", null, true));
+    }
+    if (unsynced.stream().anyMatch(row -> row.loses().powerLoss().maxNs() == null)) {
+      needs.add(new Need("If only the process can crash", null, false));
+    }
+    return needs.stream().limit(MAX).toList();
+  }
+
+  boolean metBy(Tradeoff row) {
+    return row.loses().processCrash().nothing()
+        && (!machine || survivesMachine(row))
+        && (power == null || RowLoss.ORDER.compare(row.loses().powerLoss(), power) <= 0);
+  }
+
+  /** Returns the cells on which the choice of this row rests. */
+  List<RowLoss> cells(Tradeoff row) {
+    RowLoss worst = power == null ? row.loses().processCrash() : row.loses().powerLoss();
+    return machine ? List.of(worst, row.loses().machineLoss()) : List.of(worst);
+  }
+
+  private static boolean survivesMachine(Tradeoff row) {
+    return row.loses().machineLoss().nothing()
+        && Replication.of(row.point()).filter(it -> it.writeQuorum() < it.replicas()).isPresent();
+  }
+}
