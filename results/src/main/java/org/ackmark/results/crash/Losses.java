@@ -56,7 +56,8 @@ public record Losses(List<CrashResult> results, boolean syncsDropped) {
     return rows(variant).filter(CrashRow::broken).findFirst();
   }
 
-  private Stream<CrashRow> rows(String variant) {
+  /** Returns the rows of a log, for all kinds of crash. */
+  public Stream<CrashRow> rows(String variant) {
     return results.stream()
         .flatMap(result -> result.rows().stream())
         .filter(row -> row.log().variant().equals(variant));

@@ -20,8 +20,10 @@ import org.ackmark.results.files.RunDirectory;
  *
  * @param rows one row for each combination of log, failed replicas, and whether those replicas
  *     restarted
+ * @param stores what a store lost on each of these logs, and on the single logs whose stores were
+ *     measured; empty in older runs
  */
-public record ReplicaLosses(List<ReplicaLoss> rows) {
+public record ReplicaLosses(List<ReplicaLoss> rows, List<StoreLoss> stores) {
   public static final String FILE = "replica-losses.json";
 
   /** The losses of a run that measured none. */
@@ -32,6 +34,11 @@ public record ReplicaLosses(List<ReplicaLoss> rows) {
 
   public ReplicaLosses {
     rows = List.copyOf(Checks.present("rows", rows));
+    stores = stores == null ? List.of() : List.copyOf(stores);
+  }
+
+  public ReplicaLosses(List<ReplicaLoss> rows) {
+    this(rows, List.of());
   }
 
   /** Returns the losses that a run has stored, or {@link #NONE}. */
@@ -67,12 +74,29 @@ public record ReplicaLosses(List<ReplicaLoss> rows) {
 
   /** Returns the loss when these replicas lose power at once; empty if it was not measured. */
   public Optional<ReplicaLoss> of(Point point, Collection<Integer> failing, Fate fate) {
-    return logOf(point)
-        .flatMap(log ->
-            rows.stream()
-                .filter(row -> row.log().equals(log) && row.fate() == fate)
-                .filter(row -> Set.copyOf(row.failing()).equals(Set.copyOf(failing)))
-                .findFirst());
+    return rowsOf(point).stream()
+        .filter(row -> row.fate() == fate && Set.copyOf(row.failing()).equals(Set.copyOf(failing)))
+        .findFirst();
+  }
+
+  /** Returns the rows with the log and the quorum of a point. */
+  public List<ReplicaLoss> rowsOf(Point point) {
+    return rows.stream().filter(row -> logOf(point).equals(Optional.of(row.log()))).toList();
+  }
+
+  /** Returns what a store lost with the log and the quorum of a point. */
+  public List<StoreLoss> storesOf(Point point) {
+    return stores.stream()
+        .filter(it ->
+            it.alone()
+                ? Replication.of(point).isEmpty() && it.log().variant().equals(point.variant())
+                : logOf(point).equals(Optional.of(it.log())))
+        .toList();
+  }
+
+  /** Returns whether a log or a store lost what it guarantees to keep. */
+  public boolean anyBroken() {
+    return !broken().isEmpty() || stores.stream().anyMatch(StoreLoss::broken);
   }
 
   /** Returns the rows in which a log lost what it guarantees to keep. */

@@ -6,32 +6,98 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
+import org.ackmark.results.crash.LossBound;
+import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.ReplicaLosses;
+import org.ackmark.results.crash.StoreLoss.Failure;
+import org.ackmark.results.tradeoff.RowLoss.Check;
+import org.ackmark.results.tradeoff.RowLoss.Extent;
+import org.ackmark.results.verdict.SyncDoubts;
 
 /**
- * The crash tests and the doctor's findings from which a run knows what its logs lose. Immutable.
+ * The crash tests and the doctor's findings from which a run knows what its logs lose. The extent
+ * of a loss follows from a log's design; {@link RowTests} confirm or refute it. Immutable.
  */
 public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding> findings) {
   public static final LossEvidence NONE =
       new LossEvidence(Losses.unknown(), ReplicaLosses.NONE, List.of());
 
+  static final String REJOINS =
+      "if the machine stays away; one that reboots and rejoins can lose writes";
+  static final String STOPS = "but writes stop, because each needs all replicas";
+  static final String TIME_OF_EACH =
+      "the time limit is each replica's own; one that catches up can stretch it";
+
+  /** No copy is left, which needs no test. */
+  private static final RowLoss ALL = new RowLoss(Extent.ALL, null, null, Check.CONFIRMED, 0, null);
+
   /** Returns what the log of an observation loses, with its settings and its quorum. */
   public Survival of(Observation observation) {
+    RowTests tests = new RowTests(observation, alone, replicated);
     Point point = observation.point();
+    if (tests.inMemory()) {
+      return new Survival(ALL, ALL, machineLoss(point, tests));
+    }
+    Extent killed = point.guarantee() == Guarantee.NOTHING ? Extent.UNBOUNDED : Extent.NONE;
     return new Survival(
-        claimed(point.guarantee() != Guarantee.NOTHING),
-        claimed(point.guarantee() == Guarantee.POWER_LOSS),
-        claimed(Replication.of(point).filter(it -> it.writeQuorum() > 1).isPresent()));
+        tests.check(Failure.PROCESS, claim(killed, null)),
+        powerLoss(point, tests),
+        machineLoss(point, tests));
   }
 
-  private static RowLoss claimed(boolean survives) {
+  private RowLoss powerLoss(Point point, RowTests tests) {
+    RowLoss claim =
+        point.guarantee() == Guarantee.POWER_LOSS
+            ? claim(Extent.NONE, null)
+            : tests.limit().map(it -> bounded(point, it)).orElse(claim(Extent.UNBOUNDED, null));
+    RowLoss tested = tests.check(Failure.POWER, claim);
+    return dropsSyncs(point) && tested.check() != Check.BROKEN
+        ? new RowLoss(Extent.UNBOUNDED, null, null, Check.CONFIRMED, 0, LossLabels.SYNCS_DROPPED)
+        : tested;
+  }
+
+  private static RowLoss bounded(Point point, LossBound limit) {
+    boolean oneSize = point.recordBytes() > 0 && point.params().value("recordSizes").isEmpty();
+    boolean mayLag =
+        Replication.of(point).filter(on -> on.writeQuorum() < on.replicas()).isPresent();
     return new RowLoss(
-        survives ? RowLoss.Extent.NONE : RowLoss.Extent.UNBOUNDED,
-        null,
-        null,
-        RowLoss.Check.UNTESTED,
+        Extent.BOUNDED,
+        limit.nsOrNull(),
+        oneSize && limit.bytesOrNull() != null ? limit.bytes() / point.recordBytes() : null,
+        Check.UNTESTED,
         0,
-        null);
+        mayLag ? TIME_OF_EACH : null);
+  }
+
+  private RowLoss machineLoss(Point point, RowTests tests) {
+    return Replication.of(point)
+        .filter(on -> on.replicas() > 1)
+        .map(on -> tests.check(Failure.MACHINE, withoutLeader(point, on)))
+        .orElse(ALL);
+  }
+
+  private RowLoss withoutLeader(Point point, Replication on) {
+    if (on.writeQuorum() == 1) {
+      return claim(Extent.UNBOUNDED, null);
+    }
+    if (on.writeQuorum() == on.replicas()) {
+      return claim(Extent.NONE, STOPS);
+    }
+    boolean forgets = point.guarantee() != Guarantee.POWER_LOSS || dropsSyncs(point);
+    boolean tolerated = Replication.mayForget(on.replicas(), on.writeQuorum()) > 0;
+    return claim(Extent.NONE, forgets && !tolerated ? REJOINS : null);
+  }
+
+  /** The disks of followers do not matter to a log that has none. */
+  private boolean dropsSyncs(Point point) {
+    boolean followed = Replication.of(point).filter(on -> on.replicas() > 1).isPresent();
+    return SyncDoubts.of(findings.stream().filter(it -> followed || it.node() == null).toList())
+        .dropped()
+        .isPresent();
+  }
+
+  private static RowLoss claim(Extent extent, String caveat) {
+    return new RowLoss(extent, null, null, Check.UNTESTED, 0, caveat);
   }
 }

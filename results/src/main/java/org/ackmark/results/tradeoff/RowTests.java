@@ -1,0 +1,171 @@
+package org.ackmark.results.tradeoff;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
+import org.ackmark.results.Replication;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashOutcome;
+import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.crash.LossBound;
+import org.ackmark.results.crash.Losses;
+import org.ackmark.results.crash.ReplicaLoss;
+import org.ackmark.results.crash.ReplicaLoss.Fate;
+import org.ackmark.results.crash.ReplicaLosses;
+import org.ackmark.results.crash.StoreLoss;
+import org.ackmark.results.crash.StoreLoss.Failure;
+import org.ackmark.results.tradeoff.RowLoss.Check;
+import org.ackmark.results.tradeoff.RowLoss.Extent;
+import org.ackmark.results.verdict.CountedSyncs;
+
+/** The crash tests of the very log, quorum and build that an observation measured. Immutable. */
+final class RowTests {
+  static final String TIME_UNTESTED = "the time limit was not tested: run sudo ackmark crash";
+
+  /** Observations do not store a log's policy, so without a test only its name tells. */
+  private static final List<String> WITH_INTERVAL = List.of("async", "mmap-async");
+
+  private final Observation observation;
+  private final Point point;
+  private final Optional<Replication> quorum;
+  private final List<CrashRow> ofLog;
+  private final List<ReplicaLoss> ofReplicas;
+  private final List<StoreLoss> ofStore;
+
+  RowTests(Observation observation, Losses alone, ReplicaLosses replicated) {
+    this.observation = observation;
+    this.point = observation.point();
+    this.quorum = Replication.of(point);
+    boolean tested = observation.arm() == null && !isThirdPartyStore();
+    this.ofLog = tested && quorum.isEmpty() ? alone.rows(point.variant()).toList() : List.of();
+    this.ofReplicas = tested ? replicated.rowsOf(point) : List.of();
+    this.ofStore = tested ? replicated.storesOf(point) : List.of();
+  }
+
+  /** Returns whether the log has no files. */
+  boolean inMemory() {
+    return point.guarantee() == Guarantee.NOTHING
+        && (point.variant().equals("memory") || (quorum.isEmpty() && knob("lagNs") != null));
+  }
+
+  /** Returns the log's limit on what it has acknowledged and not synced; empty if it has none. */
+  Optional<LossBound> limit() {
+    if (!ofLog.isEmpty()) {
+      return Optional.of(ofLog.getFirst().log().window()).filter(LossBound::isLimited);
+    }
+    boolean applies =
+        ofStore.isEmpty()
+            ? WITH_INTERVAL.contains(point.variant()) && point.guarantee() != Guarantee.NOTHING
+            : ofStore.stream().anyMatch(StoreLoss::bounded);
+    return Optional.of(LossBound.of(knob("lagNs"), knob("lagBytes")))
+        .filter(it -> applies && it.isLimited());
+  }
+
+  /** Returns the claim with what the tests say. One that refutes it outweighs all others. */
+  RowLoss check(Failure failure, RowLoss claim) {
+    if (failure == Failure.POWER && CountedSyncs.violation(observation).isPresent()) {
+      return with(claim, Check.BROKEN, 0, "the disk completed too few syncs for these commits");
+    }
+    return Stream.of(byStore(failure, claim), byLog(failure, claim), byReplicas(failure, claim))
+        .flatMap(found -> found)
+        .min(Comparator.comparing(found -> found.check() != Check.BROKEN))
+        .orElseGet(() -> with(claim, Check.UNTESTED, 0, remedy()));
+  }
+
+  private Stream<RowLoss> byStore(Failure failure, RowLoss claim) {
+    return ofStore.stream()
+        .filter(it -> it.failure() == failure)
+        .filter(it -> it.broken() || CrashOutcome.isConclusive(it.runs(), it.crashes()))
+        .map(it -> found(claim, it.broken(), it.crashes()));
+  }
+
+  private Stream<RowLoss> byLog(Failure failure, RowLoss claim) {
+    return ofLog.stream()
+        .filter(row -> decides(row, failure))
+        .sorted(Comparator.comparing(CrashRow::crashClass))
+        .map(row -> {
+          long states = row.outcome().statesDistinct();
+          boolean untimed = claim.maxNs() != null && row.crashClass() == CrashClass.SIMULATED;
+          return untimed && !row.broken()
+              ? with(claim, Check.CONFIRMED, states, TIME_UNTESTED)
+              : found(claim, row.broken(), states);
+        });
+  }
+
+  /** The simulation kills processes as well as it cuts the power. */
+  private static boolean decides(CrashRow row, Failure failure) {
+    CrashClass crash = row.crashClass();
+    boolean killed = failure == Failure.PROCESS;
+    if (row.broken()) {
+      return killed == crash.coveredBy(Guarantee.PROCESS_CRASH);
+    }
+    return row.judged().passed()
+        && (crash == CrashClass.SIMULATED
+            || crash == (killed ? CrashClass.KILL : CrashClass.POWER));
+  }
+
+  /** These cuts kill no process by itself, and write too little to reach a log's limits. */
+  private Stream<RowLoss> byReplicas(Failure failure, RowLoss claim) {
+    return ofReplicas.stream()
+        .filter(row -> failure == (row.fate() == Fate.AWAY ? Failure.MACHINE : Failure.POWER))
+        .filter(row -> row.broken() || confirms(row, claim.extent()))
+        .map(row -> found(claim, row.broken(), row.cuts()));
+  }
+
+  private static boolean confirms(ReplicaLoss row, Extent extent) {
+    boolean sameFailure =
+        row.fate() == Fate.AWAY
+            ? row.failing().equals(List.of(0))
+            : row.failing().size() == row.log().replicas();
+    return sameFailure
+        && (row.lost()
+            ? extent == Extent.UNBOUNDED
+            : extent == Extent.NONE && CrashOutcome.isConclusive(row.cuts(), row.cuts()));
+  }
+
+  private String remedy() {
+    if (observation.arm() != null) {
+      return "compared builds are not crashed: run each build by itself";
+    }
+    if (quorum.filter(on -> !on.protocol().equals("log")).isPresent()) {
+      return "run does not crash this protocol: see ackmark quorum --help";
+    }
+    if (inMemory()) {
+      return "replicas without files are not crashed: try --variant buffered";
+    }
+    if (isThirdPartyStore()) {
+      return "run does not crash this store: give ackmark crash a driver for it";
+    }
+    return isThirdParty()
+        ? "to test this log, run sudo ackmark crash on it"
+        : "to test it, repeat the run with -p powerCuts=2s";
+  }
+
+  private boolean isThirdParty() {
+    return observation.knobs().value(CrashedLog.CODE_VERSION).isPresent();
+  }
+
+  /** Such a store shares its name with a log, but not its code and settings. */
+  private boolean isThirdPartyStore() {
+    return isThirdParty() && point.benchmark().startsWith("store");
+  }
+
+  private Long knob(String name) {
+    return observation.knobs().values().get(name) instanceof Long value ? value : null;
+  }
+
+  private static RowLoss found(RowLoss claim, boolean broken, long crashes) {
+    return broken
+        ? with(claim, Check.BROKEN, crashes, null)
+        : with(claim, Check.CONFIRMED, crashes, claim.caveat());
+  }
+
+  private static RowLoss with(RowLoss claim, Check check, long crashes, String caveat) {
+    return new RowLoss(claim.extent(), claim.maxNs(), claim.maxCommits(), check, crashes, caveat);
+  }
+}
