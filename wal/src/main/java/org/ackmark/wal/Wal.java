@@ -133,6 +133,15 @@ public interface Wal extends AutoCloseable {
     return false;
   }
 
+  /**
+   * Returns whether each commit gets a sync of its own, as with {@link Variant.Policy#PER_COMMIT}.
+   * A caller that batches records, such as a replica, should then wait for each of them. Returns
+   * false if unknown.
+   */
+  default boolean syncsEachCommit() {
+    return false;
+  }
+
   /** The level at which {@link #commit} acknowledges. */
   Level level();
 

@@ -20,15 +20,17 @@ final class AppendGate {
   private final Workers workers;
   private final OwnDisk ownDisk;
   private final Wal ownLog;
+  private final RecordSyncs ownSyncs;
   private final long maxBytes;
   private final Semaphore turn = new Semaphore(1, true);
   private volatile boolean othersMayFill; // a thread that can wait for room has used much of it
 
-  AppendGate(Leader leader, LogCluster cluster, OwnDisk ownDisk, Wal ownLog) {
+  AppendGate(Leader leader, LogCluster cluster, OwnDisk ownDisk, Replica own) {
     this.leader = leader;
     this.workers = cluster.workers();
     this.ownDisk = ownDisk;
-    this.ownLog = ownLog;
+    this.ownLog = own.log();
+    this.ownSyncs = own.syncs();
     this.maxBytes = cluster.options().bufferBytes();
   }
 
@@ -135,9 +137,9 @@ final class AppendGate {
       long writtenLsn = ownLog.writtenLsn();
       long lastLsn = leader.appendedLsn();
       if (lastLsn > writtenLsn) {
-        leader.awaitOwn(
-            () -> ownDisk.awaitWritten(writtenLsn + (lastLsn - writtenLsn + 1) / 2, deadlineNs),
-            lastLsn);
+        // Half of the buffer is one write, unless each of its records waits for a sync.
+        long records = ownSyncs.isQueued(writtenLsn + 1) ? 1 : (lastLsn - writtenLsn + 1) / 2;
+        leader.awaitOwn(() -> ownDisk.awaitWritten(writtenLsn + records, deadlineNs), lastLsn);
       } else if (deadlineNs - System.nanoTime() <= 0) {
         throw leader.notAppended();
       }

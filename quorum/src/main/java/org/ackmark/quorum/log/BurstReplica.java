@@ -59,6 +59,10 @@ final class BurstReplica implements Service {
     for (Awaited each : all) {
       lastLsn = each.level == level ? Math.max(lastLsn, each.lsn) : lastLsn;
     }
+    if (replica.syncs().needsSeveral(lastLsn, level)) {
+      all.stream().filter(each -> each.level == level).forEach(this::handOver);
+      return;
+    }
     IOException failure = lastLsn == 0 ? null : reach(lastLsn, level);
     for (Awaited each : all) {
       if (each.level == level) {
@@ -77,6 +81,19 @@ final class BurstReplica implements Service {
     } catch (
         IllegalArgumentException e) { // for example when a leader on this node has truncated it
       return new IOException(e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Leaves a series of syncs to the log's thread, so that this one goes on answering the leader.
+   */
+  private void handOver(Awaited request) {
+    try {
+      replica.syncs().await(request.lsn, request.level, request.reached);
+    } catch (IOException e) {
+      request.reached.completed(request.lsn, e);
+    } catch (IllegalArgumentException e) {
+      request.reached.completed(request.lsn, new IOException(e.getMessage(), e));
     }
   }
 }

@@ -45,7 +45,7 @@ final class Leader implements Acknowledgements.Source {
     this.own = own;
     this.rules = rules;
     this.ownDisk = new OwnDisk(cluster, own.log());
-    this.gate = new AppendGate(this, cluster, ownDisk, own.log());
+    this.gate = new AppendGate(this, cluster, ownDisk, own);
     this.acknowledgements =
         new Acknowledgements(
             this, cluster.workers(), cluster.timer(), cluster.options().timeout().toNanos());

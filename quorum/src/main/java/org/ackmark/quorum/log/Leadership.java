@@ -237,7 +237,7 @@ final class Leadership {
     sendWanted(); // first, because the followers' way is the longer one
     BatchListener reached = (_, failure) -> ownReached(failure);
     try {
-      own.log().await(lsn, level, reached);
+      own.syncs().await(lsn, level, reached);
     } catch (IllegalArgumentException e) {
       throw cutOff(lsn);
     }

@@ -82,7 +82,7 @@ public final class Replica implements Service, Closeable {
     try {
       TermFile.Content stored = ReplicaFiles.load(shared, log, snapshots, rules);
       Installer installer = new Installer(shared, log, snapshots);
-      TermedLog copy = TermedLog.open(shared, log, stored, installer);
+      TermedLog copy = TermedLog.open(shared, log, stored, installer, workers.background());
       return new Replica(shared, copy, installer, workers, rules);
     } catch (IOException | RuntimeException | Error e) {
       try (log) {
@@ -139,6 +139,10 @@ public final class Replica implements Service, Closeable {
 
   Term promised() {
     return copy.promised();
+  }
+
+  RecordSyncs syncs() {
+    return copy.syncs();
   }
 
   /** For the leader on this node only, to read. */
@@ -203,7 +207,8 @@ public final class Replica implements Service, Closeable {
    * Returns a group-commit view of this replica, for a network that calls {@link Service#caughtUp},
    * as all networks except the simulated one do. The network thread then writes and syncs once for
    * all requests that arrived together, and replies. On a network that does not call it, requests
-   * that wait for the log get no reply.
+   * that wait for the log get no reply. A log that {@linkplain Wal#syncsEachCommit syncs each
+   * commit} still syncs each record.
    */
   public Service inBursts() {
     return new BurstReplica(this);
@@ -217,7 +222,7 @@ public final class Replica implements Service, Closeable {
 
   @Override
   public void handle(NodeId from, Message request, Replier replier) {
-    handle(request, replier, log()::await);
+    handle(request, replier, copy.syncs()::await);
   }
 
   void handle(Message request, Replier replier, Waiting waiting) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.ackmark.wal.Level;
@@ -21,22 +22,26 @@ import org.ackmark.wal.io.Uninterrupted;
  */
 final class TermedLog {
   private final Wal log;
+  private final RecordSyncs syncs;
   private final TermFile file;
   private final AtomicReference<Membership> membership; // may be ahead of the file
   private volatile TermState state; // written under the monitor of file, like the next two
   private volatile Membership stored;
   private boolean closed;
 
-  private TermedLog(Wal log, TermFile file, Membership membership) {
+  private TermedLog(Wal log, TermFile file, Membership membership, Executor background) {
     this.log = log;
     this.file = file;
     this.membership = new AtomicReference<>(membership);
+    this.syncs =
+        new RecordSyncs(log, () -> membership().committedLsn(), background, System::nanoTime);
   }
 
   /** Counts the opening, and completes an installation that a crash interrupted. */
-  static TermedLog open(Disk disk, Wal log, TermFile.Content content, Installer installer)
+  static TermedLog open(
+      Disk disk, Wal log, TermFile.Content content, Installer installer, Executor background)
       throws IOException {
-    TermedLog opened = new TermedLog(log, new TermFile(disk), content.membership());
+    TermedLog opened = new TermedLog(log, new TermFile(disk), content.membership(), background);
     opened.store(content.terms().opened());
     if (opened.state.installingLsn() != 0) {
       installer.complete(opened.state.installingLsn());
@@ -106,6 +111,10 @@ final class TermedLog {
     return log;
   }
 
+  RecordSyncs syncs() {
+    return syncs;
+  }
+
   Term promised() {
     return state.promised();
   }
@@ -150,6 +159,7 @@ final class TermedLog {
   void takeOver(long keptLsn, History leaders) throws IOException {
     if (keptLsn < log.appendedLsn()) {
       log.truncateAfter(keptLsn);
+      syncs.truncated();
     }
     List<TermRun> runs = History.merged(state.runs(), leaders.runs());
     if (!runs.equals(state.runs())) {
@@ -172,6 +182,7 @@ final class TermedLog {
         whole ? state.withAdopted(term, leaders.continuedIn(term)) : state.withRuns(leaders.runs());
     store(skipping.installing(lsn)); // from now on, every opening completes the installation
     installer.complete(lsn);
+    syncs.truncated();
     store(skipping);
   }
 

@@ -7,13 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.ackmark.quorum.log.LogReply.Failed;
 import org.ackmark.quorum.log.LogReply.Promise;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.Service;
 import org.ackmark.wal.Level;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
+import org.ackmark.wal.store.LogOpener;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +35,12 @@ class BurstReplicaTest {
 
   @BeforeEach
   void follow() throws IOException {
-    replica = ReplicaCrashTest.open(disk, false);
+    follow(Variant.GROUP);
+  }
+
+  private void follow(Variant variant) throws IOException {
+    LogOpener copies = LogOpener.of(WalOptions.of(variant).withSegmentBytes(64 << 10));
+    replica = Replica.open(disk, copies, false, Workers.threads("test"));
     bursts = replica.inBursts();
     send(new LogRequest.Adopt(ReplicaCrashTest.FIRST, History.EMPTY));
     replies.clear();
@@ -86,6 +96,21 @@ class BurstReplicaTest {
     assertEquals(4, ReplicaCrashTest.standing((LogReply) replies.getFirst()).durableLsn());
     assertInstanceOf(Promise.class, replies.getLast());
     assertEquals(2, replies.size());
+  }
+
+  @Test
+  void shouldReportAFailureInASeriesOfSyncs() throws Exception {
+    replica.close();
+    follow(Variant.SYNC);
+    CompletableFuture<Message> reply = new CompletableFuture<>();
+    Records records = ReplicaCrashTest.records(HISTORY, 1, 3);
+    bursts.handle(
+        SimLogs.ATHENS,
+        new LogRequest.Append(ReplicaCrashTest.FIRST, records, Level.SYNCED, 0),
+        reply::complete);
+    disk.faults().failFrom(Operation.Kind.SYNC, 2);
+    bursts.caughtUp();
+    assertInstanceOf(Failed.class, reply.get(1, TimeUnit.MINUTES));
   }
 
   @Test

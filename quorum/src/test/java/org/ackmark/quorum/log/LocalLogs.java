@@ -29,6 +29,7 @@ final class LocalLogs implements Closeable {
   private final Map<NodeId, Replica> followers = new TreeMap<>(Comparator.reverseOrder());
   private final List<Workers> workers = new ArrayList<>();
   private final boolean snapshots;
+  private boolean bursts;
   private QuorumWal log;
 
   private LocalLogs(boolean snapshots) {
@@ -65,6 +66,12 @@ final class LocalLogs implements Closeable {
     return new LocalLogs(true);
   }
 
+  /** Followers opened from now on sync on their network thread, as those of a benchmark do. */
+  LocalLogs inBursts() {
+    bursts = true;
+    return this;
+  }
+
   /** Opens the followers; what is returned opens the leader. */
   LogOpener opener(Map<NodeId, Disk> disks, LogOpener copies, Quorum quorum, LogOptions options)
       throws IOException {
@@ -91,7 +98,7 @@ final class LocalLogs implements Closeable {
     workers.add(own);
     Replica replica = Replica.open(disk, copies, snapshots, own);
     followers.put(id, replica);
-    network.join(id, replica);
+    network.join(id, bursts ? replica.inBursts() : replica);
   }
 
   QuorumWal log() {

@@ -26,7 +26,13 @@ final class PerCommitSync implements CommitPolicy {
     this.core = core;
     this.progress = core.progress();
     this.committer =
-        new Committer(progress, "ackmark-committer", this::hasWork, this::round, SPIN_NS);
+        new Committer(
+            progress, "ackmark-committer", this::hasWork, this::round, this::spinNs, () -> 0);
+  }
+
+  /** The next batch is a round trip away, and the threads that bring it need the CPU. */
+  private long spinNs() {
+    return progress.completions().isBatched() ? 0 : SPIN_NS;
   }
 
   @Override

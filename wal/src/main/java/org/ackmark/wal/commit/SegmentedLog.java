@@ -203,6 +203,11 @@ public final class SegmentedLog implements Wal, AcknowledgesByWatermark {
   }
 
   @Override
+  public boolean syncsEachCommit() {
+    return policy instanceof PerCommitSync;
+  }
+
+  @Override
   public Level level() {
     return options.variant().level();
   }
