@@ -131,7 +131,7 @@ public final class Trial implements AutoCloseable {
         outage != null);
     if (rules.warmUp().automatic()
         ? warmUp || assignment.turns() == null
-        : rules.rehearsed() && !warmUp) {
+        : rules.rehearsed() && rules.minOperations() > 0 && !warmUp) {
       log.awaitCompiler(System.nanoTime() + MAX_COMPILER_WAIT_NS); // for the meter's own code
     }
     if (outage != null) {

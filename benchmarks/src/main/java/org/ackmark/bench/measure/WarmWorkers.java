@@ -3,8 +3,10 @@ package org.ackmark.bench.measure;
 import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.ackmark.bench.subject.LogFiles;
@@ -26,6 +28,7 @@ public final class WarmWorkers implements AutoCloseable {
 
   private final Class<?> main;
   private final int capacity;
+  private final List<String> flags = new ArrayList<>();
   private final Map<String, Worker> workers = new LinkedHashMap<>(); // the last used one last
   private final Map<Worker, Long> idleCpuNs = new HashMap<>();
 
@@ -39,9 +42,16 @@ public final class WarmWorkers implements AutoCloseable {
             MAX_WORKERS));
   }
 
-  /** Returns a pool that keeps its workers when memory is short, as each takes long to replace. */
-  public static WarmWorkers keepingAll(Class<?> main) {
-    return new WarmWorkers(main, MAX_WORKERS);
+  /** Returns a pool for few JVMs that each have much to compile, and so take long to replace. */
+  public static WarmWorkers compilingEagerly(Class<?> main) {
+    WarmWorkers pool = new WarmWorkers(main, MAX_WORKERS);
+    // These change when a method is compiled, not how: HotSpot would drop what waits in its queue
+    // while another log runs, put off methods while the queue is long, and use one thread.
+    pool.flags.addAll(List.of("-XX:TieredCompileTaskTimeout=600000", "-XX:Tier4LoadFeedback=1000"));
+    if (Runtime.getRuntime().availableProcessors() < 4) {
+      pool.flags.add("-XX:CICompilerCount=3");
+    }
+    return pool;
   }
 
   WarmWorkers(Class<?> main, int capacity) {
@@ -64,7 +74,13 @@ public final class WarmWorkers implements AutoCloseable {
    * which a closed log has left busy threads.
    */
   public Worker of(LogSpec log) throws IOException {
-    Worker worker = Objects.requireNonNullElseGet(workers.remove(key(log)), () -> Worker.of(main));
+    return of(key(log));
+  }
+
+  /** Like {@link #of(LogSpec)}, for the logs that share this key. */
+  public Worker of(String key) throws IOException {
+    Worker worker =
+        Objects.requireNonNullElseGet(workers.remove(key), () -> Worker.of(main, flags));
     idleCpuNs.remove(worker);
     long excess = workers.values().stream().filter(Worker::running).count() + 1 - capacity;
     for (Worker idle : workers.values()) {
@@ -75,7 +91,7 @@ public final class WarmWorkers implements AutoCloseable {
         idle.close();
       }
     }
-    workers.put(key(log), worker);
+    workers.put(key, worker);
     return worker;
   }
 

@@ -60,12 +60,12 @@ final class Warmer {
     this.opener = opener;
     this.kind = kind;
     this.watchdog = watchdog;
+    // Rehearsed logs and loads share their JVM, and nearly all their code.
     List<Object> code =
         List.of(
-            log.name(),
+            rules.rehearsed() ? "" : log.name() + " " + kind.name(),
             log.replication().map(Replication::protocol),
-            log.replicas() > 1,
-            kind.name());
+            log.replicas() > 1);
     this.commits = COMMITS.computeIfAbsent(code, _ -> new AtomicLong());
     this.cold = commits.get() == 0;
     this.maxNs = rules.warmUp().maxNs(log, cold);

@@ -49,9 +49,14 @@ public final class Worker implements AutoCloseable {
 
   /** Creates a worker. Its JVM starts with the first request. */
   public Worker(String classPath, Class<?> main) {
+    this(classPath, main, List.of());
+  }
+
+  private Worker(String classPath, Class<?> main, List<String> defaults) {
     List<String> flags = new ArrayList<>(JavaCommand.inherited());
     // The collection between two trials must not shrink the heap below that of a fresh JVM.
     flags.addFirst("-Xms" + ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getInit());
+    flags.addAll(0, defaults);
     flags.add("-XX:CompileCommand=quiet");
     flags.add("-XX:CompileCommand=dontinline," + Writer.class.getName() + "::perform");
     this.command = JavaCommand.of(classPath, flags, main.getName(), List.of());
@@ -59,7 +64,11 @@ public final class Worker implements AutoCloseable {
 
   /** Returns a worker of this build. */
   public static Worker of(Class<?> main) {
-    return new Worker(System.getProperty("java.class.path"), main);
+    return of(main, List.of());
+  }
+
+  static Worker of(Class<?> main, List<String> flags) {
+    return new Worker(System.getProperty("java.class.path"), main, flags);
   }
 
   /** Returns whether its JVM has started, and has not been ended since. */

@@ -9,14 +9,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.ackmark.bench.replicas.node.Closing;
 import org.ackmark.bench.replicas.node.NodeProcess;
+import org.ackmark.bench.replicas.node.NodeServer;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * The replica node processes that this process has started and may therefore kill. One thread may
- * start and close the nodes while a second thread injects faults.
+ * The replica nodes that this process has started: in this JVM, or as processes, which it may kill.
+ * One thread may start and close the nodes while a second thread injects faults.
  */
 final class OwnNodes implements AutoCloseable {
   private final SortedMap<NodeId, NodeProcess> processes = new TreeMap<>();
+  private final List<NodeServer> servers = new ArrayList<>();
   private final List<AutoCloseable> places = new ArrayList<>();
 
   /** The secret of their cluster. */
@@ -35,6 +37,14 @@ final class OwnNodes implements AutoCloseable {
     return place;
   }
 
+  synchronized void add(NodeServer server) {
+    servers.add(keep(server));
+  }
+
+  synchronized boolean inThisJvm() {
+    return !servers.isEmpty();
+  }
+
   synchronized void add(NodeProcess process) {
     processes.put(process.node, process);
   }
@@ -42,6 +52,7 @@ final class OwnNodes implements AutoCloseable {
   synchronized SortedMap<NodeId, InetSocketAddress> addresses() {
     SortedMap<NodeId, InetSocketAddress> addresses = new TreeMap<>();
     processes.forEach((node, process) -> addresses.put(node, process.address));
+    servers.forEach(server -> addresses.put(server.id(), server.address()));
     return addresses;
   }
 
@@ -57,7 +68,7 @@ final class OwnNodes implements AutoCloseable {
 
   /** Returns the exit code of a node's process; empty while it runs. */
   synchronized OptionalInt exitCode(NodeId node) {
-    return processes.get(node).exitCode();
+    return inThisJvm() ? OptionalInt.empty() : processes.get(node).exitCode();
   }
 
   synchronized NodeProcess process(NodeId node) {

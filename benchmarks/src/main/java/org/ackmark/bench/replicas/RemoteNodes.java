@@ -32,7 +32,7 @@ import org.ackmark.quorum.tcp.TcpNetwork;
 import org.ackmark.quorum.tcp.TcpOptions;
 import org.ackmark.wal.WalCounters;
 
-/** Replicas in other processes or on other hosts, connected by TCP. */
+/** Replicas that are connected by TCP. */
 final class RemoteNodes implements Nodes {
   /** Timeout for a connection: on a busy machine, a new node takes some seconds to start. */
   static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
@@ -171,8 +171,11 @@ final class RemoteNodes implements Nodes {
     return counted.values().stream().reduce(WalCounters.NONE, WalCounters::plus);
   }
 
-  /** Returns the sum of the time of the nodes' JIT compilers. */
+  /** Returns the sum of the time of the JIT compilers in other JVMs. */
   CompilerTime compilerTime() throws IOException, InterruptedException {
+    if (own != null && own.inThisJvm()) {
+      return CompilerTime.NONE;
+    }
     for (NodeId node : opened) {
       if (askTolerantly(node, new ControlMessage.TimeCompiler())
           instanceof ControlMessage.Compiled answer) {

@@ -1,12 +1,14 @@
 package org.ackmark.bench.replicas;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SortedMap;
+import org.ackmark.bench.process.Build;
 import org.ackmark.bench.replicas.node.Names;
 import org.ackmark.bench.replicas.node.Namespace;
 import org.ackmark.bench.replicas.node.NodeProcess;
@@ -44,6 +46,7 @@ public final class ReplicaStarter {
     }
     return switch (replication.placement()) {
       case ONE_PROCESS -> new LocalNodes(count, directory, disks);
+      case LOOPBACK -> started(count, directory, null, true);
       case PROCESSES -> started(count, directory, null);
       case NAMESPACES -> started(count, directory, replication.link());
       case HOSTS -> HostList.connect(hosts, hosts.first(count), newSession());
@@ -68,13 +71,26 @@ public final class ReplicaStarter {
    */
   static RemoteNodes started(int count, Path directory, Link link)
       throws IOException, InterruptedException {
+    return started(count, directory, link, false);
+  }
+
+  private static RemoteNodes started(int count, Path directory, Link link, boolean inThisJvm)
+      throws IOException, InterruptedException {
     OwnNodes own = ReusedNodes.wanted() ? ReusedNodes.in(directory, link) : new OwnNodes(false);
     String secret = own.secret;
+    TcpOptions options = TcpOptions.of(NodeServer.CLUSTER).withSecret(Secret.of(secret));
     List<NodeId> others = Names.nodes(count).subList(1, count);
     try {
       for (NodeId node : others.stream().skip(own.addresses().size()).toList()) {
         Path folder = directory.resolve(node.name());
-        if (link == null) {
+        if (inThisJvm) {
+          InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+          own.add(
+              NodeServer.start(
+                  new NodeServer.Options(
+                      node.number(), folder, anyPort, options, Build.own().toString()),
+                  (remote, reason) -> System.err.println(remote + ": " + reason)));
+        } else if (link == null) {
           own.add(NodeProcess.here(own.keep(new ReservedPort()), node, folder, secret));
         } else {
           Namespace place = Namespace.make(node.number(), link.bandwidthBytesPerSecond());
@@ -86,10 +102,10 @@ public final class ReplicaStarter {
         throw e;
       }
     }
-    TcpOptions options =
-        TcpOptions.of(NodeServer.CLUSTER).withSecret(Secret.of(secret)).withSession(SESSION);
+
     SortedMap<NodeId, InetSocketAddress> addresses = own.addresses();
     addresses.keySet().retainAll(others);
-    return new RemoteNodes(Names.node(0), addresses, options, own, RemoteNodes.CONNECT_TIMEOUT);
+    return new RemoteNodes(
+        Names.node(0), addresses, options.withSession(SESSION), own, RemoteNodes.CONNECT_TIMEOUT);
   }
 }

@@ -43,7 +43,7 @@ final class ArmHosts implements AutoCloseable {
     this.reuse = reuse;
     this.reused =
         reuse.rehearsalNs() > 0
-            ? WarmWorkers.keepingAll(HostMain.class)
+            ? WarmWorkers.compilingEagerly(HostMain.class)
             : new WarmWorkers(HostMain.class);
   }
 
@@ -129,7 +129,7 @@ final class ArmHosts implements AutoCloseable {
 
   ArmHost of(PlannedObservation subject) throws IOException {
     return reuse.includes(subject.point())
-        ? new ArmHost(reused.of(subject.log()), List.of(), false)
+        ? new ArmHost(reused.of(reuse.jvm(subject.point())), List.of(), false)
         : hosts.get(subject.arm());
   }
 

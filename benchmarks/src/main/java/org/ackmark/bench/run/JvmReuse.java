@@ -1,12 +1,14 @@
 package org.ackmark.bench.run;
 
 import java.util.List;
+import java.util.Optional;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.bench.subject.LogFiles;
 
 /**
  * Decides which measurements of a run share a JVM. Reuse saves time, because JIT warm-up takes
@@ -17,8 +19,8 @@ import org.ackmark.bench.replicas.spec.Replication;
  * @param replicatedWarmUpNs the minimum warm-up time of the JVMs that are reused for replicated
  *     logs; 0 if those JVMs are not reused
  * @param acrossBlocks whether the JVMs are also reused from one round of measurements to the next
- * @param rehearsalNs how long a new JVM runs each of its loads unrecorded; 0 if each measurement
- *     warms up by itself
+ * @param rehearsalNs how long a new JVM may run its points unrecorded; 0 if each measurement warms
+ *     up by itself
  */
 record JvmReuse(
     boolean singleLogs, long replicatedWarmUpNs, boolean acrossBlocks, long rehearsalNs) {
@@ -53,17 +55,13 @@ record JvmReuse(
   }
 
   /**
-   * Returns what the new JVM of a point runs first: each of its logs under each load, on the most
-   * replicas. A log that came later would make the JVMs discard code in the middle of a block.
+   * Returns a key for the reused JVM of a point. Rehearsed variants share one, because a JVM for
+   * each would compile for longer than the run takes.
    */
-  List<Point> rehearsal(Point first, List<Point> all) {
-    List<Point> own =
-        all.stream()
-            .filter(this::rehearses)
-            .filter(point -> WarmWorkers.key(point.log()).equals(WarmWorkers.key(first.log())))
-            .toList();
-    int most = own.stream().mapToInt(point -> point.log().replicas()).max().orElse(0);
-    return own.stream().filter(point -> point.log().replicas() == most).toList();
+  String jvm(Point point) {
+    return rehearses(point) && point.log().options().isPresent()
+        ? new LogFiles(point.log().on(Optional.empty())).folderName()
+        : WarmWorkers.key(point.log());
   }
 
   /** Returns whether a point runs in a reused JVM. A recovery or a snapshot needs a cold one. */

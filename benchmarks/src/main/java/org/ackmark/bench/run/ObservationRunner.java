@@ -95,9 +95,8 @@ record ObservationRunner(
     List<ObservationAttempt> attempts = new ArrayList<>();
     for (PlannedObservation arm : arms) {
       boolean rehearsed = this.arms.reuse().rehearses(arm.point());
-      if (rehearsed && this.arms.of(arm).isFresh()) {
-        rehearse(arm, floors);
-      }
+      new Rehearsal(this).precede(arm); // again if a failure has ended its JVM
+
       Preparation ready = prepare(arm, floors);
       boolean probed = arm.arm() == null && arm.log().syncs() && !rehearsed;
       Long beforeNs = probed ? pulse.p50Ns() : null;
@@ -109,32 +108,22 @@ record ObservationRunner(
     return attempts;
   }
 
-  /** Warms up a new JVM. A failure ends that; it recurs in its measurement, which records it. */
-  private void rehearse(PlannedObservation first, Floors floors)
-      throws IOException, InterruptedException {
-    for (Point point : arms.reuse().rehearsal(first.point(), profile.points())) {
-      PlannedObservation subject = new PlannedObservation(0, 0, point, null);
-      recording.console().overwrite("warming up " + subject.title());
-      Preparation files = prepare(subject, floors);
-      WarmUp warmUp = WarmUp.fixed(arms.reuse().rehearsalNs());
-      long windowNs = point.scenario().windowNs(warmUp.lastIterationNs());
-      ForkResult result =
-          new JmhFork(
-                  arms.of(subject),
-                  parts.file("rehearsal.part"),
-                  parts.file("rehearsal.txt"),
-                  files.logBytes)
-              .run(
-                  point,
-                  assignment(subject, files, null, true, windowNs, parts.file("")),
-                  rules(subject, warmUp).rehearsedWith(0),
-                  new JmhFork.Iterations(warmUp.lastIterationNs(), windowNs, 1));
-      recording.throwIfStopped();
-      recording.settle(List.of(files.folder));
-      if (result.failure() != null) {
-        return;
-      }
-    }
+  /** Runs a point as it will be measured, but for longer, and stores nothing. */
+  ForkResult unrecorded(PlannedObservation subject) throws IOException, InterruptedException {
+    Point point = subject.point();
+    Preparation files = prepare(subject, new Floors(List.of()));
+    WarmUp warmUp = arms.reuse().warmUp(point, profile.limits(), true);
+    long windowNs = point.scenario().windowNs(2 * profile.limits().timeNs());
+    return new JmhFork(
+            arms.of(subject),
+            parts.file("rehearsal.part"),
+            parts.file("rehearsal.txt"),
+            files.logBytes)
+        .run(
+            point,
+            assignment(subject, files, null, true, windowNs, null),
+            rules(subject, warmUp).rehearsedWith(0),
+            new JmhFork.Iterations(warmUp.lastIterationNs(), windowNs, 1));
   }
 
   /** Lets each arm warm up while the others rest, then measures them in alternating slices. */

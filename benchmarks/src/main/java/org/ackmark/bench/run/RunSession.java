@@ -131,10 +131,13 @@ final class RunSession implements Experiment {
       ObservationRunner runner =
           new ObservationRunner(
               hosts, plan.session().hosts().orElse(null), recording, parts, plan.profile(), pulse);
+      if (!agenda.blocks().isEmpty()) { // before the clock of the progress line starts
+        new Rehearsal(runner).precede(agenda.blocks().getFirst().getFirst());
+      }
       int left = observationsLeft(agenda.blocks());
       Estimate estimate = plan.estimate();
       double leftNs =
-          (double) (estimate.timeNs() - plan.laterStagesNs())
+          (double) (estimate.timeNs() - plan.laterStagesNs() - plan.reuse().rehearsalNs())
               * left
               / estimate.schedule().observations().size();
       measure(

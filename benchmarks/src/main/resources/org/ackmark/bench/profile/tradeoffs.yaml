@@ -4,7 +4,7 @@ observation:
   time: 250ms
   bytes: 192MiB # of each replica
   warmUpBytes: 96MiB
-  rehearsal: 1500ms
+  rehearsal: 50s
 powerCuts: 1s
 log:
   segmentBytes: 8MiB
@@ -18,7 +18,7 @@ workloads:
     alone: on
     quorum: [3/2/2, 5/3/3]
     level: own
-    placement: processes
+    placement: loopback
   - benchmark: store-put
     threadKind: callbacks
     writers: 64
@@ -27,4 +27,4 @@ workloads:
     alone: on
     quorum: [3/2/2, 5/3/3]
     level: own
-    placement: processes
+    placement: loopback

@@ -166,7 +166,7 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
                 .map(ratio ->
                     ratio.toldApart()
                         ? ratio.times() + " " + base.name() + "'s rate"
-                        : "not told apart from " + base.name())
+                        : ratio.times() + " " + base.name() + ", not told apart")
                 .stream())
         .findFirst()
         .orElse(rate(taken));
@@ -210,7 +210,7 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
 
   private Optional<String> ties(List<Choice> choices) {
     if (main.rows().stream().allMatch(row -> row.observations().size() == 1)) {
-      return Optional.of("Each log was measured only once, so none is told apart from another.");
+      return Optional.of("Each log was measured only once, so small differences may be noise.");
     }
     List<String> ties = new ArrayList<>();
     Groups.by(choices, Choice::taken)

@@ -6,6 +6,7 @@ import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import org.ackmark.results.Quantities;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
@@ -13,12 +14,16 @@ import org.apache.commons.statistics.distribution.TDistribution;
  * interval. Immutable.
  *
  * <p>It is the gate's statistic: {@link SignedRank} over the logarithms of the blocks' ratios.
- * Ranks give no interval for fewer than six blocks, so Student's interval stands in there.
+ * Ranks give no interval for fewer than six blocks, so Student's interval stands in there. For two
+ * blocks that would span decades, so one or two blocks have none, and tell apart only what differs
+ * grossly.
  *
- * @param low the lower bound; null for a single block
- * @param high the upper bound; null for a single block
+ * @param low the lower bound; null for fewer than three blocks
+ * @param high the upper bound; null like the lower
+ * @param toldApart whether the interval excludes 1; without one, whether a single block differs by
+ *     a factor of 2, or both blocks by 1.5
  */
-public record PairedRatio(double estimate, Double low, Double high, int blocks) {
+public record PairedRatio(double estimate, Double low, Double high, int blocks, boolean toldApart) {
   private static final double CONFIDENCE = 0.95;
 
   /** Returns the ratio of two series of positive values by block; empty if they share no block. */
@@ -33,14 +38,20 @@ public record PairedRatio(double estimate, Double low, Double high, int blocks) 
       return Optional.empty();
     }
     double estimate = Math.exp(SignedRank.center(logs));
-    if (logs.length == 1) {
-      return Optional.of(new PairedRatio(estimate, null, null, 1));
+    if (logs.length < 3) {
+      double gross = Math.log1p(1.0 / logs.length);
+      boolean apart = Arrays.stream(logs).allMatch(it -> it * Math.signum(logs[0]) >= gross);
+      return Optional.of(new PairedRatio(estimate, null, null, logs.length, apart));
     }
     Interval ranked = SignedRank.centerInterval(logs, CONFIDENCE);
     Interval interval = ranked.bounded() ? ranked : student(logs);
     return Optional.of(
         new PairedRatio(
-            estimate, Math.exp(interval.low()), Math.exp(interval.high()), logs.length));
+            estimate,
+            Math.exp(interval.low()),
+            Math.exp(interval.high()),
+            logs.length,
+            !interval.contains(0)));
   }
 
   private static Interval student(double[] values) {
@@ -53,14 +64,9 @@ public record PairedRatio(double estimate, Double low, Double high, int blocks) 
     return new Interval(mean - half, mean + half);
   }
 
-  /** Returns whether the whole interval lies above 1. */
+  /** Returns whether the ratio is told apart from 1, and higher. */
   public boolean above() {
-    return low != null && low > 1;
-  }
-
-  /** Returns whether the interval excludes 1. */
-  public boolean toldApart() {
-    return above() || (high != null && high < 1);
+    return toldApart && estimate > 1;
   }
 
   /** Returns the estimate with two digits, such as {@code 0.31×}. */
@@ -68,7 +74,7 @@ public record PairedRatio(double estimate, Double low, Double high, int blocks) 
     return digits(estimate, RoundingMode.HALF_UP) + "×";
   }
 
-  /** Returns the interval, rounded outwards, such as {@code 16-21}; empty for a single block. */
+  /** Returns the interval, rounded outwards, such as {@code 16-21}; empty if there is none. */
   public String range() {
     return low == null
         ? ""
@@ -77,7 +83,7 @@ public record PairedRatio(double estimate, Double low, Double high, int blocks) 
 
   /** Returns both, such as {@code 18× (16-21)}. */
   public String words() {
-    return times() + " (" + (low == null ? "one block" : range()) + ")";
+    return times() + " (" + (low == null ? Quantities.count(blocks, "block") : range()) + ")";
   }
 
   private static String digits(double value, RoundingMode mode) {

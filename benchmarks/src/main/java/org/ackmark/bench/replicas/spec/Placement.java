@@ -9,6 +9,11 @@ import org.ackmark.bench.input.Label;
 public enum Placement implements Label {
   /** All in the writing process, connected by queues. */
   ONE_PROCESS,
+  /**
+   * All in the writing process, which compiles their code only once, connected by TCP over
+   * loopback.
+   */
+  LOOPBACK,
   /** Each in its own process on this machine, connected by TCP over loopback. */
   PROCESSES,
   /**
