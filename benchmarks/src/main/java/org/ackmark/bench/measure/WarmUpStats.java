@@ -52,6 +52,11 @@ public record WarmUpStats(
         .metric("warmUpCutShort", cutShort ? 1 : 0);
   }
 
+  /** Returns whether the compiler rested, and had seen enough commits to be done. */
+  public boolean isWarm() {
+    return !compilerWorked() && warmUpCommits >= WarmUp.COMMITS;
+  }
+
   boolean compilerWorked() {
     return compilerCores != null && compilerCores > MAX_COMPILER_CORES;
   }

@@ -35,8 +35,8 @@ import org.ackmark.wal.spi.LogProvider;
  *     seed
  * @param keptWarmUpNs the minimum warm-up time of the JVMs that are reused for all measurements of
  *     replicated logs; 0 to start new JVMs for each measurement
- * @param rehearsalNs how long a new JVM runs each of its loads before its first measurement; if
- *     positive, all JVMs are kept and each later warm-up is short
+ * @param rehearsalNs how long a new JVM may run its points unrecorded before its first measurement;
+ *     if positive, all JVMs are kept and each later warm-up is short
  * @param powerCutsNs how long to simulate power cuts for each log variant; 0 to skip the simulation
  * @param finalists if positive, the first round measures every configuration of every third-party
  *     log, and later rounds measure only this number of the fastest configurations for each
@@ -311,7 +311,7 @@ public record Profile(
                   workload.ownLevel() ? label.replace("synced", ReplicationReader.OWN) : label)
               .toList());
       if (workload.alone()) {
-        tree.put(ReplicationReader.ALONE, true);
+        tree.put(ReplicationReader.ALONE, "on");
       }
     }
     return tree;

@@ -30,6 +30,16 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
     Set<String> running = new HashSet<>();
     for (List<Point> block : schedule.blocks()) {
       for (Point point : block) {
+        if (reuse.rehearses(point)) {
+          double eachNs =
+              point.scenario().windowNs(limits.timeNs())
+                  + reuse.warmUp(point, limits, false).ns()
+                  + CostModel.REHEARSED_NS;
+          timeNs += eachNs + (running.add(reuse.jvm(point)) ? reuse.rehearsalNs() : 0);
+          double rehearsals = 1 + reuse.rehearsalNs() / eachNs / block.size();
+          bytes += cost.maxBytes(point, limits, false) * (1 + rehearsals / profile.blocks());
+          continue;
+        }
         boolean fresh = !reuse.includes(point) || running.add(WarmWorkers.key(point.log()));
         bytes += cost.maxBytes(point, limits, fresh);
         timeNs +=
@@ -105,6 +115,11 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
 
     /** Opening and closing a log in a JVM that runs already. */
     private static final long REOPEN_NS = 800_000_000L;
+
+    /**
+     * Opening, closing and settling, without the probes and waits of an unrehearsed observation.
+     */
+    private static final long REHEARSED_NS = 400_000_000L;
 
     private static final double NS_PER_SECOND = 1e9;
 

@@ -95,7 +95,6 @@ record ObservationRunner(
     List<ObservationAttempt> attempts = new ArrayList<>();
     for (PlannedObservation arm : arms) {
       boolean rehearsed = this.arms.reuse().rehearses(arm.point());
-      new Rehearsal(this).precede(arm); // again if a failure has ended its JVM
 
       Preparation ready = prepare(arm, floors);
       boolean probed = arm.arm() == null && arm.log().syncs() && !rehearsed;

@@ -1,8 +1,11 @@
 package org.ackmark.bench.run;
 
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import org.ackmark.bench.jmh.ForkMetric;
+import java.util.Map;
+import java.util.Set;
 import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.session.Recording;
@@ -10,24 +13,46 @@ import org.ackmark.results.Quantities;
 
 /**
  * Warms up a new JVM once for all its measurements: it runs their points unrecorded, round after
- * round, until the JIT compiler has rested for a whole round or the time is over. A log that ran
- * first in the middle of a block would make the JVM discard code there. Not thread-safe.
+ * round, until the JIT compiler has rested for a whole round or the time is over. A log that first
+ * ran in the middle of a block would make the JVM discard code there. Not thread-safe.
  */
-record Rehearsal(ObservationRunner runner) {
+final class Rehearsal {
+  /**
+   * A failure ends its JVM. After more than these, the measurements are left to be marked as cold.
+   */
+  private static final int MAX_STARTS = 3;
+
+  private final ObservationRunner runner;
+  private final JvmReuse reuse;
+  private final Recording recording;
+  private final Map<String, Integer> starts = new HashMap<>();
+  private final Set<Point> failed = new HashSet<>();
+
+  Rehearsal(ObservationRunner runner) {
+    this.runner = runner;
+    this.reuse = runner.arms().reuse();
+    this.recording = runner.recording();
+  }
+
   /** Rehearses if the JVM of this observation needs it. Blocks for at least one round then. */
   void precede(PlannedObservation next) throws IOException, InterruptedException {
-    JvmReuse reuse = runner.arms().reuse();
-    if (!reuse.rehearses(next.point()) || !runner.arms().of(next).isFresh()) {
-      return;
+    String jvm = reuse.jvm(next.point());
+    while (reuse.rehearses(next.point())
+        && !failed.contains(next.point())
+        && runner.arms().of(next).isFresh()
+        && starts.merge(jvm, 1, Integer::sum) <= MAX_STARTS) {
+      run(
+          runner.profile().points().stream()
+              .filter(
+                  it -> reuse.rehearses(it) && reuse.jvm(it).equals(jvm) && !failed.contains(it))
+              .toList());
     }
-    List<Point> points =
-        runner.profile().points().stream()
-            .filter(it -> reuse.rehearses(it) && reuse.jvm(it).equals(reuse.jvm(next.point())))
-            .toList();
-    Recording recording = runner.recording();
+  }
+
+  private void run(List<Point> points) throws IOException, InterruptedException {
     recording
         .console()
-        .progress("warming up, for up to " + Quantities.duration(reuse.rehearsalNs()));
+        .progress("warming up for about " + Quantities.duration(reuse.rehearsalNs()));
     long endNs = System.nanoTime() + reuse.rehearsalNs();
     for (int i = 0, resting = 0;
         resting < points.size() && (i < points.size() || System.nanoTime() - endNs < 0);
@@ -37,17 +62,15 @@ record Rehearsal(ObservationRunner runner) {
       ForkResult result = runner.unrecorded(subject);
       recording.throwIfStopped();
       if (result.failure() != null) {
+        failed.add(subject.point());
         recording
             .console()
             .notes()
-            .println("the warm-up ended at " + subject.title() + ": " + result.failure());
+            .println("the warm-up of " + subject.title() + " failed: " + result.failure());
         return;
       }
-      boolean compiled =
-          result.metrics().getOrDefault(ForkMetric.COMPILER_CORES, 0.0)
-              > WarmUpStats.MAX_COMPILER_CORES;
-      resting = compiled ? 0 : resting + 1;
+      boolean warm = result.warmth().filter(WarmUpStats::isWarm).isPresent();
+      resting = warm ? resting + 1 : 0;
     }
-    recording.settle(List.of());
   }
 }

@@ -46,6 +46,7 @@ final class RunSession implements Experiment {
   private final List<PlannedObservation> subjects;
   private final BlockProbe probe;
   private ArmHosts hosts; // null until the doctor has accepted the machine
+  private Rehearsal rehearsal; // null like the record
   private BlockRecord record; // null until the first observation can start
 
   RunSession(RunPlan plan) {
@@ -88,7 +89,9 @@ final class RunSession implements Experiment {
   @Override
   public List<String> announcement() {
     return Stream.of(
-            Stream.of(plan.estimate().summary()),
+            Stream.of(
+                plan.estimate().summary()
+                    + (plan.reuse().rehearsalNs() > 0 ? "; usually far less" : "")),
             plan.notes().stream(),
             plan.notesOnBuilds().stream(),
             PortableVariants.sentence().stream())
@@ -131,8 +134,9 @@ final class RunSession implements Experiment {
       ObservationRunner runner =
           new ObservationRunner(
               hosts, plan.session().hosts().orElse(null), recording, parts, plan.profile(), pulse);
+      rehearsal = new Rehearsal(runner);
       if (!agenda.blocks().isEmpty()) { // before the clock of the progress line starts
-        new Rehearsal(runner).precede(agenda.blocks().getFirst().getFirst());
+        rehearsal.precede(agenda.blocks().getFirst().getFirst());
       }
       int left = observationsLeft(agenda.blocks());
       Estimate estimate = plan.estimate();
@@ -203,6 +207,7 @@ final class RunSession implements Experiment {
       }
       for (List<PlannedObservation> arms : byPoint(block)) {
 
+        rehearsal.precede(arms.getFirst());
         progress.begin(title(arms.getFirst(), last));
         List<ObservationAttempt> attempts = runner.run(arms, record.before());
         recording.throwIfStopped();

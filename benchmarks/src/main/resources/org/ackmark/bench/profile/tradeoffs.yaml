@@ -2,8 +2,8 @@ description: Puts into the store on four logs, alone and on three and five repli
 blocks: 8
 observation:
   time: 250ms
-  bytes: 192MiB # of each replica
-  warmUpBytes: 96MiB
+  bytes: 256MiB # of each replica
+  warmUpBytes: 64MiB
   rehearsal: 50s
 powerCuts: 1s
 log:

@@ -37,6 +37,9 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
   /** Further names are only counted. */
   private static final int MAX_NAMED = 3;
 
+  /** With longer names, a choice would not fit into 80 columns. */
+  private static final int MAX_NAMES_LENGTH = 26;
+
   private static final MathContext DIGITS = new MathContext(3); // the fourth digit is noise
 
   /** Among rows that are not told apart: no further machines, then no further risk. */
@@ -139,7 +142,7 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
         Gap.unless(
             need.cells(taken).stream().allMatch(it -> it.check() == RowLoss.Check.CONFIRMED),
             "data loss is untested for these log versions and settings",
-            replicated(taken) ? "add -p powerCuts=12s" : "run ackmark crash");
+            "add -p powerCuts=2s, or run ackmark crash");
     return judge(replicated(taken))
         .answer(need.words(), picks, remark(need, taken), need.power() != null, untested)
         .priced(price(taken, all.getFirst().taken));
@@ -164,9 +167,13 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
             taken
                 .ratioTo(base)
                 .map(ratio ->
-                    ratio.toldApart()
-                        ? ratio.times() + " " + base.name() + "'s rate"
-                        : ratio.times() + " " + base.name() + ", not told apart")
+                    ratio.times()
+                        + " "
+                        + (base.equals(first)
+                                && (base.name() + taken.name()).length() > MAX_NAMES_LENGTH
+                            ? "the first"
+                            : base.name() + "'s")
+                        + " rate")
                 .stream())
         .findFirst()
         .orElse(rate(taken));
@@ -215,9 +222,12 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
     List<String> ties = new ArrayList<>();
     Groups.by(choices, Choice::taken)
         .forEach((taken, own) -> {
+          Stream<Tradeoff> first =
+              Stream.of(choices.getFirst().taken)
+                  .filter(it ->
+                      !it.equals(taken) && !beats(it, taken) && !beats(taken, it)); // its price
           List<String> others =
-              own.stream()
-                  .flatMap(it -> it.alike.stream())
+              Stream.concat(own.stream().flatMap(it -> it.alike.stream()), first)
                   .distinct()
                   .map(row ->
                       row.name()

@@ -81,7 +81,16 @@ public record PairedRatio(double estimate, Double low, Double high, int blocks, 
         : digits(low, RoundingMode.FLOOR) + "-" + digits(high, RoundingMode.CEILING);
   }
 
-  /** Returns both, such as {@code 18× (16-21)}. */
+  /** Returns the longer side of the interval, such as {@code ±12%}; empty if there is none. */
+  public String plusMinus() {
+    return low == null
+        ? ""
+        : "±"
+            + (long) Math.ceil(100 * Math.max(high - estimate, estimate - low) / estimate - 1e-6)
+            + "%";
+  }
+
+  /** Returns estimate and range, such as {@code 18× (16-21)}. */
   public String words() {
     return times() + " (" + (low == null ? Quantities.count(blocks, "block") : range()) + ")";
   }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Observation;
 import org.ackmark.results.stats.PairedRatio;
@@ -48,7 +49,12 @@ public final class Throughput {
 
   private static Map<Integer, Double> byBlock(List<Observation> point) {
     Map<Integer, Double> rates = new TreeMap<>();
-    Summary.used(point).stream()
+    // As in the gate, a few bursts of the JIT compiler are noise, and must not cost their pairs.
+    boolean fewCold =
+        2 * point.stream().filter(Observation::cold).count()
+                <= point.stream().filter(Observation::comparable).count()
+            && point.size() > 2;
+    Stream.concat(Summary.used(point).stream(), point.stream().filter(it -> fewCold && it.cold()))
         .filter(it -> of(it) != null)
         .forEach(it -> rates.put(it.block(), of(it)));
     return rates;

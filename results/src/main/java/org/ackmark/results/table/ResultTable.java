@@ -85,9 +85,9 @@ public record ResultTable(List<Tradeoffs> tradeoffs, boolean isBrief) {
     terms.put(
         "ratio", "The rate divided by that of the first row under the same load, block by block.");
     terms.put(
-        "95 % range",
-        "The confidence interval of the ratio. It covers the noise between the blocks of this run,"
-            + " not that between days, nor between JVMs that were reused.");
+        "95% CI",
+        "The longer side of the ratio's confidence interval. It covers the noise between the blocks"
+            + " of this run, not that between days, nor between JVMs that were reused.");
     terms.put("lone put", "The median latency of a put with one writer.");
     terms.put(
         "process crash",

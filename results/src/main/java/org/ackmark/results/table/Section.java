@@ -15,6 +15,7 @@ import org.ackmark.results.text.Footnotes;
 import org.ackmark.results.text.Grid;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.tradeoff.RowLoss;
 import org.ackmark.results.tradeoff.Tradeoff;
 import org.ackmark.results.tradeoff.Tradeoffs;
 
@@ -84,11 +85,16 @@ final class Section {
         blocks);
   }
 
-  /** Drops columns until no name is truncated. */
+  /** Drops columns until no name is truncated. Metrics among them follow with --verbose. */
   private Columns<Tradeoff> fitted() {
     Columns<Tradeoff> shown = columns.main();
     for (String name : columns.leastNeeded()) {
-      shown = fits(shown) ? shown : shown.without(List.of(name));
+      if (!fits(shown) && shown.heads().contains(name)) {
+        shown = shown.without(List.of(name));
+        if (columns.metrics().stream().noneMatch(metric -> metric.name().equals(name))) {
+          footnotes.leftOut(List.of(name));
+        }
+      }
     }
     return shown;
   }
@@ -99,6 +105,12 @@ final class Section {
 
   private void table(Columns<Tradeoff> shown) {
     Grid grid = shown.grid(MARK_WIDTH, style);
+    int losses = grid.head().getFirst().indexOf("process");
+    if (losses > 0) {
+      lines.add(
+          style.strong(
+              " ".repeat(MARK_WIDTH + losses) + loads.getFirst().operation() + "s lost in"));
+    }
     grid.head().stream()
         .filter(line -> !line.isBlank())
         .forEach(line -> lines.add(style.strong("  " + line)));
@@ -119,13 +131,20 @@ final class Section {
   /** Returns what a reader must know to read the cells rightly. */
   private List<String> key() {
     List<String> key = new ArrayList<>();
-    if (columns.showsLosses()) {
-      boolean bounded =
-          rows.stream().anyMatch(row -> row.loses().powerLoss().label().contains("/"));
-      key.add(
-          "Right: the acknowledged %ss that a failure loses%s."
-              .formatted(loads.getFirst().operation(), bounded ? ", at most (time/count)" : ""));
-    }
+    rows.stream()
+        .map(row -> row.loses().powerLoss())
+        .filter(loss ->
+            loss.check() == RowLoss.Check.CONFIRMED
+                && loss.maxNs() != null
+                && loss.maxCommits() != null)
+        .findFirst()
+        .ifPresent(loss ->
+            key.add(
+                "%s: at most the last %s, and at most %s."
+                    .formatted(
+                        loss.label(),
+                        Quantities.exactTime(loss.maxNs()),
+                        Quantities.count(loss.maxCommits(), loads.getFirst().operation()))));
     if (rows.stream().anyMatch(row -> row.loses().broken())) {
       key.add("x struck out: the log loses more than it promises.");
     }

@@ -27,9 +27,27 @@ final class TableNotes {
     return below(summaries, style, false);
   }
 
-  /** Returns the notes; if {@code brief}, without bottlenecks and excluded blocks. */
+  /**
+   * Returns the notes; if {@code brief}, with one for all disturbed rows, and without bottlenecks
+   * and excluded blocks.
+   */
   static List<String> below(List<Summary> summaries, TableStyle style, boolean brief) {
-    List<String> lines = new ArrayList<>(marked(summaries, style));
+    List<String> lines = new ArrayList<>();
+    List<Summary> disturbed =
+        summaries.stream().filter(it -> brief && it.mark() == Status.DISTURBED).toList();
+    lines.addAll(marked(summaries.stream().filter(it -> !disturbed.contains(it)).toList(), style));
+    if (!disturbed.isEmpty()) {
+      Summary first = disturbed.getFirst();
+      lines.addAll(
+          style.wrapped(
+              "~ disturbed in every block%s %s (%s): %s"
+                  .formatted(
+                      disturbed.size() > 1 ? ", such as" : ":",
+                      name(first),
+                      first.point().loadWords(),
+                      first.reasons().getFirst()),
+              4));
+    }
     lines.addAll(amplified(summaries, style));
     if (!brief) {
       lines.addAll(fewerBlocks(summaries, style));

@@ -37,12 +37,12 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
           row -> row.ratio() != null ? row.ratio().times() : row.isReference() ? "1×" : STRUCK_OUT);
     }
     if (any(row -> row.ratio() != null && row.ratio().low() != null)) {
-      columns.text(
-          "95 %",
-          "range",
+      columns.number(
+          "95%",
+          "CI",
           row ->
               row.ratio() != null && row.ratio().low() != null
-                  ? row.ratio().range()
+                  ? row.ratio().plusMinus()
                   : row.isReference() ? "base" : STRUCK_OUT);
     }
     if (any(row -> row.lone() != null)) {
@@ -69,7 +69,7 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
         "predicted p50",
         "p50",
         "guarantee",
-        "95 % range",
+        "95% CI",
         "ratio",
         "lone put",
         "requests/op");
@@ -143,7 +143,10 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
             row.loses().broken()
                 ? STRUCK_OUT
                 : Optional.ofNullable(metric.value().apply(row.summary()))
-                    .map(metric.words())
+                    .map(value ->
+                        puts && value.doubleValue() >= 1e6
+                            ? Quantities.shortRate(value.doubleValue())
+                            : metric.words().apply(value))
                     .orElse(Quantities.NONE));
   }
 

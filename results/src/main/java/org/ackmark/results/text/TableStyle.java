@@ -36,7 +36,9 @@ public record TableStyle(boolean colour, boolean unicode, int width) {
 
   /** Replaces the symbols that this terminal cannot show. */
   public String shown(String text) {
-    return unicode ? text : text.replace('µ', 'u').replace('×', 'x').replace('÷', '/');
+    return unicode
+        ? text
+        : text.replace('µ', 'u').replace('×', 'x').replace('÷', '/').replace("±", "+-");
   }
 
   public String rule(String title, int length) {
