@@ -91,9 +91,10 @@ public final class LossLabels {
     if (!row.broken() && row.outcome().lostAWholeRun()) {
       return ALL_OF_THE_RUN;
     }
-    return isScaledDown(row)
-        ? "up to " + amount(row.outcome()) + " (scaled down)"
-        : "up to " + lost(row);
+    if (row.broken()) {
+      return "more than its guarantee allows";
+    }
+    return isScaledDown(row) ? "no more than its scaled-down limit" : "up to " + lost(row);
   }
 
   /** Returns whether the loss was bounded by a smaller limit than the one that the log states. */
@@ -112,7 +113,7 @@ public final class LossLabels {
 
   /** Returns whether the size of the loss says something about the log, and not about the test. */
   public static boolean hasAmount(CrashRow row) {
-    return !isUnbounded(row) && !row.outcome().lostAWholeRun();
+    return !isUnbounded(row) && !isScaledDown(row) && !row.outcome().lostAWholeRun();
   }
 
   /** Formats the worst loss. A single lost record spans no time, so it is given in bytes. */
