@@ -9,21 +9,25 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.bench.crash.simulated.ReplicaCutLab;
 import org.ackmark.bench.crash.simulated.ReplicaCutLab.Case;
+import org.ackmark.bench.crash.simulated.StoreCrashLab;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Zoning;
+import org.ackmark.results.crash.ReplicaLoss;
 import org.ackmark.results.crash.ReplicaLoss.Fate;
 import org.ackmark.results.crash.ReplicaLosses;
+import org.ackmark.results.crash.StoreLoss;
 
 /**
- * Plans and simulates power cuts for the replicated logs in a benchmark run. Immutable.
+ * Plans and simulates crashes for the replicated logs and the stores in a benchmark run. Immutable.
  *
- * @param timeNs the total time for the simulation: the time that the benchmark profile allows per
- *     log variant, multiplied by the number of variants
+ * @param stores the logs on which a store is crashed
+ * @param casesNs the total time for the cases: the time that the benchmark profile allows per log
+ *     variant, multiplied by the number of variants
  */
-record ReplicaPowerCuts(List<Case> cases, long timeNs) {
+record ReplicaPowerCuts(List<Case> cases, List<LogSpec> stores, long casesNs) {
   /** The worst single replica to lose: no other one is sure to have every record. */
   private static final Set<Integer> LEADER = Set.of(0);
 
@@ -31,7 +35,7 @@ record ReplicaPowerCuts(List<Case> cases, long timeNs) {
   static ReplicaPowerCuts of(RunPlan plan) {
     long eachNs = plan.profile().powerCutsNs();
     if (eachNs == 0 || !plan.arms().isEmpty()) {
-      return new ReplicaPowerCuts(List.of(), 0);
+      return new ReplicaPowerCuts(List.of(), List.of(), 0);
     }
     List<LogSpec> logs =
         plan.profile().points().stream()
@@ -39,9 +43,21 @@ record ReplicaPowerCuts(List<Case> cases, long timeNs) {
             .filter(ReplicaCutLab::covers)
             .distinct()
             .toList();
+    Stream<LogSpec> alone =
+        plan.profile().points().stream()
+            .filter(point -> point.benchmark().usesStore())
+            .map(Point::log)
+            .filter(plan.powerCutVariants()::contains);
     long variants = logs.stream().map(LogSpec::name).distinct().count();
     return new ReplicaPowerCuts(
-        logs.stream().flatMap(ReplicaPowerCuts::cases).distinct().toList(), variants * eachNs);
+        logs.stream().flatMap(ReplicaPowerCuts::cases).distinct().toList(),
+        Stream.concat(alone, logs.stream()).toList(),
+        variants * eachNs);
+  }
+
+  /** Returns about how long the simulation takes. */
+  long timeNs() {
+    return casesNs + StoreCrashLab.estimateNs(stores);
   }
 
   private static Stream<Case> cases(LogSpec placed) {
@@ -60,11 +76,18 @@ record ReplicaPowerCuts(List<Case> cases, long timeNs) {
 
   /** Measures the losses and stores them, unless a resumed run has them. Blocks meanwhile. */
   void simulate(Recording recording) throws IOException, InterruptedException {
-    if (cases.isEmpty() || recording.results().exists(ReplicaLosses.FILE)) {
+    if (stores.isEmpty() || recording.results().exists(ReplicaLosses.FILE)) {
       return;
     }
     recording.throwIfStopped();
-    recording.console().progress("simulating power cuts on replicas");
-    new ReplicaCutLab(recording.run().seed(), timeNs).measure(cases).write(recording.results());
+    long seed = recording.run().seed();
+    recording.console().progress("simulating crashes of stores");
+    List<StoreLoss> ofStores = new StoreCrashLab(seed).measure(stores);
+    List<ReplicaLoss> rows = List.of();
+    if (!cases.isEmpty()) {
+      recording.console().progress("simulating power cuts on replicas");
+      rows = new ReplicaCutLab(seed, casesNs).measure(cases).rows();
+    }
+    new ReplicaLosses(rows, ofStores).write(recording.results());
   }
 }

@@ -287,7 +287,7 @@ public class RunCommand extends RecordingCommand {
       compare(StoredRun.read(results), results);
     }
     boolean broken =
-        !ofReplicas.broken().isEmpty()
+        ofReplicas.anyBroken()
             || syncedTooRarely(observations)
             || (!supplied.isEmpty() && anyBroken(observations, losses));
     ExitCode code = broken ? ExitCode.DATA_LOST : code(plan, losses, status);

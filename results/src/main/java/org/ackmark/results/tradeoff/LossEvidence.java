@@ -1,6 +1,7 @@
 package org.ackmark.results.tradeoff;
 
 import java.util.List;
+import org.ackmark.results.Breakdown;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
@@ -58,7 +59,7 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
   }
 
   private static RowLoss bounded(Point point, LossBound limit) {
-    boolean oneSize = point.recordBytes() > 0 && point.params().value("recordSizes").isEmpty();
+    boolean oneSize = point.recordBytes() > 0 && point.params().value(Breakdown.SIZES).isEmpty();
     boolean mayLag =
         Replication.of(point).filter(on -> on.writeQuorum() < on.replicas()).isPresent();
     return new RowLoss(

@@ -118,7 +118,8 @@ public record ReplicaCutLab(long seed, long timeNs) {
     return tallies.values();
   }
 
-  private static void run(List<Callable<Void>> cuts) throws IOException, InterruptedException {
+  /** Runs simulations in parallel, and stops at the first that fails. */
+  static void run(List<Callable<Void>> cuts) throws IOException, InterruptedException {
     try (ExecutorService threads = Executors.newFixedThreadPool(Parallelism.simulated())) {
       try {
         for (Future<Void> each : cuts.stream().map(threads::submit).toList()) {

@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import org.ackmark.bench.crash.lab.RecordScript;
-import org.ackmark.bench.crash.lab.StallTimer;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
@@ -92,13 +91,7 @@ final class ReplicaLoad {
     Wal log = replicas.lead(0, _ -> delayUpTo(MAX_LINK_NS));
     long lsn = log.append(script.record(1));
     log.await(lsn, log.level(), this::failIfRefused);
-    StallTimer timer = new StallTimer();
-    while (!replicas.allHave(lsn)) {
-      if (timer.isOver(replicas.received())) {
-        throw new IOException("timed out waiting for a replica to catch up with the leader");
-      }
-      Thread.sleep(1);
-    }
+    replicas.awaitAll(lsn);
     return log;
   }
 
@@ -139,14 +132,7 @@ final class ReplicaLoad {
   }
 
   private List<SimDisk> awaitCut() throws IOException, InterruptedException {
-    StallTimer timer = new StallTimer();
-    while (!powerless.isDone()) {
-      if (timer.isOver(replicas.received())) {
-        throw new IOException(
-            "the log did not acknowledge lsn=" + cutLsn + ", at which the power loss was planned");
-      }
-      Thread.sleep(1);
-    }
+    replicas.await(powerless::isDone, "lsn=" + cutLsn + ", at which the power loss was planned");
     try {
       return powerless.get();
     } catch (ExecutionException e) {

@@ -2,6 +2,7 @@ package org.ackmark.bench.crash.simulated;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,8 +11,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.ackmark.bench.crash.lab.StallTimer;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.log.LogCluster;
 import org.ackmark.quorum.log.LogOptions;
@@ -23,8 +26,11 @@ import org.ackmark.quorum.net.LocalNetwork;
 import org.ackmark.quorum.net.LocalTimer;
 import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
+import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.Uninterrupted;
 import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.LogOpener;
 
@@ -128,14 +134,41 @@ final class SimulatedReplicas implements Closeable {
     return new NodeId(number, "replica-" + number);
   }
 
-  /** Returns the number of records that the replicas have received in total. */
-  long received() {
-    return logs.stream().mapToLong(Wal::appendedLsn).sum();
+  /** Opens a plain log in place of replicas. It is closed like them. */
+  Wal openAlone(Disk disk) throws IOException {
+    Wal log = Wal.open(disk, options);
+    logs.add(log);
+    opened.add(log::close);
+    return log;
   }
 
-  /** Returns whether every open replica has received this record. */
-  boolean allHave(long lsn) {
-    return logs.stream().allMatch(log -> log.appendedLsn() >= lsn);
+  /** Blocks until every open replica has received this record. */
+  void awaitAll(long lsn) throws IOException, InterruptedException {
+    await(
+        () -> logs.stream().allMatch(log -> log.appendedLsn() >= lsn),
+        "a replica to catch up with the leader");
+  }
+
+  /** Blocks until a condition holds, or fails if the replicas make no progress. */
+  void await(BooleanSupplier condition, String what) throws IOException, InterruptedException {
+    StallTimer stall = new StallTimer();
+    while (!condition.getAsBoolean()) {
+      if (stall.isOver(logs.stream().mapToLong(Wal::appendedLsn).sum())) {
+        throw new IOException("timed out waiting for " + what);
+      }
+      Thread.sleep(1);
+    }
+  }
+
+  /** Blocks until all replicas but the first have written what they have received. */
+  void writeReceived() {
+    try {
+      for (Wal log : logs.subList(1, logs.size())) {
+        Uninterrupted.run(() -> log.await(log.appendedLsn(), Level.WRITTEN));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Drops a replica's messages from now on, also those on their way. Any thread may call it. */

@@ -1,0 +1,185 @@
+package org.ackmark.bench.crash.simulated;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.quorum.Quorum;
+import org.ackmark.results.crash.CrashOutcome;
+import org.ackmark.results.crash.StoreLoss;
+import org.ackmark.results.crash.StoreLoss.Failure;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+
+/**
+ * Tests what the acknowledged puts of a store survive, alone or on replicas, on simulated disks.
+ * The number of crashes is fixed, so that a slow machine gets the same evidence.
+ *
+ * @param seed determines the crash points and the delays, but not the thread scheduling
+ */
+public record StoreCrashLab(long seed) {
+  private static final int RUNS = Math.ceilDiv(CrashOutcome.MIN_STATES, StoreLoad.CRASHES);
+
+  /** A control nearly always fails in its first run, but that depends on the scheduler. */
+  private static final int MAX_CONTROL_RUNS = 100;
+
+  private static final int SMALL_BYTES = 64 << 10;
+  private static final long LAG_NS = 4_000_000;
+  private static final long LAG_BYTES = 16L * StoreCrash.VALUE_BYTES;
+  private static final long NEVER_NS = 3_600_000_000_000L;
+
+  // Measured on two cores, in a JVM that has not compiled the code.
+  private static final long CONTROLS_NS = 1_000_000_000;
+  private static final long REPLICA_NS = 200_000_000;
+
+  /**
+   * A run scales one limit down and lifts the other, which would hide that the first is ignored.
+   */
+  private enum Trial {
+    /** Has laggards, because the time limit only carries over to a fixed set of W replicas. */
+    TIME,
+    BYTES,
+    BYTES_WITHOUT_LAGGARDS
+  }
+
+  /** What one crash did. The violation is null if the store kept its promise. */
+  private record Outcome(Failure failure, boolean lost, String violation) {}
+
+  /** Returns about how long {@link #measure} takes. */
+  public static long estimateNs(List<LogSpec> logs) {
+    int replicas = stores(logs).stream().mapToInt(it -> it.quorum().n()).sum();
+    return logs.isEmpty() ? 0 : CONTROLS_NS + replicas * REPLICA_NS;
+  }
+
+  /**
+   * Runs the controls, then crashes a store on each log. Blocks meanwhile.
+   *
+   * @param logs built-in logs with files, alone or as Ackmark's replicated log
+   * @throws IOException if a store fails before its crash; names the log and the seed
+   */
+  public List<StoreLoss> measure(List<LogSpec> logs) throws IOException, InterruptedException {
+    control();
+    List<StoreLoss> rows = new ArrayList<>();
+    for (TestedStore store : stores(logs)) {
+      rows.addAll(crash(store));
+    }
+    return rows;
+  }
+
+  private static List<TestedStore> stores(List<LogSpec> logs) {
+    return logs.stream().map(TestedStore::of).distinct().toList();
+  }
+
+  /** Each check must catch a store that promises more than its log does. */
+  private void control() throws IOException, InterruptedException {
+    Set<Failure> all = Set.of(Failure.values());
+    Quorum hasty = new Quorum(2, 2, 1, Level.RECEIVED);
+    requireBroken(
+        new TestedStore("control", WalOptions.of(Variant.GROUP), hasty, false, all, false),
+        Trial.BYTES,
+        all);
+    TestedStore async = TestedStore.of(LogSpec.of(WalOptions.of(Variant.ASYNC)));
+    TestedStore limitless = async.running(Variant.BUFFERED, async.quorum());
+    requireBroken(limitless, Trial.BYTES, Set.of(Failure.POWER));
+    requireBroken(limitless, Trial.TIME, Set.of(Failure.POWER));
+  }
+
+  private void requireBroken(TestedStore store, Trial trial, Set<Failure> failures)
+      throws IOException, InterruptedException {
+    Set<Failure> missed = EnumSet.copyOf(failures);
+    for (int run = 0; run < MAX_CONTROL_RUNS && !missed.isEmpty(); run++) {
+      run(store, trial, seed + run).stream()
+          .filter(it -> it.lost() && it.violation() != null)
+          .forEach(it -> missed.remove(it.failure()));
+    }
+    if (!missed.isEmpty()) {
+      throw new IllegalStateException(
+          "control experiment failed: an unsafe store passed trial=%s failures=%s"
+              .formatted(trial, missed));
+    }
+  }
+
+  List<StoreLoss> crash(TestedStore store) throws IOException, InterruptedException {
+    List<Outcome> outcomes = new CopyOnWriteArrayList<>();
+    List<Callable<Void>> runs = new ArrayList<>();
+    for (int run = 0; run < RUNS; run++) {
+      Trial trial = Trial.values()[run % Trial.values().length];
+      long ofRun = seed + run;
+      runs.add(() -> {
+        outcomes.addAll(run(store, trial, ofRun));
+        return null;
+      });
+    }
+    ReplicaCutLab.run(runs);
+    return store.failures().stream().map(failure -> row(store, failure, outcomes)).toList();
+  }
+
+  private static StoreLoss row(TestedStore store, Failure failure, List<Outcome> all) {
+    List<Outcome> own = all.stream().filter(it -> it.failure() == failure).toList();
+    return new StoreLoss(
+        store.log(),
+        store.alone(),
+        failure,
+        store.bounded() && failure == Failure.POWER,
+        RUNS,
+        own.size(),
+        (int) own.stream().filter(Outcome::lost).count(),
+        own.stream().map(Outcome::violation).filter(Objects::nonNull).findFirst().orElse(null));
+  }
+
+  private static List<Outcome> run(TestedStore store, Trial trial, long seed)
+      throws IOException, InterruptedException {
+    boolean timed = trial == Trial.TIME;
+    WalOptions small =
+        store
+            .options()
+            .withSegmentBytes(SMALL_BYTES)
+            .withBufferBytes(SMALL_BYTES)
+            .withPreallocation(
+                store.options().preallocation(), Math.min(1, store.options().spareSegments()))
+            .withInterval(
+                LAG_NS / 2, timed ? LAG_NS : NEVER_NS, timed ? Integer.MAX_VALUE : LAG_BYTES);
+    StoreLoad load = new StoreLoad(store, small, seed, trial != Trial.BYTES_WITHOUT_LAGGARDS);
+    try {
+      return load.run().stream().map(crash -> judge(store, small, load, crash)).toList();
+    } catch (IOException e) {
+      throw new IOException(
+          "crash simulation failed for %s seed=%s: %s".formatted(store.log(), seed, e.getMessage()),
+          e);
+    }
+  }
+
+  private static Outcome judge(
+      TestedStore store, WalOptions small, StoreLoad load, StoreCrash crash) {
+    Failure failure = crash.failure();
+    BitSet lost;
+    try {
+      lost = crash.lost(store, small);
+    } catch (IOException e) {
+      return new Outcome(failure, false, "it did not reopen: " + e.getMessage());
+    }
+    if (lost.isEmpty()) {
+      return new Outcome(failure, false, null);
+    }
+    boolean bounded = store.bounded() && failure == Failure.POWER;
+    int oldest = lost.nextSetBit(0);
+    String violation = null;
+    if (store.survives().contains(failure)) {
+      violation = "it lost acknowledged puts";
+    } else if (lost.nextClearBit(oldest) < crash.acknowledged()) {
+      violation = "it lost a put, but kept a later one";
+    } else if (bounded && lost.cardinality() > small.lagBytes() / StoreCrash.VALUE_BYTES) {
+      violation = "it lost more than its limit in bytes";
+    } else if (bounded && load.betweenNs(oldest, lost.length() - 1) > small.lagNs()) {
+      violation = "it lost more than its limit in time";
+    }
+    return new Outcome(failure, true, violation);
+  }
+}

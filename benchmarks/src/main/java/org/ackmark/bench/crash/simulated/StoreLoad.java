@@ -1,0 +1,197 @@
+package org.ackmark.bench.crash.simulated;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.IntStream;
+import org.ackmark.quorum.Quorum;
+import org.ackmark.results.crash.StoreLoss.Failure;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.sim.CrashClass;
+import org.ackmark.wal.sim.Operation;
+import org.ackmark.wal.sim.SimDisk;
+import org.ackmark.wal.store.LogStore;
+import org.ackmark.wal.store.StoreOptions;
+
+/**
+ * Puts into a new store, and copies its disks as each failure would leave them: at random
+ * acknowledgements, and once more after all syncs have stalled. Only a stall shows whether a log
+ * stops acknowledging at its limits. Single use.
+ */
+final class StoreLoad {
+  /** The number of crashes of each kind. */
+  static final int CRASHES = 5;
+
+  /** How long puts get to be acknowledged while syncs stall. A correct log may take for ever. */
+  private static final long PATIENCE_MS = 15;
+
+  private static final int IN_FLIGHT = 64;
+  private static final int PUTS_BEFORE_STALL = 96;
+  private static final int PUTS = 128;
+  private static final long MIN_DELAY_NS = 50_000;
+  private static final long MAX_DELAY_NS = 1_000_000;
+
+  private final TestedStore tested;
+  private final SplittableRandom random;
+  private final List<Integer> order = new ArrayList<>();
+  private final List<Integer> laggards;
+  private final List<Integer> crashingPuts;
+  private final SimulatedReplicas replicas;
+  private final List<SimDisk> disks = new ArrayList<>();
+  private final List<CompletableFuture<Void>> puts = new ArrayList<>();
+  private final List<StoreCrash> crashes = new CopyOnWriteArrayList<>();
+  private final CompletableFuture<Void> stall = new CompletableFuture<>();
+  private final AtomicInteger acknowledged = new AtomicInteger();
+  private final AtomicLongArray acknowledgedNs = new AtomicLongArray(PUTS);
+  private final long[] submittedNs = new long[PUTS];
+
+  /**
+   * Plans the load.
+   *
+   * @param lagging whether only W replicas get more than the first put; the others lead next
+   */
+  StoreLoad(TestedStore tested, WalOptions options, long seed, boolean lagging) {
+    this.tested = tested;
+    this.random = new SplittableRandom(seed);
+    Quorum quorum = tested.quorum();
+    IntStream.range(1, quorum.n()).forEach(order::add);
+    Collections.shuffle(order, random);
+    this.laggards = List.copyOf(order.subList(0, lagging ? quorum.n() - quorum.w() : 0));
+    order.add(lagging ? order.size() : 0, 0);
+    this.crashingPuts =
+        random.ints(1, PUTS_BEFORE_STALL).distinct().limit(CRASHES - 1).boxed().toList();
+    this.replicas = new SimulatedReplicas(quorum, options);
+  }
+
+  /** Runs the load. Blocks until it has ended. */
+  List<StoreCrash> run() throws IOException, InterruptedException {
+    try (replicas) {
+      LogStore store = open();
+      put(store);
+      await(0);
+      replicas.awaitAll(store.visibleLsn());
+      laggards.forEach(replicas::disconnect);
+      disks.forEach(disk -> disk.syncDelay(delay()));
+      while (puts.size() < PUTS_BEFORE_STALL) {
+        await(Math.max(0, puts.size() - IN_FLIGHT));
+        put(store);
+      }
+      for (int put = 0; put < PUTS_BEFORE_STALL; put++) {
+        await(put);
+      }
+      crashInStall(store);
+    }
+    return crashes;
+  }
+
+  /**
+   * Returns the time from the acknowledgement of one put to the submission of a later one. A pause
+   * of the machine can't make that longer than the time between the log's two decisions.
+   */
+  long betweenNs(int earlier, int later) {
+    // Laggards may have acknowledged the first put, before the replicas that got the others.
+    return later <= 1 ? 0 : submittedNs[later] - acknowledgedNs.get(Math.max(1, earlier));
+  }
+
+  /** The store has no threads, and its log is closed with the replicas. */
+  private LogStore open() throws IOException {
+    for (int number = 0; number < tested.quorum().n(); number++) {
+      disks.add(new SimDisk("replica " + number));
+      if (!tested.alone()) {
+        replicas.open(number, disks.getLast());
+      }
+    }
+    return LogStore.open(
+        disks.getFirst(),
+        (disk, _) -> tested.alone() ? replicas.openAlone(disk) : replicas.lead(0, _ -> delay()),
+        StoreOptions.DEFAULTS);
+  }
+
+  private Duration delay() {
+    return Duration.ofNanos(random.nextLong(MIN_DELAY_NS, MAX_DELAY_NS));
+  }
+
+  private void crashInStall(LogStore store) throws InterruptedException {
+    // It also ends by itself, in case a log makes the caller of a put wait for the disk.
+    CompletableFuture<Void> end = stall.completeOnTimeout(null, 1, TimeUnit.SECONDS);
+    for (SimDisk disk : disks) {
+      disk.hook(operation -> {
+        if (operation.kind() == Operation.Kind.SYNC) {
+          end.join();
+        }
+      });
+    }
+    put(store);
+    Thread.sleep(PATIENCE_MS);
+    while (puts.size() < PUTS) {
+      put(store);
+    }
+    Thread.sleep(PATIENCE_MS);
+    int count = acknowledged.get();
+    crashAll(count);
+    disks.forEach(disk -> disk.syncDelay(Duration.ZERO));
+    stall.complete(null);
+    loseLeader(count);
+  }
+
+  private void put(LogStore store) {
+    int put = puts.size();
+    submittedNs[put] = System.nanoTime();
+    puts.add(
+        store
+            .putAsync(StoreCrash.key(put), StoreCrash.value(put))
+            .thenRun(() -> acknowledge(put))
+            .toCompletableFuture());
+  }
+
+  private void acknowledge(int put) {
+    acknowledgedNs.set(put, System.nanoTime());
+    acknowledged.accumulateAndGet(put + 1, Math::max);
+    if (crashingPuts.contains(put)) {
+      crashAll(put + 1);
+      loseLeader(put + 1);
+    }
+  }
+
+  private void crashAll(int count) {
+    crashes.add(new StoreCrash(Failure.POWER, count, copies(CrashClass.POWER)));
+    crashes.add(new StoreCrash(Failure.PROCESS, count, copies(CrashClass.PROCESS)));
+  }
+
+  private void loseLeader(int count) {
+    if (tested.failures().contains(Failure.MACHINE)) {
+      if (tested.quorum().level() == Level.RECEIVED) {
+        replicas.writeReceived(); // the followers live on, with their memory
+      }
+      Map<Integer, SimDisk> left = copies(CrashClass.PROCESS);
+      left.remove(0);
+      crashes.add(new StoreCrash(Failure.MACHINE, count, left));
+    }
+  }
+
+  private Map<Integer, SimDisk> copies(CrashClass crash) {
+    Map<Integer, SimDisk> copies = new LinkedHashMap<>();
+    order.forEach(number -> copies.put(number, disks.get(number).crashLosingAll(crash)));
+    return copies;
+  }
+
+  private void await(int put) throws IOException, InterruptedException {
+    CompletableFuture<Void> stage = puts.get(put);
+    replicas.await(stage::isDone, "the acknowledgement of put " + put);
+    if (stage.isCompletedExceptionally()) {
+      throw new IOException(
+          "put " + put + " failed: " + stage.exceptionNow(), stage.exceptionNow());
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package org.ackmark.bench.crash.simulated;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.quorum.Quorum;
+import org.ackmark.results.crash.CrashOutcome;
+import org.ackmark.results.crash.StoreLoss;
+import org.ackmark.results.crash.StoreLoss.Failure;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.junit.jupiter.api.Test;
+
+class StoreCrashLabTest {
+  private static final StoreCrashLab LAB = new StoreCrashLab(7);
+
+  private static LogSpec log(Variant variant, String quorum) {
+    return LogSpec.of(WalOptions.of(variant)).on(Replication.labelled("log-" + quorum));
+  }
+
+  private static List<Failure> broken(List<StoreLoss> rows) {
+    return rows.stream().filter(StoreLoss::broken).map(StoreLoss::failure).toList();
+  }
+
+  @Test
+  void shouldNotBlameSoundStoresOrCrashThemTooRarely() throws Exception {
+    List<StoreLoss> rows =
+        LAB.measure(
+            List.of(
+                LogSpec.of(WalOptions.of(Variant.ASYNC)),
+                log(Variant.ASYNC, "3-2-2-written"),
+                log(Variant.ASYNC, "2-1-2-received")));
+
+    assertEquals(List.of(), broken(rows), rows::toString);
+    assertEquals(2, rows.stream().filter(StoreLoss::bounded).count());
+    assertTrue(rows.stream().allMatch(it -> CrashOutcome.isConclusive(it.runs(), it.crashes())));
+  }
+
+  @Test
+  void shouldCatchReplicasThatIgnoreTheirLimitsAndTheirQuorum() throws Exception {
+    TestedStore careless =
+        TestedStore.of(log(Variant.ASYNC, "2-1-2-written"))
+            .running(Variant.BUFFERED, new Quorum(2, 2, 1, Level.WRITTEN));
+
+    assertEquals(List.of(Failure.POWER, Failure.MACHINE), broken(LAB.crash(careless)));
+  }
+}
