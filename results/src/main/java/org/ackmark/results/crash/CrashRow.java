@@ -174,9 +174,11 @@ public record CrashRow(
     }
     LossBound allowed = log.mayLose(crash);
     if (!outcome.lostNothing() && allowed.isNothing()) {
-      broken.add(
-          "lost up to %s, but guarantees no loss"
-              .formatted(Quantities.count(outcome.lostRecords().max(), "acknowledged record")));
+      String amount =
+          crash == CrashClass.SIMULATED // its number would only reflect the size of the test
+              ? "acknowledged records"
+              : "up to " + Quantities.count(outcome.lostRecords().max(), "acknowledged record");
+      broken.add("lost %s, but guarantees no loss".formatted(amount));
     } else if (!outcome.lostNothing()) {
       addBeyondWindow(broken, allowed, outcome);
     }

@@ -25,6 +25,12 @@ public record StoreLoss(
     int crashesLosing,
     String violation) {
 
+  /**
+   * The crashes that confirm a guarantee. Fewer suffice than for random crash states, because each
+   * is a worst case: it drops all that a disk may drop.
+   */
+  public static final int MIN_CRASHES = 12;
+
   /** What happens to the store. */
   public enum Failure implements Labelled {
     /** The processes of all replicas are killed at once. */

@@ -9,7 +9,6 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
 import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.LossBound;
@@ -80,7 +79,7 @@ final class RowTests {
   private Stream<RowLoss> byStore(Failure failure, RowLoss claim) {
     return ofStore.stream()
         .filter(it -> it.failure() == failure)
-        .filter(it -> it.broken() || CrashOutcome.isConclusive(it.runs(), it.crashes()))
+        .filter(it -> it.broken() || it.crashes() >= StoreLoss.MIN_CRASHES)
         .map(it -> found(claim, it.broken(), it.crashes()));
   }
 
@@ -125,7 +124,7 @@ final class RowTests {
     return sameFailure
         && (row.lost()
             ? extent == Extent.UNBOUNDED
-            : extent == Extent.NONE && CrashOutcome.isConclusive(row.cuts(), row.cuts()));
+            : extent == Extent.NONE && row.cuts() >= StoreLoss.MIN_CRASHES);
   }
 
   private String remedy() {

@@ -11,7 +11,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.quorum.Quorum;
-import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.StoreLoss;
 import org.ackmark.results.crash.StoreLoss.Failure;
 import org.ackmark.wal.Level;
@@ -25,7 +24,7 @@ import org.ackmark.wal.WalOptions;
  * @param seed determines the crash points and the delays, but not the thread scheduling
  */
 public record StoreCrashLab(long seed) {
-  private static final int RUNS = Math.ceilDiv(CrashOutcome.MIN_STATES, StoreLoad.CRASHES);
+  private static final int RUNS = Math.ceilDiv(StoreLoss.MIN_CRASHES, StoreLoad.CRASHES);
 
   /** A control nearly always fails in its first run, but that depends on the scheduler. */
   private static final int MAX_CONTROL_RUNS = 100;
@@ -35,7 +34,7 @@ public record StoreCrashLab(long seed) {
   private static final long LAG_BYTES = 16L * StoreCrash.VALUE_BYTES;
   private static final long NEVER_NS = 3_600_000_000_000L;
 
-  // Measured on two cores, in a JVM that has not compiled the code.
+  // On two cores, in a JVM that has not compiled the code.
   private static final long CONTROLS_NS = 1_000_000_000;
   private static final long REPLICA_NS = 200_000_000;
 

@@ -25,13 +25,13 @@ import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 
 /**
- * Puts into a new store, and copies its disks as each failure would leave them: at random
- * acknowledgements, and once more after all syncs have stalled. Only a stall shows whether a log
+ * Puts into a new store, and copies its disks as each failure would leave them: at a random
+ * acknowledgement, and once more after all syncs have stalled. Only a stall shows whether a log
  * stops acknowledging at its limits. Single use.
  */
 final class StoreLoad {
   /** The number of crashes of each kind. */
-  static final int CRASHES = 5;
+  static final int CRASHES = 2;
 
   /** How long puts get to be acknowledged while syncs stall. A correct log may take for ever. */
   private static final long PATIENCE_MS = 15;
@@ -46,7 +46,7 @@ final class StoreLoad {
   private final SplittableRandom random;
   private final List<Integer> order = new ArrayList<>();
   private final List<Integer> laggards;
-  private final List<Integer> crashingPuts;
+  private final int crashingPut;
   private final SimulatedReplicas replicas;
   private final List<SimDisk> disks = new ArrayList<>();
   private final List<CompletableFuture<Void>> puts = new ArrayList<>();
@@ -69,8 +69,7 @@ final class StoreLoad {
     Collections.shuffle(order, random);
     this.laggards = List.copyOf(order.subList(0, lagging ? quorum.n() - quorum.w() : 0));
     order.add(lagging ? order.size() : 0, 0);
-    this.crashingPuts =
-        random.ints(1, PUTS_BEFORE_STALL).distinct().limit(CRASHES - 1).boxed().toList();
+    this.crashingPut = random.nextInt(1, PUTS_BEFORE_STALL);
     this.replicas = new SimulatedReplicas(quorum, options);
   }
 
@@ -158,7 +157,7 @@ final class StoreLoad {
   private void acknowledge(int put) {
     acknowledgedNs.set(put, System.nanoTime());
     acknowledged.accumulateAndGet(put + 1, Math::max);
-    if (crashingPuts.contains(put)) {
+    if (put == crashingPut) {
       crashAll(put + 1);
       loseLeader(put + 1);
     }

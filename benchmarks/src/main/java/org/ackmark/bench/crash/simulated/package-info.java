@@ -27,6 +27,10 @@
  * in a {@code ReplicaCut}. For each combination of failed replicas ({@code ReplicaFailure}), the
  * test then starts a leader and counts the acknowledged records that are missing.
  *
+ * <p>{@code StoreCrashLab} tests what the puts of a {@code TestedStore} survive, alone or
+ * replicated. {@code StoreLoad} puts and copies the disks; each {@code StoreCrash} reopens the
+ * store and reads it.
+ *
  * <p>This package tests the log against a model of the kernel. The {@code power} package tests it
  * against the real kernel.
  */

@@ -7,7 +7,6 @@ import java.util.List;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.quorum.Quorum;
-import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.StoreLoss;
 import org.ackmark.results.crash.StoreLoss.Failure;
 import org.ackmark.wal.Level;
@@ -37,7 +36,7 @@ class StoreCrashLabTest {
 
     assertEquals(List.of(), broken(rows), rows::toString);
     assertEquals(2, rows.stream().filter(StoreLoss::bounded).count());
-    assertTrue(rows.stream().allMatch(it -> CrashOutcome.isConclusive(it.runs(), it.crashes())));
+    assertTrue(rows.stream().allMatch(it -> it.crashes() >= StoreLoss.MIN_CRASHES));
   }
 
   @Test

@@ -1,0 +1,159 @@
+package org.ackmark.results.tradeoff;
+
+import static org.ackmark.results.Guarantee.NOTHING;
+import static org.ackmark.results.Guarantee.POWER_LOSS;
+import static org.ackmark.results.Guarantee.PROCESS_CRASH;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.ackmark.results.Finding;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.ObservationBuilder;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.Point;
+import org.ackmark.results.Replication;
+import org.ackmark.results.Samples;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.CrashSamples;
+import org.ackmark.results.crash.LossLabels;
+import org.ackmark.results.crash.Losses;
+import org.ackmark.results.crash.ReplicaLoss;
+import org.ackmark.results.crash.ReplicaLosses;
+import org.ackmark.results.crash.Spread;
+import org.ackmark.results.crash.StoreLoss;
+import org.ackmark.results.crash.StoreLoss.Failure;
+import org.ackmark.results.verdict.CountedSyncs;
+import org.ackmark.results.verdict.DurableSyncs;
+import org.junit.jupiter.api.Test;
+
+class LossEvidenceTest {
+  private static final Losses LOCAL = new Losses(List.of(CrashSamples.simulated()));
+  private static final LossEvidence ALONE = new LossEvidence(LOCAL, ReplicaLosses.NONE, List.of());
+  private static final String UNTESTED = "untested, untested, untested";
+
+  private static ObservationBuilder row(String variant, Guarantee guarantee, Parameters params) {
+    return Samples.observation(
+            new Point("commit", variant, guarantee, 1, ThreadKind.PLATFORM, 1024, params), 0)
+        .cost(Samples.cost(1000, 1))
+        .knobs(CrashSamples.async().knobs());
+  }
+
+  private static ObservationBuilder alone(String variant, Guarantee guarantee) {
+    return row(variant, guarantee, Parameters.none());
+  }
+
+  private static ObservationBuilder written(String protocol, int w) {
+    Replication on = new Replication(protocol, 3, 2, w, "WRITTEN", Replication.ONE_PROCESS);
+    return row("async", PROCESS_CRASH, Parameters.of(on.parameters()));
+  }
+
+  private static LossEvidence tested(int w, int crashes, String violation) {
+    ReplicaLoss.Log log = new ReplicaLoss.Log("async", 3, w, "WRITTEN");
+    List<StoreLoss> stores =
+        Stream.of(Failure.values())
+            .map(it -> new StoreLoss(log, false, it, it == Failure.POWER, 2, crashes, 0, violation))
+            .toList();
+    return new LossEvidence(LOCAL, new ReplicaLosses(List.of(), stores), List.of());
+  }
+
+  private static String cells(LossEvidence evidence, ObservationBuilder row) {
+    return String.join(", ", evidence.of(row.ok()).all().stream().map(RowLoss::label).toList());
+  }
+
+  @Test
+  void shouldNotLendATestToAnotherQuorumProtocolOrBuild() {
+    LossEvidence evidence = tested(2, 12, null);
+
+    assertEquals("none, 20 ms/4096, none", cells(evidence, written("log", 2)));
+    assertEquals(UNTESTED, cells(ALONE, written("log", 2)));
+    assertEquals(UNTESTED, cells(evidence, written("log", 3)));
+    assertEquals(UNTESTED, cells(evidence, written("abd", 2)));
+    assertEquals(UNTESTED, cells(evidence, written("log", 2).arm("base")));
+  }
+
+  @Test
+  void shouldNeedManyCrashesToConfirmButNotToRefute() {
+    assertEquals(UNTESTED, cells(tested(2, 11, null), written("log", 2)));
+    assertEquals("BROKEN, BROKEN, BROKEN", cells(tested(2, 2, "lost"), written("log", 2)));
+    assertTrue(tested(2, 2, "lost").replicated().anyBroken());
+  }
+
+  @Test
+  void shouldNotHideWhatElseALostMachineCosts() {
+    IntFunction<RowLoss> lost = w -> tested(w, 30, null).of(written("log", w).ok()).machineLoss();
+
+    assertEquals("unbounded", lost.apply(1).label());
+    assertEquals(LossEvidence.REJOINS, lost.apply(2).caveat());
+    assertEquals(LossEvidence.STOPS, lost.apply(3).caveat());
+  }
+
+  @Test
+  void shouldNotConfirmFromOlderCutsWhatTheyDidNotTest() {
+    ReplicaLoss.Log log = new ReplicaLoss.Log("async", 3, 2, "WRITTEN");
+    ReplicaLosses old =
+        new ReplicaLosses(
+            List.of(
+                new ReplicaLoss(
+                    log, List.of(0), ReplicaLoss.Fate.AWAY, 40, 0, Spread.ZERO, true, true),
+                new ReplicaLoss(
+                    log,
+                    List.of(0, 1, 2),
+                    ReplicaLoss.Fate.BACK,
+                    40,
+                    9,
+                    new Spread(0, 9, 9),
+                    true,
+                    false)));
+
+    assertEquals(
+        "untested, untested, none",
+        cells(new LossEvidence(LOCAL, old, List.of()), written("log", 2)));
+  }
+
+  @Test
+  void shouldQuoteTheConfiguredLimitAndNoSimulatedAmount() {
+    ObservationBuilder async = alone("async", PROCESS_CRASH);
+
+    assertEquals("none, 20 ms/4096, all", cells(ALONE, async));
+    assertEquals(RowTests.TIME_UNTESTED, ALONE.of(async.ok()).powerLoss().caveat());
+    assertEquals("none, unbounded, all", cells(ALONE, alone("mmap", PROCESS_CRASH)));
+    assertEquals("all, all, all", cells(ALONE, alone("memory", NOTHING)));
+    for (CrashRow row : CrashSamples.simulated().rows()) {
+      CrashRow broken =
+          CrashRow.of(
+              CrashSamples.log("liar", POWER_LOSS), CrashClass.SIMULATED, "any", row.outcome());
+      String said =
+          LossLabels.lost(row) + LossLabels.found(row) + LossLabels.found(broken) + broken.reason();
+      assertFalse(said.replace("11,870", "").matches(".*\\d.*"), said);
+    }
+  }
+
+  @Test
+  void shouldNotTrustATestOverTheMeasuredDisk() {
+    Function<String, LossEvidence> droppedOn =
+        node ->
+            new LossEvidence(
+                LOCAL,
+                ReplicaLosses.NONE,
+                List.of(
+                    new Finding(
+                        DurableSyncs.REACH,
+                        Finding.Severity.WARNING,
+                        "dropped",
+                        "tmpfs",
+                        "move",
+                        node)));
+    ObservationBuilder group = alone("group", POWER_LOSS);
+
+    assertEquals("none, unbounded, all", cells(droppedOn.apply(null), group));
+    assertEquals("none, none, all", cells(droppedOn.apply("follower"), group));
+    assertEquals("none, BROKEN, all", cells(ALONE, group.metric(CountedSyncs.PER_COMMIT, 0)));
+  }
+}
