@@ -3,6 +3,7 @@ package org.ackmark.bench.jmh;
 import java.util.Arrays;
 import java.util.Optional;
 import org.ackmark.results.Cost;
+import org.ackmark.results.CpuLoss;
 import org.ackmark.results.answer.StoreComparison;
 import org.ackmark.results.answer.StoreRace;
 import org.ackmark.results.verdict.CountedSyncs;
@@ -48,8 +49,10 @@ public enum ForkMetric {
   P99_NS("p99Ns", "ns"),
   P999_NS("p999Ns", "ns"),
   MAX_NS("maxNs", "ns"),
-  /** Share of the requested CPU time that other processes used. */
+  /** Share of the requested CPU time that the hypervisor or a quota withheld. */
   LOST_CPU_PERCENT("lostCpuPercent", "percent"),
+  /** Share of the requested CPU time that other processes took. */
+  CPU_COMPETITION_PERCENT(CpuLoss.COMPETITION_PERCENT, "percent"),
   /** CPU time that a quota of the control group withheld. */
   THROTTLED_NS("throttledNs", "ns"),
   /** Cores that the JIT compilers of all JVMs used. */

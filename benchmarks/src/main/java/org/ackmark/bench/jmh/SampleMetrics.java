@@ -21,6 +21,7 @@ record SampleMetrics(Sample sample) {
     put(metrics, ForkMetric.ACTIVE_NS, sample.work().activeNs());
     put(metrics, ForkMetric.ENDED_AT_BYTES, sample.endedAtBytes() ? 1 : 0);
     put(metrics, ForkMetric.LOST_CPU_PERCENT, sample.lostCpuPercent());
+    put(metrics, ForkMetric.CPU_COMPETITION_PERCENT, sample.competitionPercent());
     put(metrics, ForkMetric.THROTTLED_NS, sample.throttledNs());
     sample.deviceFlushes().ifPresent(count -> put(metrics, ForkMetric.DEVICE_FLUSHES, count));
     sample.deviceSyncs().ifPresent(count -> put(metrics, ForkMetric.DEVICE_SYNCS, count));

@@ -33,7 +33,7 @@ import org.ackmark.wal.io.FileMethod;
  * @param capacityPerSecond the maximum throughput of the log; 0 if it was not measured
  * @param number the position of this measurement in the run, counted from 0; also saved as the
  *     number of its measurement block
- * @param lostCpuPercent share of the CPU time that other processes used; null if not known
+ * @param lostCpuPercent share of the CPU time lost to steal or a quota; null if not known
  */
 record LoadMetrics(
     LoadPlan plan,

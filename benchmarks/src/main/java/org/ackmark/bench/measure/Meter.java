@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.machine.CompilerTime;
+import org.ackmark.bench.machine.CpuCompetition;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.LostCpu;
 import org.ackmark.bench.machine.MeasuredDirectory;
@@ -70,6 +71,10 @@ final class Meter {
     next.client = client ? ClientShare.fromNow(UsageCounter.of(directory).withoutDevice()) : null;
     next.hosts =
         Optional.ofNullable(target.opened().replicas()).flatMap(Replicas::hostMeter).orElse(null);
+    // Arms that take turns share competition alike, and a fault ends and starts processes.
+    if (target.assignment().turns() == null && !fault) {
+      next.competition = Optional.of(CpuCompetition.fromNow(log.hosts() != null));
+    }
     next.cpuBefore = lostCpu.read();
     next.throttledBeforeNs = lostCpu.withheldNs();
     next.countersBefore = target.counters();
@@ -148,6 +153,7 @@ final class Meter {
     long allocatedByWatch = ended.watch.stop();
     WalCounters after = target.counters();
     Double lostCpuPercent = lostCpu.percentSince(ended.cpuBefore);
+    Double competitionPercent = ended.competition.flatMap(CpuCompetition::percent).orElse(null);
     long throttledNs = lostCpu.withheldNs() - ended.throttledBeforeNs;
     Double compilerCores =
         ended
@@ -181,6 +187,7 @@ final class Meter {
                 .map(bytes -> bytes * 1e9 / Math.max(1, ended.work.activeNs()))
                 .orElse(null)),
         lostCpuPercent,
+        competitionPercent,
         throttledNs,
         forecast,
         outage,
@@ -217,6 +224,7 @@ final class Meter {
     ClientShare client; // null unless this process is only a client
     HostMeter hosts; // null on one machine
     Optional<LostCpu.Reading> cpuBefore;
+    Optional<CpuCompetition> competition = Optional.empty();
     long throttledBeforeNs;
     WalCounters countersBefore; // null if a replica did not report them
     long requestsBefore;

@@ -22,8 +22,9 @@ import org.ackmark.wal.WalCounters;
  *     the log's commits need none
  * @param loneSyncedShare the result of {@link LoneCommits}; null if there were none
  * @param perSecond the throughput in each full second of the iteration
- * @param lostCpuPercent the percentage of the CPU time needed by the benchmark that went to other
- *     processes instead; null if unknown
+ * @param lostCpuPercent the percentage of the CPU time needed by the benchmark that the hypervisor
+ *     or a CPU quota withheld; null if unknown
+ * @param competitionPercent the percentage that other processes took; null if unknown
  * @param throttledNs the CPU time that the benchmark was denied because of a CPU quota
  * @param forecast the predicted latency of a replicated commit; null if there is no prediction
  * @param outage the fault that was injected into a replica; null if there was none
@@ -46,6 +47,7 @@ public record Sample(
     List<Double> perSecond,
     WarmUpStats warmth,
     Double lostCpuPercent,
+    Double competitionPercent,
     long throttledNs,
     Forecast forecast,
     Outage outage,

@@ -1,4 +1,5 @@
 package org.ackmark.bench.measure;
+import org.yaml.snakeyaml.error.Mark;
 
 import java.util.Optional;
 import org.ackmark.results.Cost;
@@ -26,8 +27,14 @@ public record WarmUpStats(
     long warmUpCommits,
     boolean cutShort,
     Double readBytesPerSecond) {
-  /** Above this share of a core, the JIT compiler is considered to have distorted the result. */
+  /**
+   * Above this share of a core, the JIT compiler is not at rest. In an open loop, records queue
+   * behind each of its bursts.
+   */
   public static final double MAX_COMPILER_CORES = 0.05;
+
+  /** Recorded windows with less were as fast as those in which the compiler rested. */
+  private static final double HARMLESS_CORES = 0.15;
 
   /** A log that uses less waits for its device nearly all the time, however slow its code is. */
   private static final double MIN_BUSY_CORES = 0.25;
@@ -57,16 +64,26 @@ public record WarmUpStats(
     return !compilerWorked() && warmUpCommits >= WarmUp.COMMITS;
   }
 
+  /** Returns the limit for the sum over the JVMs of a closed loop: all but one may be at rest. */
+  public static double maxCoresInClosedLoop(int jvms) {
+    return HARMLESS_CORES + (jvms - 1) * MAX_COMPILER_CORES;
+  }
+
   boolean compilerWorked() {
     return compilerCores != null && compilerCores > MAX_COMPILER_CORES;
   }
 
   /** Returns why a window with this cost did not measure compiled code; empty if it did. */
   public Optional<String> doubt(Cost cost) {
+    return doubt(cost, MAX_COMPILER_CORES);
+  }
+
+  /** Like {@link #doubt(Cost)}, with another limit for the compilers. */
+  public Optional<String> doubt(Cost cost, double maxCores) {
     if (compilerCores == null) {
       return Optional.of("a replica did not report whether its JIT compiler was active");
     }
-    if (compilerWorked()) {
+    if (compilerCores > maxCores) {
       return Optional.of(
           "the JIT compiler used %s of a core during the measurement"
               .formatted(Quantities.percent(100 * compilerCores)));
@@ -95,12 +112,17 @@ public record WarmUpStats(
 
   /** Returns the compiler as the bottleneck, if there is a {@link #doubt} that points to it. */
   public Optional<Limit> limit(Cost cost) {
+    return limit(cost, MAX_COMPILER_CORES);
+  }
+
+  /** Like {@link #limit(Cost)}, with another limit for the compilers. */
+  public Optional<Limit> limit(Cost cost, double maxCores) {
     String advice =
         cutShort
             ? "The warm-up reached its byte limit; raise observation.warmUpBytes, or set --warm-up"
                 + " for ackmark load."
             : "Use the automatic warm-up, or a longer fixed warm-up.";
-    return doubt(cost)
+    return doubt(cost, maxCores)
         .filter(_ -> compilerCores != null)
         .map(why ->
             new Limit(Limit.Cause.COMPILER, "The warm-up was incomplete: " + why + ".", advice));

@@ -9,6 +9,7 @@ import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Parameter;
+import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Disturbance;
 import org.ackmark.bench.session.Floors;
@@ -17,6 +18,7 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Breakdown;
 import org.ackmark.results.Conditions;
 import org.ackmark.results.Cost;
+import org.ackmark.results.CpuLoss;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Limit;
@@ -128,8 +130,9 @@ record ObservationAttempt(
         .ifPresent(builder::limit);
     if (builder.ok().limit() == null
         || builder.ok().limit().host() == null) { // else it is the slower
-      warmth.flatMap(it -> it.limit(cost)).ifPresent(builder::limit);
+      warmth.flatMap(it -> it.limit(cost, maxCompilerCores())).ifPresent(builder::limit);
     }
+    CpuLoss.limit(builder.ok()).ifPresent(builder::limit);
     if (result.remark() != null) {
       return builder.disturbed(result.remark());
     }
@@ -138,7 +141,16 @@ record ObservationAttempt(
     if (disturbed) {
       return builder.disturbed(disturbance.reason());
     }
-    return warmth.flatMap(it -> it.doubt(cost)).map(builder::disturbed).orElseGet(builder::ok);
+    return warmth
+        .flatMap(it -> it.doubt(cost, maxCompilerCores()))
+        .map(builder::disturbed)
+        .orElseGet(builder::ok);
+  }
+
+  private double maxCompilerCores() {
+    boolean oneJvm =
+        subject.log().replication().filter(on -> on.placement() != Placement.ONE_PROCESS).isEmpty();
+    return WarmUpStats.maxCoresInClosedLoop(oneJvm ? 1 : subject.log().replicas());
   }
 
   private void addMetrics(ObservationBuilder builder, Floors before, Floors after) {
@@ -151,6 +163,11 @@ record ObservationAttempt(
     builder.time(Instant.ofEpochMilli(result.count(ForkMetric.STARTED_AT_MS)), activeNs);
     builder.histogram(subject.fileName());
     builder.metric("endedAtBytes", (double) result.count(ForkMetric.ENDED_AT_BYTES));
+    builder.metric(
+        CpuLoss.THROTTLED_CORES,
+        (double) result.count(ForkMetric.THROTTLED_NS) / Math.max(1, activeNs));
+    Optional.ofNullable(result.metrics().get(ForkMetric.CPU_COMPETITION_PERCENT))
+        .ifPresent(percent -> builder.metric(CpuLoss.COMPETITION_PERCENT, percent));
     for (ForkMetric metric : REPLICATED) {
       Double value = result.metrics().get(metric);
       if (value != null) {

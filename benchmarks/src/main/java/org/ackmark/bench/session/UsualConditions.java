@@ -5,12 +5,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.Conditions;
+import org.ackmark.results.CpuLoss;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
 import org.ackmark.results.Quartiles;
+import org.ackmark.results.Replication;
 
 /**
  * Detects outside interference in a benchmark run. A measurement is marked as unreliable
@@ -23,27 +28,38 @@ import org.ackmark.results.Quartiles;
  * <ul>
  *   <li>30 % for the disk latency just before or after the measurement, which is compared on a
  *       logarithmic scale;
- *   <li>5 percentage points for the share of CPU time that the benchmark lost to other processes;
+ *   <li>5 percentage points for the share of CPU time that the benchmark lost to the hypervisor or
+ *       a quota, unless that recurs in its row: pauses that a row provokes are its cost;
  *   <li>20 percentage points for syncs by other processes, expressed as a percentage of the log's
  *       own syncs.
  * </ul>
  *
- * <p>A quantity is checked only if the run has at least 8 samples of it. Immutable.
+ * <p>A quantity is checked only if the run has at least 8 samples of it. Competition for the CPU
+ * has a fixed limit instead, because it slows some logs far more than others. Immutable.
  */
 public final class UsualConditions {
   private static final int MIN_VALUES = 8;
   private static final int FAR_OUT = 3; // Tukey's outer fence
-  private static final double MIN_LOST_POINTS = 5;
   private static final double MIN_FOREIGN_SYNCS = 20; // for 100 of its own
+
+  /** Less may be one of the row's own pauses, which only a few short windows catch. */
+  private static final long MIN_LOST_NS = 100_000_000;
 
   private final Range disk; // logarithms of nanoseconds
   private final Range lostCpu; // percent
+  private final Map<Point, Long> pausedWindows;
   private final ForeignSyncs foreignSyncs;
   private final Range foreign; // syncs for 100 of the log
 
-  private UsualConditions(Range disk, Range lostCpu, ForeignSyncs foreignSyncs, Range foreign) {
+  private UsualConditions(
+      Range disk,
+      Range lostCpu,
+      Map<Point, Long> pausedWindows,
+      ForeignSyncs foreignSyncs,
+      Range foreign) {
     this.disk = disk;
     this.lostCpu = lostCpu;
+    this.pausedWindows = pausedWindows;
     this.foreignSyncs = foreignSyncs;
     this.foreign = foreign;
   }
@@ -74,13 +90,21 @@ public final class UsualConditions {
             all.stream().flatMap(UsualConditions::diskNs).map(Math::log),
             Math.log(1 + Disturbance.MAX_PERCENT / 100.0)),
         Range.of(
-            all.stream().map(Conditions::lostCpuPercent).filter(Objects::nonNull), MIN_LOST_POINTS),
+            all.stream().map(Conditions::lostCpuPercent).filter(Objects::nonNull),
+            CpuLoss.SMALL_LOST_PERCENT),
+        observations.stream()
+            .filter(each -> lostPercent(each) > CpuLoss.SMALL_LOST_PERCENT)
+            .collect(Collectors.groupingBy(Observation::point, Collectors.counting())),
         foreignSyncs,
         Range.of(
             observations.stream()
                 .map(foreignSyncs::percent)
                 .flatMap(percent -> percent.stream().boxed()),
             MIN_FOREIGN_SYNCS));
+  }
+
+  private static double lostPercent(Observation observation) {
+    return Objects.requireNonNullElse(observation.conditions().lostCpuPercent(), 0.0);
   }
 
   private static Stream<Long> diskNs(Conditions conditions) {
@@ -104,6 +128,10 @@ public final class UsualConditions {
 
   /** Describes in a sentence what was unusual; null if nothing was. */
   public String reason(Observation observation) {
+    Optional<String> competition = CpuLoss.competition(observation);
+    if (competition.isPresent() && observation.arm() == null) { // arms share it alike
+      return competition.get();
+    }
     Conditions conditions = observation.conditions();
     if (!diskNs(conditions).allMatch(ns -> disk.holds(Math.log(ns)))) {
       return String.format(
@@ -115,12 +143,14 @@ public final class UsualConditions {
           1e9 / Math.exp(disk.max),
           1e9 / Math.exp(disk.min));
     }
-    Double lost = conditions.lostCpuPercent();
-    if (lost != null && !lostCpu.holds(lost)) {
+    double lost = lostPercent(observation);
+    if (lost > lostCpu.max
+        && lost / 100 * observation.durationNs() >= MIN_LOST_NS
+        && pausedWindows.getOrDefault(observation.point(), 0L) < 2) {
       return String.format(
           Locale.ROOT,
-          "%.0f %% of the requested CPU time went to other processes; up to %.0f %% is typical in"
-              + " this run",
+          "%s withheld %.0f %% of the requested CPU time; up to %.0f %% is typical in this run",
+          CpuLoss.withheldBy(observation),
           lost,
           lostCpu.max);
     }
@@ -143,13 +173,20 @@ public final class UsualConditions {
    * fewest flushes shows how many. So a variant with a single observation yields 0, and writers
    * that never sync are not counted.
    */
-  private record ForeignSyncs(Map<String, Double> ownFlushesPerSync) {
+  private record ForeignSyncs(Map<Log, Double> ownFlushesPerSync) {
+    /** Replicas on one disk share flushes, so they need fewer than the same variant alone. */
+    private record Log(String variant, Optional<Replication> replication) {
+      static Log of(Point point) {
+        return new Log(point.variant(), Replication.of(point));
+      }
+    }
+
     static ForeignSyncs of(List<Observation> observations) {
-      Map<String, Double> min = new HashMap<>();
+      Map<Log, Double> min = new HashMap<>();
       for (Observation each : observations) {
         Double flushes = each.cost().deviceFlushesPerSync();
         if (flushes != null) { // fewer than one: several syncs at once have shared it
-          min.merge(each.point().variant(), Math.max(1, flushes), Math::min);
+          min.merge(Log.of(each.point()), Math.max(1, flushes), Math::min);
         }
       }
       return new ForeignSyncs(min);
@@ -164,7 +201,7 @@ public final class UsualConditions {
       if (flushes == null || observation.point().guarantee() != Guarantee.POWER_LOSS) {
         return OptionalDouble.empty();
       }
-      double own = ownFlushesPerSync.get(observation.point().variant());
+      double own = ownFlushesPerSync.get(Log.of(observation.point()));
       return OptionalDouble.of(100 * Math.max(0, flushes - own));
     }
   }

@@ -13,6 +13,16 @@ class WarmUpStatsTest {
   private static final Cost WAITING = Cost.counted(100L, 100.0, 1.0).withUsage(null, 100_000.0);
 
   @Test
+  void shouldNotDropAClosedLoopsWindowForALittleCompiling() {
+    double one = WarmUpStats.maxCoresInClosedLoop(1);
+    double five = WarmUpStats.maxCoresInClosedLoop(5);
+    assertTrue(new WarmUpStats(0.08, 1, 50_000, false, null).doubt(BUSY, one).isEmpty());
+    assertTrue(new WarmUpStats(0.3, 1, 50_000, false, null).doubt(BUSY, one).isPresent());
+    assertTrue(new WarmUpStats(0.3, 1, 50_000, false, null).doubt(BUSY, five).isEmpty());
+    assertTrue(new WarmUpStats(0.6, 1, 50_000, false, null).doubt(BUSY, five).isPresent());
+  }
+
+  @Test
   void shouldNameTheCompilerAboveFivePercentOfACore() {
     assertEquals(Optional.empty(), new WarmUpStats(0.05, 1, 50_000, false, null).doubt(BUSY));
     assertEquals(

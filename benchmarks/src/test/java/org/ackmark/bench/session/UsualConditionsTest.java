@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntToDoubleFunction;
@@ -12,10 +13,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.results.Conditions;
 import org.ackmark.results.Cost;
+import org.ackmark.results.CpuLoss;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Limit;
 import org.ackmark.results.Observation;
+import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
+import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 import org.ackmark.results.ThreadKind;
 import org.junit.jupiter.api.Test;
@@ -172,7 +177,52 @@ class UsualConditionsTest {
             .toList();
     assertEquals(List.of(4), marked(run));
     assertTrue(
-        UsualConditions.marked(run).get(4).reason().startsWith("30 % of the requested CPU time"));
+        UsualConditions.marked(run).get(4).reason().startsWith("the hypervisor withheld 30 %"));
+  }
+
+  @Test
+  void shouldKeepStealThatARowMayHaveProvoked() {
+    List<Observation> run = new ArrayList<>(run(_ -> QUIET_NS));
+    Conditions stolen = new Conditions(null, null, 30.0);
+    run.add(window("direct").conditions(stolen).time(Instant.EPOCH, 250_000_000).ok());
+    run.add(window("sync").ok());
+    run.add(window("sync").conditions(stolen).ok());
+    assertEquals(List.of(OBSERVATIONS + 2), marked(run), "once, and for long");
+    run.add(window("sync").conditions(stolen).ok());
+    assertEquals(List.of(), marked(run));
+  }
+
+  @Test
+  void shouldNotBlameTheHypervisorForAQuota() {
+    Observation throttled =
+        window("sync")
+            .conditions(new Conditions(null, null, 30.0))
+            .metric(CpuLoss.THROTTLED_CORES, 0.3)
+            .ok();
+    assertTrue(UsualConditions.of(run(_ -> QUIET_NS)).reason(throttled).startsWith("a CPU quota"));
+  }
+
+  @Test
+  void shouldMarkCompetitionThatLastsTheWholeRunUnlessArmsShareIt() {
+    ObservationBuilder starved = window("memory").metric(CpuLoss.COMPETITION_PERCENT, 75);
+    assertEquals(OBSERVATIONS, marked(Collections.nCopies(OBSERVATIONS, starved.ok())).size());
+    assertEquals(Limit.Cause.PROCESSOR, CpuLoss.limit(starved.ok()).orElseThrow().cause());
+    assertEquals(List.of(), marked(List.of(starved.arm("candidate").ok())));
+    assertEquals(
+        List.of(), marked(List.of(window("memory").metric(CpuLoss.COMPETITION_PERCENT, 5).ok())));
+  }
+
+  @Test
+  void shouldNotJudgeALocalLogByTheSharedFlushesOfItsReplicatedRow() {
+    List<Observation> run = new ArrayList<>(flushing(_ -> 1));
+    Parameters three =
+        Parameters.of(new Replication("log", 3, 2, 2, "SYNCED", "processes").parameters());
+    Cost cost = Cost.of(1, 1_000, 1, 1, 1_024);
+    run.add(window("sync").cost(cost.with(2.0, null, null)).ok());
+    run.add(window("sync", three).cost(cost.with(1.0, null, null)).ok());
+    assertEquals(List.of(), marked(run));
+    run.add(window("sync").cost(cost.with(1.0, null, null)).ok());
+    assertEquals(List.of(OBSERVATIONS), marked(run));
   }
 
   @Test
@@ -221,19 +271,18 @@ class UsualConditionsTest {
   }
 
   private static Observation observation(String variant, Conditions conditions, Cost cost) {
+    return window(variant).cost(cost).conditions(conditions).ok();
+  }
+
+  private static ObservationBuilder window(String variant) {
+    return window(variant, Parameters.none());
+  }
+
+  private static ObservationBuilder window(String variant, Parameters params) {
     Point point =
-        new Point(
-            "commit",
-            variant,
-            Guarantee.POWER_LOSS,
-            1,
-            ThreadKind.PLATFORM,
-            1024,
-            Parameters.none());
+        new Point("commit", variant, Guarantee.POWER_LOSS, 1, ThreadKind.PLATFORM, 1024, params);
     return Observation.of(point, 0, 0)
-        .time(Instant.EPOCH, 1_000)
-        .cost(cost)
-        .conditions(conditions)
-        .ok();
+        .time(Instant.EPOCH, 1_000_000_000)
+        .cost(Cost.of(1, 1_000, 1, 1, 1_024));
   }
 }

@@ -148,7 +148,7 @@ final class BottleneckAnalysis {
     String stolen =
         machine.lostCpuPercent() == null || machine.lostCpuPercent() < 1
             ? ""
-            : " Steal time was %s of the requested CPU time."
+            : " The hypervisor withheld %s of the requested CPU time."
                 .formatted(Quantities.percent(machine.lostCpuPercent()));
     String stood =
         machine.pauses(Wait.PAUSED_MACHINE).count() == 0

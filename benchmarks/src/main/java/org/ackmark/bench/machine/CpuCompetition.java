@@ -1,0 +1,144 @@
+package org.ackmark.bench.machine;
+
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Measures the CPU time that other processes take from a benchmark. Their time is the user time of
+ * the CPUs that this process may use, less that of the benchmark's processes. That includes
+ * processes which are short-lived or outside a container, and leaves out the kernel threads and
+ * interrupts that do the benchmark's I/O. It counts only as far as the benchmark's threads waited
+ * while no CPU was idle.
+ *
+ * <p>A reading opens one file for each thread, so take it outside timed code. Immutable.
+ */
+public final class CpuCompetition {
+  private static final long NS_PER_TICK = 10_000_000; // proc(5), like the positions of the fields
+  private static final int USER_TIME = 11; // after the name of the process
+  private static final String ALLOWED = "Cpus_allowed_list:";
+
+  private final KernelFiles files;
+  private final List<Long> pids;
+  private final BitSet cpus = new BitSet();
+  private final Optional<Reading> first;
+
+  private record Scheduled(long runningNs, long waitingNs) {}
+
+  private record Reading(
+      long allTicks, long idleTicks, long othersTicks, int cpus, Map<String, Scheduled> threads) {}
+
+  CpuCompetition(KernelFiles files, List<Long> pids) {
+    this.files = files;
+    this.pids = List.copyOf(pids);
+    for (String line : KernelFiles.lines(files.proc().resolve("self/status"))) {
+      if (line.startsWith(ALLOWED)) {
+        for (String range : line.substring(ALLOWED.length()).strip().split(",", -1)) {
+          String[] ends = range.split("-", -1);
+          cpus.set((int) number(ends, 0), (int) number(ends, ends.length - 1) + 1);
+        }
+      }
+    }
+    this.first = read();
+  }
+
+  /**
+   * Starts to measure for this JVM, the JVM that started it, and all that they have started.
+   *
+   * @param hosts whether replica nodes were started elsewhere, perhaps by this machine's sshd
+   */
+  public static CpuCompetition fromNow(boolean hosts) {
+    KernelFiles files = KernelFiles.live();
+    ProcessHandle self = ProcessHandle.current();
+    ProcessHandle root =
+        self.parent().filter(it -> it.info().command().equals(self.info().command())).orElse(self);
+    Stream<Long> family =
+        Stream.concat(Stream.of(root), root.descendants()).map(ProcessHandle::pid);
+    return new CpuCompetition(
+        files, Stream.concat(family, hosts ? nodes(files) : Stream.empty()).distinct().toList());
+  }
+
+  static Stream<Long> nodes(KernelFiles files) {
+    return KernelFiles.names(files.proc()).stream()
+        .flatMap(name -> KernelFiles.parse(name).stream())
+        .filter(pid -> files.proc(pid + "/cmdline").orElse("").contains("\0quorum\0node\0"));
+  }
+
+  /**
+   * Returns the time taken so far, as a percentage of what the benchmark asked for, or of one CPU
+   * if it asked for less. Empty if the kernel does not tell, or one of its processes has ended.
+   */
+  public Optional<Double> percent() {
+    return first.flatMap(before ->
+        read().filter(now -> now.allTicks > before.allTicks).map(now -> percent(before, now)));
+  }
+
+  private double percent(Reading before, Reading now) {
+    long runningNs = 0;
+    long waitingNs = 0;
+    for (Map.Entry<String, Scheduled> thread : now.threads.entrySet()) {
+      Scheduled earlier = before.threads.getOrDefault(thread.getKey(), new Scheduled(0, 0));
+      runningNs += thread.getValue().runningNs - earlier.runningNs;
+      waitingNs += thread.getValue().waitingNs - earlier.waitingNs;
+    }
+    double elapsedTicks = (double) (now.allTicks - before.allTicks) / now.cpus;
+    double saturatedShare = Math.max(0, 1 - (now.idleTicks - before.idleTicks) / elapsedTicks);
+    // Each counter is rounded to ticks. This is 2.4 standard deviations of their sum.
+    double roundingTicks = Math.sqrt(now.cpus + pids.size());
+    double othersNs = (now.othersTicks - before.othersTicks - roundingTicks) * NS_PER_TICK;
+    double takenNs = saturatedShare * Math.max(0, Math.min(othersNs, (double) waitingNs));
+    return 100 * takenNs / Math.max(runningNs + takenNs, elapsedTicks * NS_PER_TICK);
+  }
+
+  private Optional<Reading> read() {
+    long allTicks = 0;
+    long idleTicks = 0;
+    long userTicks = 0;
+    int counted = 0;
+    for (String line : KernelFiles.lines(files.proc().resolve("stat"))) {
+      if (line.startsWith("cpu") && !line.startsWith("cpu ")) {
+        // number, user, nice, system, idle, iowait, irq, softirq, steal
+        String[] fields = line.substring("cpu".length()).split(" ", -1);
+        if (cpus.get((int) number(fields, 0))) {
+          counted++;
+          userTicks += number(fields, 1) + number(fields, 2);
+          idleTicks += number(fields, 4) + number(fields, 5);
+          for (int i = 1; i <= 8; i++) {
+            allTicks += number(fields, i);
+          }
+        }
+      }
+    }
+    for (long pid : pids) {
+      String stat = files.proc(pid + "/stat").orElse("");
+      if (stat.isEmpty()) {
+        return Optional.empty();
+      }
+      userTicks -= number(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1), USER_TIME);
+    }
+    return Optional.of(new Reading(allTicks, idleTicks, userTicks, counted, threads()))
+        .filter(it -> !it.threads.isEmpty());
+  }
+
+  private Map<String, Scheduled> threads() {
+    Map<String, Scheduled> threads = new HashMap<>();
+    for (long pid : pids) {
+      // Unlike a stream of the entries, this does not throw if the process ends meanwhile.
+      String[] ids = files.proc().resolve(pid + "/task").toFile().list();
+      for (String id : ids == null ? new String[0] : ids) {
+        files
+            .proc(pid + "/task/" + id + "/schedstat")
+            .map(line -> line.split(" ", -1))
+            .ifPresent(times -> threads.put(id, new Scheduled(number(times, 0), number(times, 1))));
+      }
+    }
+    return threads;
+  }
+
+  private static long number(String[] fields, int index) {
+    return index < fields.length ? KernelFiles.parse(fields[index]).orElse(0L) : 0;
+  }
+}
