@@ -124,14 +124,6 @@ public final class Quantities {
     return perSecond >= 1e3 ? plain(perSecond / 1e3) + "k" : plain(perSecond);
   }
 
-  /** Returns a rate in short form: {@code 23k}. */
-  public static String shortRate(double perSecond) {
-    if (perSecond < 1e3) {
-      return rate(perSecond);
-    }
-    return perSecond >= 999_500 ? digits(perSecond / 1e6) + "M" : times(perSecond / 1e3) + "k";
-  }
-
   /** Returns a ratio such as {@code 0.02}. A nonzero ratio is never rounded to zero. */
   public static String ratio(Number ratio) {
     if (ratio == null) {

@@ -68,8 +68,7 @@ class QuorumCommandIT {
           new JsonMapper().readTree(out.resolve("jmh.json").toFile()).findValuesAsText("forks"));
       assertTrue(run.out().contains("on all replicas, consider\n    2/2/1 SYNCED: "), run.out());
       assertFalse(run.out().contains(" 0 ns"), run.out());
-      assertTrue(
-          Files.readString(out.resolve("report.html")).contains("Throughput and fault tolerance"));
+      assertTrue(Files.readString(out.resolve("report.html")).contains("class=\"tradeoffs\""));
     }
   }
 

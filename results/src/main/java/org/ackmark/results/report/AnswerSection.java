@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.Objective;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.answer.Answer;
 import org.ackmark.results.answer.Answers;
 import org.ackmark.results.report.chart.Chart;
 import org.ackmark.results.report.chart.Charts;
@@ -21,27 +20,32 @@ import org.ackmark.results.text.TableStyle;
 final class AnswerSection {
   private AnswerSection() {}
 
-  /** The {@code lead} chart follows the outcome of any objective, and precedes all else. */
-  static Element of(RunView run, Optional<Chart<?>> lead) {
+  /** The {@code lead} picture follows warnings and objectives, and precedes the advice. */
+  static Element of(RunView run, Answers answers, Optional<Element> lead) {
     Element opening = Element.of("div", "opening");
     if (!run.run().claimsFigures()) {
       String working = WorkingVariants.render(run.observations(), TableStyle.plain());
       return opening.add(Html.text("pre", working));
     }
+    new RunNotes(run).alarms().forEach(said -> opening.add(Html.text("p", "alarm", said)));
     objectives(run).forEach(said -> opening.add(Html.text("p", "found", Words.unbroken(said))));
-    Answers answers = run.answers();
     if (answers.all().isEmpty() && answers.notes().isEmpty() && run.tuned().isEmpty()) {
       finding(run, lead)
           .ifPresent(found -> opening.add(Html.text("p", "found", Words.unbroken(found))));
     }
     // Without a recommendation the notes give the reason, which a reader needs before any chart.
     if (answers.all().isEmpty()) {
-      answers.notes().forEach(note -> opening.add(Html.text("p", "found", note)));
+      answers.notes().forEach(note -> opening.add(Html.text("p", "alarm", note)));
     }
-    lead.flatMap(chart -> ChartSection.of(chart, List.of(run))).ifPresent(opening::add);
+    lead.ifPresent(opening::add);
     if (!answers.all().isEmpty()) {
-      Element list = Element.of("dl", "answers");
-      answers.all().forEach(answer -> list.add(answer(answer)));
+      Element list = Element.of("ol", "choices");
+      for (int i = 0; i < answers.all().size(); i++) {
+        list.add(
+            Element.of("li")
+                .add(TradeoffPicture.badge(i))
+                .text(Words.unbroken(answers.all().get(i).line())));
+      }
       opening.add(list);
       answers.notes().forEach(note -> opening.add(Html.text("p", "quiet", note)));
     }
@@ -59,20 +63,8 @@ final class AnswerSection {
         : List.of("The objective was " + bounds + ". The run did not record whether it was met.");
   }
 
-  private static Element answer(Answer answer) {
-    String need = answer.need() + (answer.notJudged() ? " (not judged)" : "");
-    Element part = Element.of("div").add(Html.text("dt", need));
-    for (Answer.Pick pick : answer.picks()) {
-      part.add(
-          Element.of("dd")
-              .add(Html.text("strong", pick.variant()))
-              .text(" " + Words.unbroken(pick.performance())));
-    }
-    return answer.remark().isEmpty() ? part : part.add(Html.text("dd", "quiet", answer.remark()));
-  }
-
   /** Returns the message of the first chart, since charts are ordered by relevance to the run. */
-  private static Optional<String> finding(RunView run, Optional<Chart<?>> lead) {
+  private static Optional<String> finding(RunView run, Optional<Element> lead) {
     if (run.run().arms() != null && run.comparisons().isEmpty()) {
       return Optional.of(
           "%s were measured side by side; ackmark compare shows how they differ"

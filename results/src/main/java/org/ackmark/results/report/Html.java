@@ -5,6 +5,7 @@ import java.util.function.BiFunction;
 import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.report.view.Words;
+import org.ackmark.results.text.Columns;
 
 /** Builds common HTML elements for reports, such as sections, tables and links. */
 final class Html {
@@ -48,6 +49,11 @@ final class Html {
     return Element.of("details").add(text("summary", summary)).add(content);
   }
 
+  /** Folds a section away under a title. Unlike other folded content, it is printed. */
+  static Element chapter(String title, Element section) {
+    return folded(title, section).also("chapter");
+  }
+
   static Element table(List<String> heads, List<List<String>> rows, String caption) {
     Element head = Element.of("tr");
     heads.forEach(column -> head.add(text("th", column).with("scope", "col")));
@@ -62,6 +68,11 @@ final class Html {
         .add(text("caption", caption))
         .add(Element.of("thead").add(head))
         .add(body);
+  }
+
+  /** Returns a table whose cells do not wrap, and which scrolls if it is wider than the page. */
+  static Element figures(String caption, Columns<?> columns) {
+    return scrolling(caption, table(columns.heads(), columns.cells(), caption).also("figures"));
   }
 
   static Element facts() {

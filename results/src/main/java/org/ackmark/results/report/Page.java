@@ -9,19 +9,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Run;
 import org.ackmark.results.Status;
-import org.ackmark.results.crash.LossLabels;
+import org.ackmark.results.answer.Answers;
+import org.ackmark.results.answer.StoreRace;
 import org.ackmark.results.report.chart.Chart;
 import org.ackmark.results.report.chart.Charts;
 import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.report.view.Words;
-import org.ackmark.results.table.MetricColumn;
+import org.ackmark.results.table.ResultTable;
+import org.ackmark.results.tradeoff.Tradeoff;
+import org.ackmark.results.tradeoff.Tradeoffs;
 
 /**
  * Renders the complete HTML report for one benchmark run, or for two runs side by side. The output
@@ -31,14 +35,33 @@ public final class Page {
   private final List<RunView> runs;
   private final Path file;
 
-  /** The chart of a single run that is shown in the header, above the recommendations. */
+  /** The tables of each run, kept because making them reads every histogram. */
+  private final List<List<Tradeoffs>> tables;
+
+  /** The rows of each run's picture, in the order of the runs. */
+  private final List<Optional<Tradeoffs>> pictured;
+
+  /** The section on key-value stores, which opens a single run that has no picture. */
+  private final Optional<Element> stores;
+
+  /** The chart that opens a single run that has neither. */
   private final Optional<Chart<?>> lead;
 
   /** Creates the page of the runs; its links are relative to {@code file}. */
   public Page(List<RunView> runs, Path file) {
     this.runs = List.copyOf(runs);
     this.file = file;
-    this.lead = runs.size() == 1 ? Charts.lead(runs.getFirst()) : Optional.empty();
+    this.tables = runs.stream().map(RunView::tradeoffs).toList();
+    this.pictured =
+        IntStream.range(0, runs.size())
+            .mapToObj(
+                i -> Tradeoffs.main(tables.get(i)).filter(_ -> TradeoffPicture.suits(runs.get(i))))
+            .toList();
+    Optional<RunView> single =
+        Optional.of(runs.getFirst()).filter(run -> runs.size() == 1 && run.run().claimsFigures());
+    this.stores = single.flatMap(ThirdPartySection::ofStores);
+    this.lead =
+        single.filter(_ -> pictured.getFirst().isEmpty() && stores.isEmpty()).flatMap(Charts::lead);
   }
 
   public String render() {
@@ -51,115 +74,87 @@ public final class Page {
   }
 
   private Element header() {
+    List<Answers> answers = runs.stream().map(RunView::answers).toList();
+    Optional<String> headline = pictured.getFirst().flatMap(_ -> answers.getFirst().headline());
     String heading =
-        runs.size() == 1 ? "What an acknowledged write costs here" : "Two runs side by side";
-    return PageFrame.header(heading)
-        .add(
-            Html.beside(
-                runs, false, (run, _) -> List.of(subtitle(run), AnswerSection.of(run, lead))));
+        runs.size() == 1
+            ? headline.orElse("What an acknowledged write costs here")
+            : "Two runs side by side";
+    return PageFrame.header(Words.unbroken(heading))
+        .also("run")
+        .add(Html.beside(runs, false, (run, i) -> opening(run, pictured.get(i), answers.get(i))));
   }
 
-  /** Returns the run's name and status, with a link to the details. */
-  private static Element subtitle(RunView run) {
-    return Html.text("p", "subtitle", run.run().id() + ": ")
-        .add(Html.link("#" + TrustSection.ID, new RunNotes(run).word()));
+  private List<Element> opening(RunView run, Optional<Tradeoffs> rows, Answers answers) {
+    List<Tradeoffs> ofAllRuns = pictured.stream().flatMap(Optional::stream).toList();
+    Optional<Element> picture =
+        rows.map(it -> new TradeoffPicture(it, ofAllRuns, answers.all()).figure())
+            .or(() -> stores)
+            .or(() -> lead.flatMap(chart -> ChartSection.of(chart, runs)));
+    Element subtitle =
+        Html.text("p", "subtitle", run.run().id() + ": ")
+            .add(Html.link("#" + TrustSection.ID, new RunNotes(run).word()));
+    return List.of(subtitle, AnswerSection.of(run, answers, picture));
   }
 
+  /** Only what puts the figures in doubt is not folded away. */
   private List<Element> sections() {
     List<Element> sections = new ArrayList<>();
+    RunView first = runs.getFirst();
     if (runs.size() == 2) {
-      sections.add(Differences.section(runs.getFirst(), runs.getLast()));
-    }
-    if (runs.size() == 1) {
-      runs.getFirst().losses().results().stream()
+      sections.add(Differences.section(first, runs.getLast()));
+    } else {
+      first.losses().results().stream()
           .filter(result -> !result.costs().isEmpty()) // the crashes of this run's own driver
           .forEach(result -> sections.addAll(FailureSection.all(result)));
     }
     boolean measured = runs.stream().allMatch(run -> run.run().claimsFigures());
-    List<Element> shown = new ArrayList<>();
     if (measured) {
-      if (runs.size() == 1) {
-        ThirdPartySection.of(runs.getFirst()).ifPresent(shown::add);
-        ThirdPartySection.ofStores(runs.getFirst()).ifPresent(shown::add);
-        ThirdPartySection.ofEngines(runs.getFirst()).ifPresent(shown::add);
-      }
-      shown.addAll(runs.size() == 1 ? rankings() : List.of(pairOfRankings()));
-      int tables = shown.size();
-      Charts.of(runs).stream()
-          .filter(chart -> !lead.equals(Optional.of(chart)))
-          .forEach(chart -> ChartSection.of(chart, runs).ifPresent(shown::add));
-      shown.add(Math.min(Math.max(1, tables), shown.size()), TrustSection.section(runs));
-    } else {
-      shown.add(TrustSection.section(runs));
+      sections.addAll(figures());
     }
-    sections.addAll(shown);
+    sections.add(Html.chapter("Test conditions", TrustSection.section(runs)));
+    Marks.section(runs).ifPresent(sections::add);
+    if (measured) {
+      sections.add(Glossary.section(tables));
+    }
+    return sections;
+  }
+
+  private List<Element> figures() {
+    List<Element> chapters = new ArrayList<>();
+    TableSection.of(runs, tables).ifPresent(chapters::add);
     if (runs.size() == 1) {
-      Marks.section(runs.getFirst()).ifPresent(sections::add);
+      ThirdPartySection.of(runs.getFirst()).ifPresent(chapters::add);
+      ThirdPartySection.ofEngines(runs.getFirst()).ifPresent(chapters::add);
     }
-    if (measured) {
-      sections.add(Glossary.section(runs));
+    if (pictured.getFirst().isPresent()) {
+      stores.ifPresent(it -> chapters.add(Html.chapter(StoreRace.TITLE, it)));
     }
-    return sections;
-  }
-
-  private List<Element> rankings() {
-    List<Element> sections = new ArrayList<>();
-    RunView run = runs.getFirst();
-    List<RankedPoints> rankings = RankedPoints.of(run);
-    for (int i = 0; i < rankings.size(); i++) {
-      String id = "ranking" + (i + 1);
-      Element section =
-          Html.section(id, "Ranked within each guarantee", rankings.get(i).message())
-              .add(new RankedTable(rankings.get(i), Charts.names(runs), id, false).element());
-      sections.add(section);
+    for (Chart<?> chart : Charts.of(runs)) {
+      if (!lead.equals(Optional.of(chart))) {
+        ChartSection.of(chart, runs).ifPresent(it -> chapters.add(Html.chapter(chart.heading, it)));
+      }
     }
-    return sections;
-  }
-
-  private Element pairOfRankings() {
-    return Html.section("ranking", "Side by side", "Ranked within each guarantee")
-        .add(Html.beside(runs, true, this::sideOfRankings));
-  }
-
-  private List<Element> sideOfRankings(RunView run, int number) {
-    List<Element> side = new ArrayList<>();
-    for (RankedPoints ranking : RankedPoints.of(run)) {
-      String id = "ranking" + number + "-" + side.size() / 2;
-      side.add(Html.text("p", "message", ranking.message()));
-      side.add(new RankedTable(ranking, Charts.names(runs), id, true).element());
-    }
-    side.add(Marks.list(run));
-    return side;
+    return chapters;
   }
 
   private Element footer() {
     Provenance provenance = new Provenance(file);
-    return Element.of("footer")
-        .add(Html.text("h2", "Run details"))
-        .add(Html.beside(runs, false, (run, _) -> List.of(provenance.of(run))));
+    Element details =
+        Element.of("section")
+            .add(Html.beside(runs, false, (run, _) -> List.of(provenance.of(run))));
+    return Element.of("footer", "run").add(Html.chapter("Run details", details));
   }
 
   /** Explains the terms to a first-time reader. */
   private static final class Glossary {
     private Glossary() {}
 
-    static Element section(List<RunView> runs) {
+    static Element section(List<List<Tradeoffs>> tables) {
       Element terms = Html.facts();
-      Html.fact(
-          terms,
-          "guarantee",
-          "The type of failure that an acknowledged commit survives. Compare only results with the"
-              + " same guarantee.");
-      Html.fact(terms, "loss", LossLabels.MEANING);
-      Html.fact(terms, "simulated", LossLabels.SIMULATED_MEANING);
-      Html.fact(
-          terms, "writers", "The number of concurrent writes waiting for an acknowledgement.");
-      MetricColumn.ofPage(
-              runs.stream()
-                  .flatMap(run -> run.points().stream())
-                  .map(PointResult::summary)
-                  .toList())
-          .forEach(column -> Html.fact(terms, column.name(), column.meaning()));
+      List<Tradeoff> rows =
+          tables.stream().flatMap(List::stream).flatMap(it -> it.rows().stream()).toList();
+      ResultTable.legend(rows).forEach((term, meaning) -> Html.fact(terms, term, meaning));
       Html.fact(
           terms,
           "response time",
@@ -168,15 +163,14 @@ public final class Page {
       Html.fact(
           terms,
           "block",
-          "One round in which every configuration is measured once. Values are medians across"
-              + " blocks. The range shown under each throughput value spans the slowest to the"
-              + " fastest block.");
+          "One round in which every configuration is measured once. Rates are medians across"
+              + " blocks. Percentiles are of all blocks together if the run has its histograms.");
       Html.fact(
           terms,
           "disturbed",
           "The disk's speed changed significantly during the measurement block. Such results are"
               + " flagged, and count towards medians only if there are no undisturbed results.");
-      return Html.section("guide", "How to read this", "Glossary").add(terms);
+      return Html.chapter("Glossary", Element.of("section").with("id", "guide").add(terms));
     }
   }
 
@@ -262,17 +256,18 @@ public final class Page {
 
     private record Reason(Status status, String why) {}
 
-    static Optional<Element> section(RunView view) {
-      long marked = view.observations().size() - view.count(Status.OK);
+    static Optional<Element> section(List<RunView> runs) {
+      long all = runs.stream().mapToLong(run -> run.observations().size()).sum();
+      long marked = all - runs.stream().mapToLong(run -> run.count(Status.OK)).sum();
       if (marked == 0) {
         return Optional.empty();
       }
+      String title = "Flagged measurements";
       String message =
           "%s of %s did not run as intended"
-              .formatted(
-                  Quantities.number(marked),
-                  Quantities.count(view.observations().size(), "observation"));
-      return Optional.of(Html.section("marks", "Flagged measurements", message).add(list(view)));
+              .formatted(Quantities.number(marked), Quantities.count(all, "observation"));
+      List<Element> lists = Html.beside(runs, true, (run, _) -> List.of(list(run)));
+      return Optional.of(Html.chapter(title, Html.section("marks", title, message).add(lists)));
     }
 
     static Element list(RunView view) {

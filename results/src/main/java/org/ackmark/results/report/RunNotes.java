@@ -15,15 +15,13 @@ import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 import org.ackmark.results.compare.Comparison;
+import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.report.view.Words;
 
 /** Describes in a few sentences what a benchmark run measured and how reliable its results are. */
 final class RunNotes {
-  /** Fewer blocks give no confidence interval. */
-  private static final int BLOCKS_FOR_INTERVALS = 6;
-
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("d MMMM uuuu, HH:mm 'UTC'", Locale.ENGLISH)
           .withZone(ZoneOffset.UTC);
@@ -87,8 +85,8 @@ final class RunNotes {
         : ", done in %s min %s s".formatted(seconds / 60, seconds % 60);
   }
 
-  /** Returns the sentences on the reliability of the results. */
-  List<String> certainty() {
+  /** Returns what a reader must know before any figure, a sentence each. */
+  List<String> alarms() {
     List<String> sentences = new ArrayList<>();
     if (view.run().status() == RunStatus.INTERRUPTED) {
       String reason = view.run().reason() == null ? "" : " (" + view.run().reason() + ")";
@@ -96,6 +94,24 @@ final class RunNotes {
           "The run did not finish%s. The results shown are valid but incomplete."
               .formatted(reason));
     }
+    // A load test looks for the rate that is missed, so that is no cause for alarm.
+    if (view.points().stream()
+        .map(point -> point.summary().mark())
+        .anyMatch(mark -> mark == Status.DISTURBED || mark == Status.FAILED)) {
+      sentences.add("Some figures are unreliable: " + statuses());
+    }
+    warnings().stream()
+        .filter(finding -> finding.severity() == Finding.Severity.REFUSAL)
+        .forEach(finding -> sentences.add("The figures may mislead: " + finding.title() + "."));
+    if (view.losses().syncsDropped()) {
+      sentences.add(Words.sentence(LossLabels.SYNCS_DROPPED) + ".");
+    }
+    return sentences;
+  }
+
+  /** Returns the sentences on the reliability of the results. */
+  List<String> certainty() {
+    List<String> sentences = new ArrayList<>();
     view.comparisons().forEach(comparison -> sentences.add(found(comparison)));
     sentences.add(statuses());
     sentences.add(blocks());
@@ -151,11 +167,7 @@ final class RunNotes {
       return "A single measurement block gives no estimate of variance, so small differences may be"
           + " noise.";
     }
-    return blocks < BLOCKS_FOR_INTERVALS
-        ? blocks
-            + " measurement blocks are too few for a confidence interval. Differences within the"
-            + " ranges shown may be noise."
-        : "Values are medians over %s measurement blocks.".formatted(blocks);
+    return "Rates are medians over %s measurement blocks.".formatted(blocks);
   }
 
   private long marked() {

@@ -22,15 +22,14 @@ final class ThirdPartySection {
     if (rivals.isEmpty()) {
       return Optional.empty();
     }
-    Columns<?> columns = rivals.columns();
     Element section =
         Html.section("rivals", "Comparison with third-party logs", ThirdPartyComparison.TITLE)
-            .add(Html.table(columns.heads(), columns.cells(), "Medians over the blocks"));
+            .add(table(rivals.columns()));
     rivals.legend().ifPresent(legend -> section.add(Html.text("p", "quiet", legend)));
     Element facts = Html.facts();
     ThirdPartyComparison.describe(run.observations())
         .forEach((name, said) -> Html.fact(facts, name, said));
-    return Optional.of(section.add(facts));
+    return Optional.of(Html.chapter("Third-party logs", section.add(facts)));
   }
 
   /** Returns the section on key-value stores on one machine; empty if the run compared none. */
@@ -39,12 +38,12 @@ final class ThirdPartySection {
     if (stores.isEmpty()) {
       return Optional.empty();
     }
-    Columns<?> columns = stores.columns();
     Element section =
         Html.section("stores", StoreRace.TITLE, stores.answer().orElse("Speed and memory"))
-            .add(Html.table(columns.heads(), columns.cells(), "Medians over the blocks"));
-    stores.differences().forEach(said -> section.add(Html.text("p", "quiet", said)));
-    return Optional.of(section);
+            .add(table(stores.columns()));
+    Element notes = Element.of("div");
+    stores.differences().forEach(said -> notes.add(Html.text("p", "quiet", said)));
+    return Optional.of(section.add(Html.chapter("How the stores differ", notes)));
   }
 
   /** Returns the section on other replicated stores; empty if the run compared none. */
@@ -53,11 +52,14 @@ final class ThirdPartySection {
     if (engines.isEmpty()) {
       return Optional.empty();
     }
-    Columns<?> columns = engines.columns();
     Element section =
         Html.section("engines", "Comparison with third-party stores", StoreComparison.TITLE)
-            .add(Html.table(columns.heads(), columns.cells(), "Medians over the blocks"));
+            .add(table(engines.columns()));
     engines.differences().forEach(said -> section.add(Html.text("p", "quiet", said)));
-    return Optional.of(section);
+    return Optional.of(Html.chapter("Third-party replicated stores", section));
+  }
+
+  private static Element table(Columns<?> columns) {
+    return Html.figures("Medians over the blocks", columns);
   }
 }

@@ -22,6 +22,25 @@
   document.querySelector(".tools").append(button);
 })();
 
+// --- folded chapters open for a link into them, and for printing
+
+(() => {
+  const reveal = (hash) => {
+    const target = document.getElementById(hash.slice(1));
+    target?.closest(".chapter")?.setAttribute("open", "");
+    target?.scrollIntoView();
+  };
+  reveal(location.hash);
+  addEventListener("hashchange", () => reveal(location.hash));
+  addEventListener("click", (event) => event.target.hash && reveal(event.target.hash));
+  addEventListener("beforeprint", () => {
+    for (const chapter of document.querySelectorAll(".chapter:not([open])")) {
+      chapter.open = true;
+      addEventListener("afterprint", () => (chapter.open = false), { once: true });
+    }
+  });
+})();
+
 // --- tooltips of marks, for the pointer and the arrow keys
 
 (() => {
@@ -71,7 +90,7 @@
   addEventListener("scroll", hide, { passive: true });
 })();
 
-// --- the ranked table: sorted within each guarantee, never across
+// --- the table of disks: sorted within each method, never across
 
 (() => {
   const value = (row, column) => {
@@ -89,7 +108,6 @@
   for (const table of document.querySelectorAll(".ranked")) {
     const heads = [...table.tHead.rows[0].cells];
     heads.forEach((head, column) => {
-      if (head.textContent === "each block") return;
       const button = document.createElement("button");
       button.type = "button";
       button.append(...head.childNodes);

@@ -26,8 +26,8 @@ class AnswerSectionTest {
   @Test
   void shouldAnswerBeforeTheTableAndNameTheMachineBelowIt() {
     String page = page(run("quick"));
-    int answer = page.indexOf("To lose nothing");
-    int table = page.indexOf("<table class=\"ranked");
+    int answer = page.indexOf("<ol class=\"choices");
+    int table = page.indexOf("<table class=\"data figures");
     int machine = page.indexOf("The run and its machine");
     assertTrue(0 < answer && answer < table, "answer=" + answer + " table=" + table);
     assertTrue(table < machine, "table=" + table + " machine=" + machine);

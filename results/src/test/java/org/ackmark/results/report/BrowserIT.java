@@ -50,7 +50,6 @@ class BrowserIT {
     Visit visit = visit(page);
     assertEquals("", visit.console);
     assertTrue(visit.page.contains("Theme: auto"), "the script did not run");
-    assertTrue(visit.page.contains("<button type=\"button\">commits/s</button>"));
   }
 
   @Test
@@ -89,39 +88,51 @@ class BrowserIT {
     assertTrue(shown.contains("<title>slow fast unknown fast slow unknown</title>"), shown);
   }
 
-  /** The second measurement is the control: a table with a long name must be seen to overflow. */
+  /** A frame stands in for the screen, because a window is at least 500 pixels wide. */
   @Test
-  void shouldNotCutOffTheLastColumnAt1280Pixels() throws Exception {
-    Path run = WidestRun.at(folder.resolve("run"));
+  void shouldShowTheWholePictureOnTheFirstScreenOfALaptopAndAPhone() throws Exception {
+    Path run = TwelveRows.at(folder.resolve("run"));
     Path page = run.resolve(Report.FILE);
     Report.write(List.of(run), page);
     String measure =
         """
         <script>
-        const table = document.querySelector(".ranked");
-        const fits = () => table.getBoundingClientRect().right <= table.parentNode.getBoundingClientRect().right + 1;
-        const before = fits();
-        table.querySelector("td").textContent = "W".repeat(40);
-        document.title = [innerWidth, before, fits()].join(" ");
+        const fits = (width, height) => {
+          const frame = Object.assign(document.createElement("iframe"), { width, height });
+          const html = document.documentElement.outerHTML.replace(/<script.*/s, "");
+          document.body.append(frame);
+          const inner = frame.contentDocument;
+          inner.write("<!DOCTYPE html>" + html);
+          inner.close();
+          inner.querySelectorAll("details").forEach((each) => (each.open = true));
+          const cells = [...inner.querySelectorAll(".tradeoffs td")].map((td) => td.getBoundingClientRect());
+          return inner.documentElement.scrollWidth <= width
+            && cells.filter((at) => at.width > 40 && at.bottom <= height).length === 12 * 5;
+        };
+        document.title = [fits(1280, 720), fits(390, 844), fits(390, 400)].join(" ");
         </script></body>\
         """;
-    assertEquals("1280 true false", titleAfter(measure, page));
+
+    assertEquals("true true false", titleAfter(measure, page));
   }
 
-  /** The second measurement is the control: the table below must be seen to miss the screen. */
   @Test
-  void shouldShowTheWholeLossChartOnTheFirstScreen() throws Exception {
+  void shouldUnfoldForALinkAndForPrinting() throws Exception {
     Path run = WidestRun.at(folder.resolve("run"));
     Path page = run.resolve(Report.FILE);
     Report.write(List.of(run), page);
-    String measure =
+    String clicks =
         """
         <script>
-        const seen = (what) => document.querySelector(what).getBoundingClientRect().bottom <= 800;
-        document.title = [innerWidth, seen("#loss figure"), seen(".ranked")].join(" ");
+        const unfolded = (id) => document.getElementById(id).parentNode.open;
+        const before = unfolded("conditions");
+        document.querySelector(".subtitle a").click();
+        const after = (event) => dispatchEvent(new Event(event)) && unfolded("tables");
+        document.title = [before, unfolded("conditions"), after("beforeprint"), after("afterprint")].join(" ");
         </script></body>\
         """;
-    assertEquals("1280 true false", titleAfter(measure, page));
+
+    assertEquals("false true true false", titleAfter(clicks, page));
   }
 
   private String titleAfter(String script, Path page) throws Exception {

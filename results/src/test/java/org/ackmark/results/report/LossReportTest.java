@@ -23,7 +23,6 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.w3c.dom.Element;
 
 class LossReportTest {
   private static final CrashedLog SYNC = CrashSamples.log("sync", Guarantee.POWER_LOSS);
@@ -38,23 +37,11 @@ class LossReportTest {
             power(SYNC, CrashSamples.nothingLost(24)),
             power(GROUP, CrashSamples.nothingLost(24)),
             power(CrashSamples.async(), CrashSamples.lost(900, 18)));
-    Element section = page.byId("loss").orElseThrow();
-    assertEquals(
-        "With 64 writes in flight, p99 commit latency is 900 µs for commits that survive a power"
-            + " loss (group), 15.0 µs with up to 20 ms of commits at risk (async)",
-        heading(section));
-    List<String> tooltips = ParsedPage.tooltips(section);
-    assertTrue(tooltips.contains("sync: lost nothing, may lose nothing"), tooltips.toString());
-    assertTrue(
-        tooltips.contains("async: lost 18.0 ms, may lose 20 ms, 4 MiB"), tooltips.toString());
-    assertTrue(
-        section
-            .getTextContent()
-            .contains("Not shown because data loss was not measured: buffered."));
-    assertTrue(section.getTextContent().contains("at least 24 recorded runs and 11,870 crash"));
-    assertTrue(ParsedPage.cells(section).contains("18.0 ms"));
-    assertEquals(List.of(), struck(page));
-    assertTrue(page.words().contains("not measured"), "of buffered nothing is known");
+    assertEquals("loss none", powerLoss(page, "group"));
+    assertEquals("loss bounded", powerLoss(page, "async"));
+    assertTrue(page.row("async").getTextContent().contains("20\u00a0ms"));
+    assertEquals("loss untested", powerLoss(page, "buffered"));
+    assertEquals(List.of(), page.rowsMarked("struck"));
   }
 
   /**
@@ -64,14 +51,10 @@ class LossReportTest {
   void shouldStrikeOutWhatLosesMoreThanItPromises() {
     ParsedPage page =
         page(power(SYNC, CrashSamples.nothingLost(24)), power(GROUP, CrashSamples.lost(3, 2)));
-    assertEquals(List.of("group", "group"), struck(page));
-    String heading = heading(page.byId("ranking1").orElseThrow());
-    assertFalse(heading.contains("group"), heading);
-    String loss = heading(page.byId("loss").orElseThrow());
-    assertFalse(loss.contains("group"), loss);
-    Element costs = page.byId("pareto").orElseThrow();
-    assertFalse(ParsedPage.cells(costs).contains("group"), "it is on no axis but that of losses");
-    assertTrue(page.words().contains("guarantees no loss"));
+    assertEquals(List.of("group"), page.rowsMarked("struck"));
+    assertEquals("loss broken", powerLoss(page, "group"));
+    assertFalse(page.rowsMarked("picked").contains("group"));
+    assertFalse(ParsedPage.cells(page.byId("costs").orElseThrow()).contains("group"));
   }
 
   /** On a slow disk the safest log has the fewest commits; it must not seem forgotten. */
@@ -86,21 +69,11 @@ class LossReportTest {
                     .latency(new Latency(9_000_000L, null, null, 20_000_000L, "90 values"))
                     .ok())
             .written(RunStatus.COMPLETE, null);
-    CrashedLog buffered = CrashSamples.log("buffered", Guarantee.PROCESS_CRASH);
-    CrashResult.write(
-        RunDirectory.reopen(path, Redactor.none()),
-        List.of(
-            CrashSamples.result(
-                power(SYNC, CrashSamples.nothingLost(24)),
-                power(buffered, CrashSamples.lost(9_000, 1_200)))));
-    Element section = ParsedPage.of(path).byId("loss").orElseThrow();
-    assertEquals(
-        "With 1 writer, p99 commit latency is 12.0 µs with all unsynced commits at risk (buffered)",
-        heading(section));
-    assertTrue(
-        section
-            .getTextContent()
-            .contains("Not shown because there are too few commits for a p99: sync."));
+
+    ParsedPage page = ParsedPage.of(path);
+
+    assertTrue(page.row("sync").getTextContent().contains("9.00 ms"));
+    assertTrue(page.unfolded().contains("too few commits for a p99"));
   }
 
   /** A run that crashed a driver has no other observations than what its commits cost. */
@@ -116,17 +89,16 @@ class LossReportTest {
 
     Observation cost = Samples.ok(Samples.point("sync", Guarantee.POWER_LOSS, 1), 0, 900, 360_000);
     CrashResult.write(directory, List.of(CrashSamples.costing(losses, cost)));
-    Element section = ParsedPage.of(directory.path()).byId("loss").orElseThrow();
-    assertEquals(
-        "With 1 writer, p99 commit latency is 720 µs for commits that survive a power loss (sync)",
-        heading(section));
+    assertTrue(ParsedPage.of(directory.path()).row("sync").getTextContent().contains("720 µs"));
   }
 
   @Test
   void shouldSayThatLossesWereNotMeasured() {
-    ParsedPage page = page();
-    assertTrue(page.byId("loss").isEmpty());
-    assertTrue(page.words().contains("data loss is untested for these log versions"), page.words());
+    assertEquals("loss untested", powerLoss(page(), "group"));
+  }
+
+  private static String powerLoss(ParsedPage page, String log) {
+    return ParsedPage.within(page.row(log), "td").toList().get(3).getAttribute("class");
   }
 
   private ParsedPage page(CrashRow... rows) {
@@ -145,25 +117,6 @@ class LossReportTest {
           RunDirectory.reopen(path, Redactor.none()), List.of(CrashSamples.result(rows)));
     }
     return ParsedPage.of(path);
-  }
-
-  private static List<String> struck(ParsedPage page) {
-    return ParsedPage.within(page.byId("ranking1").orElseThrow(), "tr")
-        .filter(row -> row.getAttribute("class").equals("struck"))
-        .flatMap(row -> ParsedPage.within(row, "span"))
-        .filter(span -> span.getAttribute("class").equals("name"))
-        .map(Element::getTextContent)
-        .toList();
-  }
-
-  private static String heading(Element section) {
-    Element heading = ParsedPage.within(section, "h2").findFirst().orElseThrow();
-    return ParsedPage.within(heading, "span")
-        .filter(span -> !span.getAttribute("class").equals("kicker"))
-        .findFirst()
-        .orElseThrow()
-        .getTextContent()
-        .replace('\u00a0', ' ');
   }
 
   private static CrashRow power(CrashedLog log, CrashOutcome outcome) {

@@ -64,6 +64,27 @@ public final class ParsedPage {
     return document.getDocumentElement().getTextContent().replace('\u00a0', ' ');
   }
 
+  /** The words of the opening, which is never folded away. */
+  String unfolded() {
+    return all("header").findFirst().orElseThrow().getTextContent().replace('\u00a0', ' ');
+  }
+
+  /** Returns a row of the picture. */
+  Element row(String name) {
+    return all("tr")
+        .filter(row -> row.getAttribute("aria-label").equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Returns the names of the picture's rows that have a class. */
+  List<String> rowsMarked(String cssClass) {
+    return all("tr")
+        .filter(row -> row.getAttribute("class").contains(cssClass))
+        .map(row -> row.getAttribute("aria-label"))
+        .toList();
+  }
+
   Optional<Element> byId(String id) {
     return all("*").filter(element -> element.getAttribute("id").equals(id)).findFirst();
   }

@@ -94,20 +94,18 @@ class QuorumReportTest {
     QuorumRun run = run();
     run.add(processes(run, 3, 3, 600_000));
     ParsedPage page = ParsedPage.of(run.add(processes(run, 3, 2, 500_000)).written());
-    assertTrue(page.byId("quorums").isPresent());
+    assertTrue(page.byId("tables").isPresent());
     assertFalse(page.byId("forecast").isPresent());
     assertFalse(page.byId("faults").isPresent());
   }
 
   @Test
-  void shouldNotCallReadsWritesNorCompareAQuorumWithItself() {
-    QuorumRun single = QuorumRun.at(folder.resolve("single")).add(reads(3, 2, 20_000));
-    assertFalse(ParsedPage.of(single.written()).byId("quorums").isPresent());
-    QuorumRun both = run().add(reads(3, 2, 20_000)).add(reads(5, 3, 10_000));
-    ParsedPage page = ParsedPage.of(both.written());
-    says(page.byId("quorums").orElseThrow(), "reads per second range from 10,000");
-    says(page.byId("ranking1").orElseThrow(), "3/2/2 SYNCED reads 2.0 times as fast as");
-    assertTrue(page.byId("ranking1").orElseThrow().getTextContent().contains("gets/s"));
+  void shouldNotCallReadsWrites() {
+    Element tables =
+        section(run().add(reads(3, 2, 20_000)).add(reads(5, 3, 10_000)).written(), "tables");
+
+    says(tables, "gets/s");
+    assertFalse(tables.getTextContent().contains("commits/s"));
   }
 
   @Test
@@ -118,14 +116,10 @@ class QuorumReportTest {
         run.add(run.measured(QuorumRun.point(placement, 3, w, "SYNCED", null), 500_000, 20_000));
       }
     }
-    Element section = section(run.written(), "quorums");
-    List<String> panels =
-        ParsedPage.within(section, "text")
-            .filter(text -> text.getAttribute("class").equals("panel"))
-            .map(Element::getTextContent)
-            .toList();
-    assertTrue(panels.contains("one process · group · 64 callbacks"), panels.toString());
-    assertTrue(panels.contains("processes · group · 64 callbacks"), panels.toString());
+    Element tables = section(run.written(), "tables");
+
+    says(tables, "256 B · 64 in flight");
+    says(tables, "placement processes");
   }
 
   @Test
@@ -181,12 +175,11 @@ class QuorumReportTest {
     QuorumRun run = run().fault("down", 3, 3, 77_777, 0, 1);
     run.add(processes(run, 5, 3, 600_000));
     ParsedPage page = ParsedPage.of(run.add(processes(run, 3, 2, 500_000)).written());
-    for (String part : List.of("quorums", "ranking1")) {
-      String text = page.byId(part).orElseThrow().getTextContent();
-      assertFalse(text.contains("3/1/3"), part + ": " + text);
-      assertTrue(text.contains("3/2/2") || text.contains("2 of 3"), part + ": " + text);
+    for (String text :
+        List.of(page.unfolded(), page.byId("tables").orElseThrow().getTextContent())) {
+      assertFalse(text.contains("3 of 3"), text);
+      assertTrue(text.contains("2 of 3"), text);
     }
-    assertFalse(page.byId("ranking2").isPresent());
     assertFalse(page.byId("throughput").isPresent());
     assertTrue(page.byId("faults").isPresent());
   }

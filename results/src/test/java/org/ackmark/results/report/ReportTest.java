@@ -24,16 +24,7 @@ import org.w3c.dom.Element;
 
 class ReportTest {
   private static final Set<String> CHARTS =
-      Set.of(
-          "pareto",
-          "load",
-          "percentiles",
-          "effects",
-          "stalls",
-          "throughput",
-          "surface",
-          "costs",
-          "drift");
+      Set.of("load", "percentiles", "effects", "stalls", "throughput", "surface", "costs", "drift");
 
   private static final Pattern TIME = Pattern.compile("[\\d.,]+ (ns|µs|ms)");
 
@@ -52,7 +43,7 @@ class ReportTest {
   void shouldNameEveryPictureAndUseEachIdOnce() {
     ParsedPage page = everything;
     List<Element> pictures = page.all("svg").toList();
-    assertTrue(pictures.size() > 2 * CHARTS.size());
+    assertEquals(2 * CHARTS.size(), pictures.size(), "each chart in two widths");
     for (Element picture : pictures) {
       for (String id : picture.getAttribute("aria-labelledby").split(" ")) {
         assertFalse(page.byId(id).orElseThrow().getTextContent().isBlank());
@@ -102,7 +93,7 @@ class ReportTest {
             .add(Samples.observation(Samples.group(), 0).cost(Samples.cost(900, 1)).ok())
             .written(RunStatus.COMPLETE, null);
     ParsedPage page = ParsedPage.of(run);
-    assertTrue(page.byId("ranking1").isPresent());
+    assertTrue(page.byId("tables").isPresent());
     assertTrue(page.byId("costs").isPresent());
     for (String chart : CHARTS) {
       assertEquals(chart.equals("costs"), page.byId(chart).isPresent(), chart);
@@ -112,7 +103,7 @@ class ReportTest {
   @Test
   void shouldHaveEveryTimeOfAMarkInTheTableBelowIt() {
     ParsedPage page = everything;
-    for (String chart : List.of("pareto", "load", "percentiles", "stalls", "drift")) {
+    for (String chart : List.of("load", "percentiles", "stalls", "drift")) {
       Element section = page.byId(chart).orElseThrow();
       List<String> cells = ParsedPage.cells(section);
       List<String> tooltips = ParsedPage.tooltips(section);
@@ -186,22 +177,6 @@ class ReportTest {
   }
 
   @Test
-  void shouldRankNothingAcrossGuarantees() {
-    ParsedPage page = everything;
-    List<Element> bodies = ParsedPage.within(page.byId("ranking1").orElseThrow(), "tbody").toList();
-    assertEquals(3, bodies.size());
-    for (Element body : bodies) {
-      assertEquals(
-          1,
-          ParsedPage.within(body, "td")
-              .filter(cell -> cell.getAttribute("class").equals("promised"))
-              .map(Element::getTextContent)
-              .distinct()
-              .count());
-    }
-  }
-
-  @Test
   void shouldGiveTheReasonForEachStatus() {
     String words = everything.words();
     for (String said :
@@ -210,7 +185,6 @@ class ReportTest {
             "EIO at offset 4096",
             "the device became 44 % slower",
             "87 % of the rate was reached",
-            "disturbed 1 of 3",
             "observations ran as intended; ")) {
       assertTrue(words.contains(said), said);
     }
@@ -239,8 +213,7 @@ class ReportTest {
             .offered("group", Guarantee.POWER_LOSS, 30_000, 20_000)
             .written(RunStatus.COMPLETE, null);
     ParsedPage page = ParsedPage.of(run);
-    assertFalse(page.byId("ranking1").isPresent());
-    assertFalse(page.byId("pareto").isPresent());
+    assertFalse(page.byId("tables").isPresent());
     for (String said :
         List.of(
             "1 variant at 2 offered rates",
@@ -285,9 +258,9 @@ class ReportTest {
         SampleRun.at(folder.resolve("run"))
             .commit("group", Guarantee.POWER_LOSS, 1, 0, 900, 300_000, 1)
             .written(RunStatus.INTERRUPTED, "stopped by Ctrl-C or a signal");
-    String words = ParsedPage.of(run).words();
-    assertTrue(words.contains("The run did not finish (stopped by Ctrl-C or a signal)"));
-    assertTrue(words.contains("The one observation ran as intended."));
+    ParsedPage page = ParsedPage.of(run);
+    assertTrue(page.unfolded().contains("The run did not finish (stopped by Ctrl-C or a signal)"));
+    assertTrue(page.words().contains("The one observation ran as intended."));
   }
 
   @Test
@@ -310,7 +283,7 @@ class ReportTest {
             "The last line of observations.jsonl is truncated")) {
       assertTrue(page.words().contains(said), said);
     }
-    assertTrue(page.byId("pareto").isPresent());
+    assertTrue(page.byId("costs").isPresent());
     assertFalse(page.byId("drift").isPresent());
   }
 
@@ -322,7 +295,7 @@ class ReportTest {
             .commit(name, Guarantee.POWER_LOSS, 1, 0, 900, 300_000, 1)
             .written(RunStatus.COMPLETE, null);
     ParsedPage page = ParsedPage.of(run);
-    Element section = page.byId("pareto").orElseThrow();
+    Element section = page.byId("costs").orElseThrow();
     assertTrue(ParsedPage.cells(section).contains(name));
     ParsedPage.within(section, "text")
         .forEach(text -> assertFalse(text.getTextContent().contains(name)));
@@ -339,7 +312,7 @@ class ReportTest {
             .commit("group", Guarantee.POWER_LOSS, 1, 0, 90_000, 9_000, 1)
             .written(RunStatus.COMPLETE, null);
     ParsedPage page = ParsedPage.of(slow, fast);
-    for (String chart : List.of("pareto", "percentiles", "costs")) {
+    for (String chart : List.of("percentiles", "costs")) {
       List<List<String>> ticks =
           ParsedPage.within(page.byId(chart).orElseThrow(), "svg")
               .map(picture ->
@@ -352,6 +325,8 @@ class ReportTest {
       assertEquals(ticks.get(0), ticks.get(2), chart);
       assertEquals(ticks.get(1), ticks.get(3), chart);
     }
+    List<String> axes = page.all("thead").limit(2).map(Element::getTextContent).toList();
+    assertEquals(axes.getFirst(), axes.getLast());
     assertTrue(page.byId("differences").isPresent());
   }
 }

@@ -12,7 +12,7 @@ import org.ackmark.results.crash.CrashSamples;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 
-/** A run whose ranked table has every column, with long values; the values are made up. */
+/** A run whose table has every column, with long values; the values are made up. */
 final class WidestRun {
   private WidestRun() {}
 

@@ -15,13 +15,9 @@ public final class Charts {
           new KnobChart(),
           new TuneChart(),
           new BurstChart(),
-          new LossChart(),
-          new SurvivalChart(),
-          new QuorumChart(),
           new HostsChart(),
           new ForecastChart(),
           new FaultChart(),
-          new ParetoChart(),
           new LoadChart(),
           new SizeTable(),
           new PercentileChart(),
@@ -35,7 +31,7 @@ public final class Charts {
    * The charts for a tuning run. Tuning tests each setting at one rate, so the load charts would
    * show single points.
    */
-  private static final Set<String> OF_A_SEARCH = Set.of("knobs", "tune", "bursts", "loss", "hosts");
+  private static final Set<String> OF_A_SEARCH = Set.of("knobs", "tune", "bursts", "hosts");
 
   private Charts() {}
 

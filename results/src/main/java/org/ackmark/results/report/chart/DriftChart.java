@@ -27,8 +27,8 @@ import org.ackmark.results.text.Columns;
  * disk's speed changed during a run.
  */
 final class DriftChart extends Chart<DriftChart.Data> {
-  /** The largest ratio between probes that counts as stable; a quiet disk varies this much. */
-  private static final double STABLE = 1.1;
+  /** The largest ratio between probes that counts as stable: the limit for a disturbed block. */
+  private static final double STABLE = 1.3;
 
   private static final double HEIGHT = 270;
   private static final double NAMES = 66;
@@ -130,7 +130,7 @@ final class DriftChart extends Chart<DriftChart.Data> {
           "The device was stable: one %s took %s, give or take %.0f %%",
           data.method(),
           Quantities.time((min + max) / 2),
-          Math.max(1, 50 * (max / min - 1)));
+          Math.max(1, 100 * (max - min) / (max + min)));
     }
     return "The device was not stable: one %s took between %s and %s"
         .formatted(data.method(), Quantities.time(min), Quantities.time(max));

@@ -11,7 +11,6 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
-import org.ackmark.results.answer.CandidateLog;
 import org.ackmark.results.latency.Timing;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
@@ -103,10 +102,6 @@ public record PointResult(
   /** Returns whether its results are unreliable: none of its blocks was valid, or one failed. */
   public boolean unreliable() {
     return !summary.trusted();
-  }
-
-  public CandidateLog contender() {
-    return new CandidateLog(summary, all);
   }
 
   public long count(Status status) {

@@ -48,11 +48,6 @@ public record RunView(
     Optional<TuneResult> tuned,
     List<String> gaps) {
 
-  /** Returns the most relevant crash result of a log; empty if unknown or if it is replicated. */
-  public Optional<CrashRow> lossOf(PointResult measured) {
-    return measured.replicated() ? Optional.empty() : losses.of(measured.point().variant());
-  }
-
   /** Returns the tables of the run. Blocks while it reads histograms. */
   public List<Tradeoffs> tradeoffs() {
     return Tradeoffs.of(
@@ -67,11 +62,6 @@ public record RunView(
         new PooledTails(path));
   }
 
-  /** Returns whether the log violates its guarantee, which makes its results meaningless. */
-  public boolean struckOut(PointResult measured) {
-    return lossOf(measured).filter(CrashRow::broken).isPresent();
-  }
-
   public long count(Status status) {
     return observations.stream().filter(o -> o.status() == status).count();
   }
@@ -81,14 +71,12 @@ public record RunView(
     return points.stream().filter(point -> point.fault().isEmpty()).toList();
   }
 
-  /** Returns the closed-loop points of unreplicated logs, except those that are struck out. */
+  /** Returns the closed-loop points of unreplicated logs, except those that break a guarantee. */
   public List<PointResult> ofSingleLogs() {
-    return ofAllSingleLogs().stream().filter(point -> !struckOut(point)).toList();
-  }
-
-  /** Returns the closed-loop points of unreplicated logs, including those that are struck out. */
-  public List<PointResult> ofAllSingleLogs() {
-    return points.stream().filter(point -> !point.offered() && !point.replicated()).toList();
+    return points.stream()
+        .filter(point -> !point.offered() && !point.replicated())
+        .filter(point -> losses.of(point.point().variant()).filter(CrashRow::broken).isEmpty())
+        .toList();
   }
 
   public int blocks() {

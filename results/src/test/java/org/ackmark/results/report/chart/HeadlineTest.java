@@ -11,13 +11,10 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.latency.Timing;
-import org.ackmark.results.report.RankedPoints;
 import org.ackmark.results.report.RunWithHoles;
 import org.ackmark.results.report.view.Distribution;
 import org.ackmark.results.report.view.LatencySeries;
@@ -47,12 +44,8 @@ class HeadlineTest {
       for (Chart<?> chart : Charts.ALL) {
         message(chart, run).ifPresent(says -> check(chart.id, says, run, where + says));
       }
-      for (RankedPoints ranking : RankedPoints.of(run)) {
-        check("ranking", ranking.message(), run, where + ranking.message());
-      }
     }
-    for (String claim :
-        List.of("ranking", "pareto", "percentiles", "load", "costs", "surface", "stalls", "loss")) {
+    for (String claim : List.of("percentiles", "load", "costs", "surface", "stalls")) {
       assertTrue(checked.getOrDefault(claim, 0) > 20, claim + " was hardly checked: " + checked);
     }
   }
@@ -65,9 +58,6 @@ class HeadlineTest {
   private void check(String chart, String says, RunView run, String where) {
     assertFalse(says.matches(".*(NaN|Infinity|null|–|n/a|  ).*"), where);
     switch (chart) {
-      case "ranking" -> claim(chart, FASTER, says, run, where, this::faster);
-      case "pareto" -> claim(chart, PRICE, says, run, where, this::price);
-      case "loss" -> claim(chart, PRICE, says, ofKnownLoss(run), where, this::price);
       case "percentiles" -> claim(chart, TAIL, says, run, where, this::tail);
       case "load" -> claim(chart, HELD, says, run, where, this::held);
       case "costs" -> claim(chart, SHARED, says, run, where, this::shared);
@@ -75,24 +65,6 @@ class HeadlineTest {
       case "stalls" -> claim(chart, STALL, says, run, where, this::stall);
       default -> assertFalse(says.isBlank(), where);
     }
-  }
-
-  /** The loss chart covers only logs whose loss was measured, and names the others. */
-  private static RunView ofKnownLoss(RunView run) {
-    return new RunView(
-        run.path(),
-        run.run(),
-        run.environment(),
-        run.findings(),
-        run.probe(),
-        run.observations(),
-        run.points().stream().filter(point -> run.lossOf(point).isPresent()).toList(),
-        run.files(),
-        run.comparisons(),
-        run.losses(),
-        run.replicaLosses(),
-        run.tuned(),
-        run.gaps());
   }
 
   private interface Check {
@@ -106,46 +78,6 @@ class HeadlineTest {
       check.of(claim, run, where);
       checked.merge(chart, 1, Integer::sum);
     }
-  }
-
-  private static final Pattern FASTER =
-      Pattern.compile("With (.+?), (\\S+) commits .* (?:as|than) (\\S+), at the same guarantee");
-
-  private void faster(Matcher claim, RunView run, String where) {
-    PointResult fast = point(run, claim.group(2), claim.group(1));
-    PointResult slow = point(run, claim.group(3), claim.group(1));
-    assertEquals(fast.point().guarantee(), slow.point().guarantee(), where);
-    double least = rates(fast).min().orElseThrow();
-    assertTrue(least > rates(slow).max().orElseThrow(), where);
-    valid(run, fast.point().guarantee(), claim.group(1))
-        .forEach(rival -> {
-          assertTrue(median(rival) <= median(fast), where + " beaten by " + rival.name());
-          assertTrue(median(rival) >= median(slow), where + " slower is " + rival.name());
-        });
-  }
-
-  private static final Pattern PRICE =
-      Pattern.compile("(\\d[\\d.,]* (?:ns|µs|ms|s)\\b)[^()]*\\((\\S+)\\)");
-  private static final Pattern LOAD = Pattern.compile("With ([^,]+),");
-
-  /** The named log is valid, and no other of its guarantee is known to be faster. */
-  private void price(Matcher claim, RunView run, String where) {
-    Matcher load = LOAD.matcher(where);
-    assertTrue(load.find(), where);
-    PointResult named = point(run, claim.group(2), load.group(1));
-    Long p99Ns = named.summary().latency().p99Ns();
-    assertEquals(claim.group(1), Quantities.time(p99Ns), where);
-    Guarantee guarantee = named.point().guarantee();
-    assertTrue(valid(run, guarantee, load.group(1)).anyMatch(named::equals), where);
-    Stream.of(Guarantee.values())
-        .filter(other -> other.compareTo(guarantee) > 0)
-        .flatMap(stronger -> valid(run, stronger, load.group(1)))
-        .forEach(rival -> assertFalse(quicker(rival, p99Ns), where + " beaten by " + rival.name()));
-  }
-
-  private static boolean quicker(PointResult rival, long p99Ns) {
-    Long own = rival.summary().latency().p99Ns();
-    return own != null && own <= p99Ns;
   }
 
   private static final Pattern TAIL =
@@ -251,26 +183,8 @@ class HeadlineTest {
         .orElseThrow(() -> new AssertionError(name + " with " + load + " was not measured"));
   }
 
-  private static Stream<PointResult> valid(RunView run, Guarantee guarantee, String load) {
-    return run.ofSingleLogs().stream()
-        .filter(point -> point.point().guarantee() == guarantee)
-        .filter(point -> Words.loadInFull(point.point()).equals(load))
-        .filter(HeadlineTest::isValid);
-  }
-
   private static boolean isValid(PointResult point) {
     return point.all().stream().anyMatch(o -> o.status() == Status.OK)
         && point.all().stream().noneMatch(o -> o.status() == Status.FAILED);
-  }
-
-  private static DoubleStream rates(PointResult point) {
-    return point.all().stream()
-        .filter(o -> o.status() == Status.OK)
-        .mapToDouble(o -> o.cost().commitsPerSecond());
-  }
-
-  private static double median(PointResult point) {
-    double[] sorted = rates(point).sorted().toArray();
-    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
   }
 }

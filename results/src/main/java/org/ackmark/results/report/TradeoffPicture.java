@@ -1,0 +1,227 @@
+package org.ackmark.results.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ackmark.results.Labelled;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Replication;
+import org.ackmark.results.Status;
+import org.ackmark.results.answer.Answer;
+import org.ackmark.results.answer.StoreRace;
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.svg.LogScale;
+import org.ackmark.results.report.svg.Track;
+import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.report.view.Words;
+import org.ackmark.results.stats.PairedRatio;
+import org.ackmark.results.summary.Groups;
+import org.ackmark.results.table.MachineNotes;
+import org.ackmark.results.text.Phrases;
+import org.ackmark.results.tradeoff.RowLoss;
+import org.ackmark.results.tradeoff.RowNames;
+import org.ackmark.results.tradeoff.Tradeoff;
+import org.ackmark.results.tradeoff.Tradeoffs;
+
+/**
+ * Draws the rate, the latency and the losses of each log in one row. It is a table with drawings in
+ * its cells, which the style sheet rearranges for a phone. Not thread-safe or reusable.
+ */
+final class TradeoffPicture {
+  private final Tradeoffs table;
+  private final List<Answer> choices;
+  private final RowNames names;
+  private final Track rates;
+  private final Track times;
+  private final List<String> footnotes = new ArrayList<>();
+
+  /** Creates the picture of {@code table}, on axes that cover the tables of all runs. */
+  TradeoffPicture(Tradeoffs table, List<Tradeoffs> ofAllRuns, List<Answer> choices) {
+    this.table = table;
+    this.choices = choices;
+    this.names = new RowNames(table.rows().stream().map(Tradeoff::point).toList());
+    List<Tradeoff> all = ofAllRuns.stream().flatMap(it -> it.rows().stream()).toList();
+    LogScale tight = LogScale.around(all.stream().map(Tradeoff::perSecond));
+    // The slowest row needs a bar, and the fastest needs room for its interval.
+    this.rates = new Track(new LogScale(tight.min() / 1.5, tight.max() * 1.1));
+    this.times =
+        new Track(LogScale.around(all.stream().flatMap(it -> Stream.of(p50Ns(it), it.p99Ns()))));
+  }
+
+  /** Returns false if the run was made to answer another question. */
+  static boolean suits(RunView run) {
+    return run.run().claimsFigures()
+        && run.comparisons().isEmpty()
+        && run.tuned().isEmpty()
+        && !StoreRace.of(run.observations()).tellsAll();
+  }
+
+  /** Returns the number that links a choice to its row. */
+  static Element badge(int choice) {
+    String number = Integer.toString(choice + 1);
+    return Html.text("span", "badge", number).with("title", "choice " + number);
+  }
+
+  Element figure() {
+    Element grid = Element.of("table").add(head());
+    Groups.by(table.rows(), Tradeoff::copies)
+        .forEach((copies, rows) -> {
+          Element body = Element.of("tbody");
+          if (names.replicated()) {
+            String title =
+                Replication.of(rows.getFirst().point()).isEmpty() ? copies : copies + " replicas";
+            body.add(
+                Element.of("tr", "copies").add(Html.text("th", title).with("scope", "rowgroup")));
+          }
+          grid.add(body.add(rows.stream().map(this::row).toList()));
+        });
+    Element caption = Html.text("figcaption", reading());
+    MachineNotes.of(table.rows()).forEach(note -> caption.text(" " + note));
+    for (int i = 0; i < footnotes.size(); i++) {
+      caption.add(Element.of("div").add(letter(i)).text(" " + footnotes.get(i)));
+    }
+    return Element.of("figure", "tradeoffs").add(grid).add(caption);
+  }
+
+  private Element head() {
+    Element aspects =
+        Element.of("tr", "aspects")
+            .add(Html.text("th", Words.sentence(table.operation()) + "s/s").with("colspan", "2"))
+            .add(Html.text("th", "Latency"))
+            .add(Html.text("th", "What is lost in a").with("colspan", "3"));
+    Element columns =
+        Element.of("tr")
+            .add(Html.text("th", "log", "log"))
+            .add(
+                Element.of("th", "rate")
+                    .add(rates.axis(Quantities::roundRate))
+                    .add(
+                        Html.text(
+                            "span",
+                            "ratio",
+                            table.reference() == null ? "" : "ratio (95 % range)")))
+            .add(
+                Element.of("th", "latency")
+                    .add(Html.text("span", "p50", hasLone() ? "lone " + table.operation() : "p50"))
+                    .add(times.axis(Quantities::exactTime))
+                    .add(Html.text("span", "p99", "p99")));
+    Stream.of("process crash", "power loss", "machine loss")
+        .forEach(failure -> columns.add(Html.text("th", "loss", failure)));
+    return Element.of("thead").add(aspects).add(columns);
+  }
+
+  private Element row(Tradeoff row) {
+    Element name =
+        Html.text("th", "log", Phrases.joined(" ", row.point().variant(), names.mode(row.point())))
+            .with("scope", "row");
+    Element line = Element.of("tr").with("aria-label", row.name()).add(name);
+    if (row.status() != Status.OK) {
+      line.also("doubted");
+      name.add(footnote(Words.status(row.status()) + "; see the flagged measurements"));
+    }
+    for (int i = 0; i < choices.size(); i++) {
+      List<Answer.Pick> picks = choices.get(i).picks();
+      if (!picks.isEmpty() && picks.getFirst().variant().equals(row.name())) {
+        line.also("picked");
+        name.add(badge(i));
+      }
+    }
+    if (row.loses().broken()) { // nobody may compare the speed of such a log
+      name.add(footnote("loses more than it promises"));
+      line.also("struck").add(Element.of("td", "rate")).add(Element.of("td"));
+    } else {
+      line.add(rate(row)).add(latency(row));
+    }
+    return line.add(row.loses().all().stream().map(this::loss).toList());
+  }
+
+  private Element rate(Tradeoff row) {
+    Element drawing = rates.grid();
+    Double rate = row.perSecond();
+    PairedRatio ratio = row.ratio();
+    if (rate != null) {
+      drawing.add(rates.span("length", 0, rate));
+      if (ratio != null && ratio.low() != null) {
+        double base = rate / ratio.estimate();
+        drawing.add(rates.span("median", base * ratio.low(), base * ratio.high()));
+      }
+    }
+    String unpaired = row.isReference() ? "1× (base)" : "";
+    return Element.of("td", "rate")
+        .add(drawing)
+        .add(Html.text("strong", row.status().sign().strip() + Quantities.rate(rate)))
+        .add(Html.text("span", "ratio", ratio == null ? unpaired : ratio.words()));
+  }
+
+  private Element latency(Tradeoff row) {
+    Element drawing = times.grid();
+    Long p50Ns = p50Ns(row);
+    Long p99Ns = row.p99Ns();
+    if (p50Ns != null && p99Ns != null) {
+      drawing.add(times.span("stem", p50Ns.doubleValue(), p99Ns.doubleValue()));
+    }
+    if (p50Ns != null) {
+      drawing.add(times.dot("mark hollow", p50Ns.doubleValue()));
+    }
+    if (p99Ns != null) {
+      drawing.add(times.dot("mark", p99Ns.doubleValue()));
+    }
+    Element tail = Html.text("span", "p99", Quantities.time(p99Ns));
+    if (p99Ns == null && row.summary().latency().maxNs() != null) {
+      tail.add(footnote("too few " + table.operation() + "s for a p99"));
+    }
+    return Element.of("td", "latency")
+        .add(Html.text("span", "p50", Quantities.time(p50Ns)))
+        .add(drawing)
+        .add(tail);
+  }
+
+  private boolean hasLone() {
+    return table.rows().stream().anyMatch(row -> row.lone() != null);
+  }
+
+  private Long p50Ns(Tradeoff row) {
+    return hasLone() ? row.loneP50Ns() : row.summary().latency().p50Ns();
+  }
+
+  /** Only a tested loss gets the colour of its extent. */
+  private Element loss(RowLoss loss) {
+    Labelled kind = loss.check() == RowLoss.Check.CONFIRMED ? loss.extent() : loss.check();
+    Element text = Html.text("span", Words.unbroken(loss.label()).replace("/", "/\u200b"));
+    if (loss.caveat() != null) {
+      text.add(footnote(loss.caveat()));
+    }
+    return Element.of("td", "loss " + kind.label()).add(text);
+  }
+
+  private Element footnote(String text) {
+    if (!footnotes.contains(text)) {
+      footnotes.add(text);
+    }
+    return letter(footnotes.indexOf(text));
+  }
+
+  /** A digit would read as an exponent, or as a choice. */
+  private static Element letter(int footnote) {
+    return Html.text("sup", Character.toString('a' + footnote));
+  }
+
+  private String reading() {
+    String operation = table.operation();
+    boolean bounded =
+        table.rows().stream()
+            .flatMap(row -> row.loses().all().stream())
+            .anyMatch(loss -> loss.extent() == RowLoss.Extent.BOUNDED);
+    return Phrases.joined(
+        " ",
+        Phrases.joined(", ", table.load().loadWords(), table.work().records())
+            + "; logarithmic axes.",
+        hasLone() ? "Lone " + operation + ": the median with one writer." : "",
+        table.reference() == null ? "" : "Ratios are to " + table.reference() + ".",
+        "Losses are of acknowledged %ss%s."
+            .formatted(operation, bounded ? ", limits in time/" + operation + "s" : ""),
+        names.replicated()
+            ? "A crash or power loss hits all replicas, a machine loss the leader."
+            : "");
+  }
+}

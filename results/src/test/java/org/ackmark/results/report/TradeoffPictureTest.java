@@ -1,0 +1,82 @@
+package org.ackmark.results.report;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.RunStatus;
+import org.ackmark.results.answer.Answer;
+import org.ackmark.results.answer.Answers;
+import org.ackmark.results.report.view.RunReader;
+import org.ackmark.results.report.view.Words;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.w3c.dom.Element;
+
+class TradeoffPictureTest {
+  @TempDir Path folder;
+
+  @Test
+  void shouldNotDisagreeWithTheHeadlineOrTheAdvice() {
+    Path run = TwelveRows.at(folder.resolve("run"));
+    Answers answers = RunReader.read(run).answers();
+    ParsedPage page = ParsedPage.of(run);
+
+    Set<String> advised =
+        answers.all().stream()
+            .flatMap(answer -> answer.picks().stream().limit(1))
+            .map(Answer.Pick::variant)
+            .collect(Collectors.toSet());
+    assertTrue(
+        advised.contains("group 2 of 3") && !advised.contains("sync alone"), advised.toString());
+    assertEquals(advised, Set.copyOf(page.rowsMarked("picked")));
+    answers.all().forEach(answer -> assertTrue(page.unfolded().contains(answer.line())));
+    assertEquals(
+        Words.unbroken(answers.headline().orElseThrow()),
+        page.byId("results").orElseThrow().getTextContent());
+  }
+
+  @Test
+  void shouldOmitNeitherRateNorLatencyNorLoss() {
+    ParsedPage page = ParsedPage.of(TwelveRows.at(folder.resolve("run")));
+
+    assertEquals(
+        List.of(
+            "50,0006.7× (6.3-7.1)", "260 µs2.56 ms", "untested", "untested", "untested", "group"),
+        ParsedPage.cells(page.row("group 2 of 3")).stream()
+            .map(it -> it.replaceFirst("^(untested|group).*", "$1"))
+            .toList());
+    assertTrue(barEnd(page.row("sync 3 of 5")) > 0, "the slowest row has no bar");
+    assertTrue(barEnd(page.row("sync alone")) < barEnd(page.row("group 2 of 3")));
+  }
+
+  @Test
+  void shouldNotFoldAwayThatFiguresAreUnreliable() {
+    ParsedPage disturbed = ofBlock(2);
+    assertEquals(List.of("group"), disturbed.rowsMarked("doubted"));
+    assertTrue(disturbed.unfolded().contains("Some figures are unreliable"));
+
+    ParsedPage sound = ofBlock(0);
+    assertEquals(List.of(), sound.rowsMarked("doubted"));
+    assertFalse(sound.unfolded().contains("unreliable"));
+  }
+
+  private ParsedPage ofBlock(int block) {
+    return ParsedPage.of(
+        SampleRun.at(folder.resolve("run" + block))
+            .commit("group", Guarantee.POWER_LOSS, 1, block, 900, 300_000, 1)
+            .written(RunStatus.COMPLETE, null));
+  }
+
+  private static double barEnd(Element row) {
+    return ParsedPage.within(row, "line")
+        .filter(line -> line.getAttribute("class").equals("length"))
+        .mapToDouble(line -> Double.parseDouble(line.getAttribute("x2").replace("%", "")))
+        .sum();
+  }
+}
