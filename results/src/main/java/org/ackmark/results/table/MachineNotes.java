@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import org.ackmark.results.CpuLoss;
 import org.ackmark.results.Replication;
+import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.tradeoff.Tradeoff;
 
 /** Says how the machine shapes the rows of a table. Pure. */
 public final class MachineNotes {
-  /** Rows that provoke no pauses lost at most 1.7 % in the recorded runs. */
-  private static final double MIN_PAUSED_PERCENT = 5;
 
   private static final int MAX_NAMED = 2;
 
@@ -26,18 +26,20 @@ public final class MachineNotes {
         .anyMatch(it -> it.replicas() > 1 && !it.placement().equals("hosts"))) {
       notes.add("The replicas share this machine's disk and CPUs; --ssh gives each its own.");
     }
-    List<String> paused =
+    List<Tradeoff> paused =
         rows.stream()
-            .filter(row -> pausedPercent(row) >= MIN_PAUSED_PERCENT)
+            .filter(row -> pausedPercent(row) > CpuLoss.SMALL_LOST_PERCENT)
             .sorted(Comparator.comparingDouble(MachineNotes::pausedPercent).reversed())
-            .map(Tradeoff::name)
-            .distinct()
             .toList();
-    if (!paused.isEmpty()) {
-      notes.add(
-          "Pauses by the hypervisor count as a cost of %s."
-              .formatted(Phrases.first(MAX_NAMED, ", ", paused)));
-    }
+    Groups.by(
+            paused,
+            row -> CpuLoss.withheldBy(Summary.used(row.observations()).getFirst()),
+            Tradeoff::name)
+        .forEach((who, names) ->
+            notes.add(
+                "Pauses by %s count against %s."
+                    .formatted(
+                        who, Phrases.first(MAX_NAMED, ", ", names.stream().distinct().toList()))));
     return notes;
   }
 

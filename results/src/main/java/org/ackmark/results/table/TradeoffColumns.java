@@ -145,7 +145,7 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
                 : Optional.ofNullable(metric.value().apply(row.summary()))
                     .map(value ->
                         puts && value.doubleValue() >= 1e6
-                            ? Quantities.shortRate(value.doubleValue())
+                            ? Quantities.ratio(value.doubleValue() / 1e6) + "M"
                             : metric.words().apply(value))
                     .orElse(Quantities.NONE));
   }

@@ -89,10 +89,18 @@ final class RowTests {
         .sorted(Comparator.comparing(CrashRow::crashClass))
         .map(row -> {
           long states = row.outcome().statesDistinct();
+          if (row.broken()) {
+            return with(
+                claim,
+                Check.BROKEN,
+                states,
+                "%s on %s: %s"
+                    .formatted(row.crashClass().happened(), row.fileSystem(), row.reason()));
+          }
           boolean untimed = claim.maxNs() != null && row.crashClass() == CrashClass.SIMULATED;
-          return untimed && !row.broken()
+          return untimed
               ? with(claim, Check.CONFIRMED, states, TIME_UNTESTED)
-              : found(claim, row.broken(), states);
+              : found(claim, false, states);
         });
   }
 

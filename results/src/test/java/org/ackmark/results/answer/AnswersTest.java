@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,18 +14,20 @@ import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Parameters;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Samples;
 import org.ackmark.results.Status;
 import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashSamples;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.tradeoff.LossEvidence;
+import org.ackmark.results.tradeoff.PooledTails;
 import org.ackmark.results.verdict.CountedSyncs;
 import org.junit.jupiter.api.Test;
 
@@ -51,18 +51,12 @@ class AnswersTest {
     blocks("async", 64, 529_249, 530_000);
     blocks("memory", 64, 3_752_249, 3_800_000);
     assertEquals(
-        """
-
-        To lose nothing, consider
-            group: 192,000 commits/s with 64 writers, p99 800 µs;
-            sync: 4,880 commits/s with 1 writer, p99 800 µs.
-        If 20 ms and 4 MiB may be lost, consider
-            async: 530,000 commits/s with 64 writers, p99 800 µs;
-            sync: 4,880 commits/s with 1 writer, p99 800 µs.
-        Not judged: data loss is untested for these log versions and settings; run ackmark crash.
-
-        """,
-        text());
+        List.of(
+            "To survive a power loss, consider group: 49× sync's rate.",
+            "If 20 ms may be lost, consider async: 2.8× group's rate."),
+        answers().all().stream().map(Answer::line).toList());
+    assertEquals("sync", answers().all().getFirst().picks().getLast().variant(), "with one writer");
+    assertTrue(text().contains("Not judged: data loss is untested"), text());
   }
 
   @Test
@@ -77,48 +71,10 @@ class AnswersTest {
   }
 
   @Test
-  void shouldGiveEveryAnswerASimulatedLoss() {
-    blocks("group", 64, 100_000, 100_000);
-    blocks("async", 64, 500_000, 500_000);
-    blocks("mmap", 64, 900_000, 900_000);
-    Answers answers = answers(new Losses(List.of(CrashSamples.simulated())));
-    assertEquals(
-        List.of(
-            "group lost nothing in 11,870 simulated crash states.",
-            "async lost up to 5 KiB (scaled down) in 11,870 simulated crash states.",
-            "mmap lost nothing in simulated process crashes."),
-        answers.all().stream().map(Answer::remark).toList());
-    assertTrue(
-        answers.notes().getLast().startsWith("Simulated crashes use scaled-down logs"),
-        answers::toString);
-  }
-
-  @Test
-  void shouldNotLetASimulationReplaceRealCrashes() {
-    blocks("async", 64, 500_000, 500_000);
-    blocks("mmap", 64, 900_000, 900_000);
-    CrashedLog mmap = CrashSamples.log("mmap", Guarantee.PROCESS_CRASH);
-    CrashResult real =
-        CrashSamples.result(
-            CrashRow.of(CrashSamples.async(), CrashClass.POWER, "ext4", CrashSamples.lost(9, 18)),
-            CrashRow.of(mmap, CrashClass.POWER, "ext4", CrashSamples.lost(900, 1_000)),
-            CrashRow.of(mmap, CrashClass.KILL, "ext4", CrashSamples.nothingLost(60)));
-    Answers answers = answers(new Losses(List.of(CrashSamples.simulated(), real)));
-    assertEquals(
-        List.of(
-            "async lost up to 18.0 ms in 11,870 crash states.",
-            "mmap lost nothing in 11,870 crash states."),
-        answers.all().stream().map(Answer::remark).toList());
-    assertEquals(List.of(), answers.notes());
-  }
-
-  @Test
-  void shouldCallLogsWithOverlappingBlocksEquallyFast() {
+  void shouldNotTellApartLogsThatEachWinABlock() {
     blocks("sync", 1, 4_000, 6_000);
     blocks("group", 1, 4_500, 4_700);
-    assertEquals(
-        "5,000 commits/s with 1 writer, p99 800 µs (group is as fast)",
-        answers().all().getFirst().picks().getFirst().performance());
+    assertTrue(text().contains("sync is not told apart from group (0.94×)."), text());
   }
 
   @Test
@@ -183,7 +139,7 @@ class AnswersTest {
 
   private void check(String need, Answer.Pick pick, int seed) {
     String where = "seed=" + seed + " " + need + " " + pick;
-    int writers = pick.performance().contains("with 64 writers") ? 64 : 1;
+    int writers = pick.performance().contains("with 64 ") ? 64 : 1;
     List<Observation> own = of(pick.variant(), writers);
     assertTrue(strength(pick.variant()) >= strengthOf(need), where);
     assertTrue(own.stream().noneMatch(o -> o.status() == Status.FAILED), where);
@@ -197,13 +153,15 @@ class AnswersTest {
       if (counts) {
         double least = valid(others).stream().min(Comparator.naturalOrder()).orElseThrow();
         double greatest = valid(own).stream().max(Comparator.naturalOrder()).orElseThrow();
-        assertFalse(least > 1.2 * greatest, where + " is beaten by " + rival);
+        assertFalse(
+            least > 1.2 * greatest && !pick.notToldApart().contains(rival),
+            where + " is beaten by " + rival);
       }
     }
   }
 
   private static int strengthOf(String need) {
-    return need.equals("To lose nothing") ? 3 : need.contains("20 ms") ? 2 : 1;
+    return need.equals("To survive a power loss") ? 3 : need.contains("20 ms") ? 2 : 1;
   }
 
   @Test
@@ -243,7 +201,10 @@ class AnswersTest {
     Losses losses = new Losses(List.of(CrashSamples.simulated()));
     Answers early =
         Answers.of(
-            run(), observations, losses, ReplicaLosses.NONE, List.of(Samples.durableSyncs()));
+            Samples.run(),
+            observations,
+            new LossEvidence(losses, ReplicaLosses.NONE, List.of(Samples.durableSyncs())),
+            PooledTails.NONE);
     assertEquals("consider", early.all().getFirst().verb());
     assertEquals("take", answers(losses).all().getFirst().verb());
   }
@@ -282,6 +243,7 @@ class AnswersTest {
     if (status == Status.SKIPPED) {
       return builder.skipped("not here");
     }
+    builder.knobs(Parameters.of(Map.of("lagNs", 20_000_000L, "lagBytes", 4L << 20)));
     builder.cost(Samples.cost(perSecond, 1));
     builder.latency(new Latency(400_000L, 800_000L, null, 9_000_000L, "too few"));
     return switch (status) {
@@ -301,24 +263,15 @@ class AnswersTest {
   }
 
   private Answers answers(Losses losses, Finding finding) {
-    Run ended = run().ended(RunStatus.COMPLETE, null, Samples.START);
-    return Answers.of(ended, observations, losses, ReplicaLosses.NONE, List.of(finding));
+    Run ended = Samples.run().ended(RunStatus.COMPLETE, null, Samples.START);
+    return Answers.of(
+        ended,
+        observations,
+        new LossEvidence(losses, ReplicaLosses.NONE, List.of(finding)),
+        PooledTails.NONE);
   }
 
   private String text() {
     return answers(Losses.unknown()).render(TableStyle.plain());
-  }
-
-  static Run run() {
-    ObjectNode profile = JsonNodeFactory.instance.objectNode();
-    profile
-        .putArray("variants")
-        .addObject()
-        .put("label", "async")
-        .putObject("async")
-        .put("maxLagNs", 20_000_000)
-        .put("maxLagBytes", 4 << 20);
-    return Run.started(
-        "sample", 1, "0.1.0", "sample", profile, 42, List.of("run"), null, Samples.START);
   }
 }

@@ -26,6 +26,8 @@ import org.ackmark.results.crash.Spread;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.tradeoff.LossEvidence;
+import org.ackmark.results.tradeoff.PooledTails;
 import org.ackmark.results.verdict.SyncDoubts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +37,7 @@ class FollowerSyncsTest {
   private static final Finding DURABLE = Samples.durableSyncs();
   private static final Finding DROPPED =
       new Finding("D14", Severity.WARNING, "syncs end early", "nobarrier", "mount it again");
-  private static final String TAKE = ", take 3/2/2 SYNCED";
+  private static final String TAKE = ", take group 2 of 3 synced";
 
   @Test
   void shouldRecommendASettingIfAllHostsSync() {
@@ -89,19 +91,22 @@ class FollowerSyncsTest {
     return Answers.of(
             Samples.run().ended(RunStatus.COMPLETE, null, Samples.START),
             IntStream.range(0, 5).mapToObj(block -> Samples.ok(point, block, 9_000, 500)).toList(),
-            Losses.unknown(),
-            new ReplicaLosses(
-                List.of(
-                    kept(List.of(0), Fate.AWAY),
-                    kept(List.of(0), Fate.BACK),
-                    kept(List.of(0, 1, 2), Fate.BACK))),
-            Stream.concat(Stream.of(DURABLE, DURABLE.on("byzantium")), Stream.of(others)).toList())
+            new LossEvidence(
+                Losses.unknown(),
+                new ReplicaLosses(
+                    List.of(
+                        kept(List.of(0), Fate.AWAY),
+                        kept(List.of(0), Fate.BACK),
+                        kept(List.of(0, 1, 2), Fate.BACK))),
+                Stream.concat(Stream.of(DURABLE, DURABLE.on("byzantium")), Stream.of(others))
+                    .toList()),
+            PooledTails.NONE)
         .render(TableStyle.plain())
         .replaceAll("\\s+", " ");
   }
 
   private static ReplicaLoss kept(List<Integer> failing, Fate fate) {
     ReplicaLoss.Log log = new ReplicaLoss.Log("group", 3, 2, "SYNCED");
-    return new ReplicaLoss(log, failing, fate, 20, 0, new Spread(0, 0, 0), true, true);
+    return new ReplicaLoss(log, failing, fate, 40, 0, new Spread(0, 0, 0), true, true);
   }
 }

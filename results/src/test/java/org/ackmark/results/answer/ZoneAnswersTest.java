@@ -40,7 +40,9 @@ class ZoneAnswersTest {
 
   private String answer() {
     return ZoneAnswers.of(
-            observations, ReplicaLosses.NONE, new AnswerJudge(RunStatus.COMPLETE, SyncDoubts.NONE))
+            observations,
+            ReplicaLosses.NONE,
+            new AnswerJudge(RunStatus.COMPLETE, SyncDoubts.NONE, false))
         .stream()
         .flatMap(answer -> answer.lines().stream())
         .collect(Collectors.joining(" "));

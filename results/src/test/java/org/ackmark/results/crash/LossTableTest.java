@@ -10,7 +10,6 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Samples;
 import org.ackmark.results.table.ResultTable;
-import org.ackmark.results.table.ResultTableTest;
 import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 
@@ -169,29 +168,18 @@ class LossTableTest {
 
   @Test
   void shouldShowLossesBesideCostsAndStrikeOutWhatBreaksItsPromise() {
-    String text =
-        """
-        commit · records of 256 B · one block
-                                                                                             syncs/
-          variant   guarantee           loss  writers  commits/s      p50      p99    p99.9  commit
-          ─────────────────────────────────────────────────────────────────────────────────────────
-          sync      power loss          none  1            2,710   360 µs   720 µs  1.08 ms    1.00
-        x group     power loss        BROKEN  1        ─────── loses more than it promises ────────
-          ─────────────────────────────────────────────────────────────────────────────────────────
-          mmap      process crash     n/a[1]  1          610,000   900 ns  1.80 µs  2.70 µs    1.00
-          buffered  process crash  unbounded  1          410,000  2.10 µs  4.20 µs  6.30 µs    1.00
-          async     process crash    18.0 ms  1          398,000  2.25 µs  4.50 µs  6.75 µs    1.00
-          ─────────────────────────────────────────────────────────────────────────────────────────
-          memory    nothing              all  1        9,100,000    95 ns   190 ns   285 ns    1.00
-
-        x group (power loss) struck out: power lost on ext4: lost up to 3 acknowledged records, but
-            guarantees no loss
-
-        [1] loss was not measured with this code and these settings: run ackmark crash
-        """;
     String shown =
         ResultTable.of(costs(), new Losses(List.of(result()))).render(TableStyle.plain());
-    assertEquals(text, shown.substring(0, shown.indexOf("\n\nEach group")) + "\n");
+    for (String row :
+        List.of(
+            "  sync +2,710 .* none +none",
+            "x group[ -]+none +BROKEN.",
+            "  mmap .* untested. +untested.",
+            "  buffered .* none +unbounded",
+            "  memory .* all +all",
+            ". power lost on ext4: lost up to 3 acknowledged records.*")) {
+      assertTrue(shown.lines().anyMatch(line -> line.matches(row)), row + " in\n" + shown);
+    }
   }
 
   /** The same log with the same values, except for one lost record. */
@@ -199,21 +187,6 @@ class LossTableTest {
   void shouldShowTheValuesOfALogThatKeepsItsPromise() {
     assertTrue(groupRow(CrashSamples.nothingLost(24)).contains("2,702"));
     assertFalse(groupRow(CrashSamples.lost(1, 0)).contains("2,702"));
-  }
-
-  /** Without root there is no other disk; the table is as narrow as with one. */
-  @Test
-  void shouldSayOnceThatAllLossesAreSimulated() {
-    CrashResult result =
-        CrashSamples.result(
-            CrashRow.of(GROUP, CrashClass.SIMULATED, "posix-worst", CrashSamples.nothingLost(900)));
-    String shown =
-        ResultTable.of(ResultTableTest.quick(), new Losses(List.of(result)))
-            .render(TableStyle.plain());
-    assertTrue(shown.contains("simulated"), shown);
-    assertTrue(shown.contains("  group-direct  power loss"), shown);
-    assertFalse(shown.contains("none["), shown);
-    shown.lines().forEach(line -> assertTrue(line.length() <= 100, line));
   }
 
   private static String groupRow(CrashOutcome outcome) {

@@ -1,0 +1,56 @@
+package org.ackmark.bench.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ackmark.bench.cli.Invocation;
+import org.ackmark.bench.profile.ProfileReader;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TradeoffsPlanTest {
+  @TempDir Path folder;
+
+  @Test
+  void shouldLetEachReplicaAcknowledgeAtItsVariantsOwnLevel() {
+    var points = ProfileReader.read("tradeoffs").points();
+    assertEquals(24, points.size());
+    points.forEach(it ->
+        assertEquals(
+            it.log().options().orElseThrow().variant().level(), it.log().level(), it.id()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--variant group | log-3-2-2-synced-loopback log-5-3-3-synced-loopback",
+        "--variant async --ssh a.invalid,b.invalid | log-3-2-2-written-hosts",
+        "--variant sync --ssh a.invalid,b.invalid,c.invalid,d.invalid | log-3-2-2-synced-hosts"
+            + " log-5-3-3-synced-hosts",
+        "--variant mmap-group --quorum 3/1/3 | log-3-1-3-synced-loopback",
+        "--variant mmap --level synced --processes 3 | log-3-2-2-synced-processes"
+      })
+  void shouldKeepTheRowAloneWhenOptionsChooseOtherRows(String options, String quorums) {
+    Invocation dry =
+        Invocation.of(
+            Stream.concat(
+                    Stream.of(("run tradeoffs --dry-run --list " + options).split(" ")),
+                    Stream.of("--dir", folder.toString()))
+                .toArray(String[]::new));
+    String planned =
+        Pattern.compile("keys-1000_?(\\S*)")
+            .matcher(dry.out())
+            .results()
+            .map(it -> it.group(1).isEmpty() ? "alone" : it.group(1))
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(" "));
+    assertEquals("alone " + quorums, planned, dry.err());
+  }
+}

@@ -1,0 +1,182 @@
+package org.ackmark.results.table;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.ackmark.results.Conditions;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Fault;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Observation;
+import org.ackmark.results.ObservationBuilder;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.Replication;
+import org.ackmark.results.Samples;
+import org.ackmark.results.json.JsonText;
+import org.ackmark.results.latency.HistogramFiles;
+import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.latency.LatencyInterval;
+import org.ackmark.results.latency.Timing;
+import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.tradeoff.PooledTails;
+import org.ackmark.results.tradeoff.StoreRun;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MixedTableTest {
+  @Test
+  void shouldGiveEachRowItsQuorumAndItsOwnLossInAnyOrderOfMeasuring() {
+    for (int seed = 0; seed < 20; seed++) {
+      String text = StoreRun.ofTwelveRows(seed).text();
+      assertRow(text, "sync alone \\S+ 1× base 3.00 ms 150 µs none none all");
+      assertRow(text, "group 2 of 3 \\S+ \\S+× ±\\d+% 3.00 ms 450 µs none none none");
+      assertRow(text, "async alone .* none 20 ms/4096 all");
+      assertRow(text, "mmap 3 of 5 .* 750 µs none unbounded none.");
+      assertTrue(text.lines().count() <= 35, text);
+      assertTrue(text.lines().allMatch(line -> line.length() <= 80), text);
+      assertEquals(1, text.lines().filter(line -> line.contains("share this machine")).count());
+    }
+  }
+
+  @Test
+  void shouldNotLendTheLossOfALogAloneToItsReplicas() {
+    StoreRun run = StoreRun.ofTwelveRows(1);
+    run.losses.removeIf(loss -> !loss.alone());
+    assertRow(run.text(), "group 2 of 3 .* untested. untested. untested.");
+    assertRow(run.text(), "To survive a machine loss too, consider .*");
+  }
+
+  @Test
+  void shouldKeepEveryColumnOnAFastMachineWithASlowDisk() {
+    String text =
+        new StoreRun()
+            .add("sync", 1, 1, 100, 110, 120, 100, 110, 120)
+            .add("sync", 3, 2, 5, 6, 7, 8, 5, 6)
+            .add("async", 3, 2, LongStream.range(0, 6).map(i -> 1_500_000 + i).toArray())
+            .text();
+    assertRow(text, "async 2 of 3 1.50M 14000× ±.* 450 µs none 20 ms/4096.? none.");
+  }
+
+  @Test
+  void shouldHoldTheSameInJson() throws IOException {
+    StoreRun run = StoreRun.ofTwelveRows(1);
+    JsonNode table = new JsonMapper().readTree(JsonText.pretty(run.tradeoffs().getFirst()));
+    assertEquals("sync alone", table.path("reference").asText());
+    assertEquals("async alone", table.at("/rows/2/name").asText());
+    assertEquals(4096, table.at("/rows/2/powerLoss/maxCommits").asInt());
+    assertEquals(150_000, table.at("/rows/2/loneP50Ns").asInt());
+    assertEquals(33, table.at("/rows/2/ratio/low").asDouble(), 6);
+    assertTrue(JsonText.pretty(run.answers()).contains("PASSED"));
+  }
+
+  @Test
+  void shouldNotHideAStallInOneOfManyWindows(@TempDir Path folder) {
+    List<Observation> windows = new ArrayList<>();
+    for (int block = 0; block < 8; block++) {
+      LatencyHistogram times = new LatencyHistogram();
+      for (int i = 0; i < 200; i++) {
+        times.record(block == 3 && i < 64 ? 50_000_000 : 100_000);
+      }
+      HistogramFiles.writeLog(
+          folder.resolve(block + ".hlog"),
+          List.of(
+              new LatencyInterval(
+                  Timing.SERVICE, Samples.START, Samples.START.plusSeconds(1), times)));
+      windows.add(
+          StoreRun.window(StoreRun.point("sync", 1, 1, 64), block, 200)
+              .latency(times.latency())
+              .histogram("" + block)
+              .ok());
+    }
+    assertEquals(50e6, (double) new PooledTails(folder).summary(windows).latency().p99Ns(), 1e6);
+    assertNull(PooledTails.NONE.summary(windows).latency().p99Ns());
+  }
+
+  @Test
+  void shouldNameTheHypervisorForPausesOfARow() {
+    for (double lostPercent : List.of(1.0, 20.0)) {
+      StoreRun run = new StoreRun();
+      run.observations.add(
+          StoreRun.window(StoreRun.point("sync", 1, 1, 64), 0, 200)
+              .conditions(new Conditions(null, null, lostPercent))
+              .ok());
+      assertEquals(lostPercent > 5, run.text().contains("hypervisor"), run.text());
+    }
+  }
+
+  @Test
+  void shouldTellProtocolsLevelsAndModesApart() {
+    String text =
+        verbose(
+            row("group", "log", "SYNCED", Map.of()),
+            row("group", "log", "WRITTEN", Map.of()),
+            row("ratis", "ratis", "WRITTEN", Map.of(Replication.SYNC, "async-flush")),
+            row("group", "abd", "SYNCED", Map.of(Replication.HEDGING, "2ms")));
+    for (String name :
+        List.of(
+            "group 2 of 3 synced",
+            "group 2 of 3 written",
+            "ratis 2 of 3 async-flush",
+            "group 2 of 3 abd hedged-2ms synced")) {
+      assertRow(text, name + " 9,000 .*");
+    }
+    assertEquals(1, text.lines().filter(line -> line.startsWith("commit ")).count(), text);
+  }
+
+  @Test
+  void shouldSetRowsWithAFaultApart() {
+    String text =
+        verbose(
+            row("group", "log", "SYNCED", Map.of()),
+            row("group", "log", "SYNCED", Map.of(Fault.PARAMETER, "down")));
+    assertEquals(2, text.lines().filter(line -> line.startsWith("commit ")).count(), text);
+  }
+
+  @Test
+  void shouldShowTheMetricsOfReplicasOnlyWhereTheyWereCounted() {
+    String counted =
+        verbose(
+            row("group", "log", "SYNCED", Map.of())
+                .metric("predictedP50Ns", 422_000)
+                .metric(Cost.WIRE_BYTES_PER_COMMIT, 600)
+                .metric("requestsPerOperation", 2.01));
+    assertTrue(Stream.of("422 µs", "600 B", "2.01").allMatch(counted::contains), counted);
+    assertFalse(verbose(row("group", "log", "SYNCED", Map.of())).contains("predicted"));
+  }
+
+  private static ObservationBuilder row(
+      String variant, String protocol, String level, Map<String, Object> more) {
+    Map<String, Object> all = new Replication(protocol, 3, 2, 2, level, "processes").parameters();
+    all.putAll(more);
+    return StoreRun.window(
+        Samples.point(
+                variant,
+                level.equals("SYNCED") ? Guarantee.POWER_LOSS : Guarantee.PROCESS_CRASH,
+                64)
+            .with(Parameters.of(all)),
+        0,
+        9_000);
+  }
+
+  private static String verbose(ObservationBuilder... rows) {
+    return ResultTable.of(Stream.of(rows).map(ObservationBuilder::ok).toList())
+        .render(TableStyle.plain());
+  }
+
+  private static void assertRow(String text, String pattern) {
+    assertTrue(
+        text.lines().anyMatch(line -> line.strip().replaceAll(" +", " ").matches(pattern)),
+        pattern + " in\n" + text);
+  }
+}
