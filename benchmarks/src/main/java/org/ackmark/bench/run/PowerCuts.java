@@ -12,6 +12,7 @@ import org.ackmark.bench.crash.simulated.SimulatedLab;
 import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.session.RunConsole;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashArchive;
 import org.ackmark.results.crash.CrashClass;
@@ -38,6 +39,16 @@ final class PowerCuts {
     this.lab = lab;
   }
 
+  /** Leaves out logs that are only measured under a store: {@link ReplicaPowerCuts} tests those. */
+  static List<LogSpec> logsOf(RunPlan plan) {
+    return plan.profile().points().stream()
+        .filter(point -> !point.benchmark().usesStore())
+        .map(point -> point.log())
+        .filter(plan.powerCutVariants()::contains)
+        .distinct()
+        .toList();
+  }
+
   /**
    * Simulates what the plan asks for, and stores the results in the run. Blocks meanwhile.
    *
@@ -45,9 +56,7 @@ final class PowerCuts {
    */
   static void simulate(RunPlan plan, Recording recording) throws IOException, InterruptedException {
     List<TestedLog> logs =
-        plan.powerCutVariants().stream()
-            .map(log -> TestedLog.of(log.options().orElseThrow()))
-            .toList();
+        logsOf(plan).stream().map(log -> TestedLog.of(log.options().orElseThrow())).toList();
     if (logs.isEmpty()) {
       return;
     }

@@ -241,7 +241,7 @@ record RunPlan(
 
   /** Returns the time for all simulated power cuts, if no earlier run has simulated them. */
   private long powerCutsNs() {
-    int variants = powerCutVariants().size();
+    int variants = PowerCuts.logsOf(this).size();
     return variants == 0
         ? 0
         : POWER_CUT_CONTROL_NS + variants * (profile.powerCutsNs() + POWER_CUT_OVERRUN_NS);
