@@ -36,6 +36,9 @@ final class StoreLoad {
   /** How long puts get to be acknowledged while syncs stall. A correct log may take for ever. */
   private static final long PATIENCE_MS = 15;
 
+  /** Longer, because on a busy machine a log that ignores a limit needs time to exceed it. */
+  private static final long PATIENCE_AT_LIMIT_MS = 100;
+
   private static final int IN_FLIGHT = 64;
   private static final int PUTS_BEFORE_STALL = 96;
   private static final int PUTS = 128;
@@ -131,12 +134,13 @@ final class StoreLoad {
         }
       });
     }
+    long patienceMs = tested.bounded() ? PATIENCE_AT_LIMIT_MS : PATIENCE_MS;
     put(store);
-    Thread.sleep(PATIENCE_MS);
+    Thread.sleep(patienceMs);
     while (puts.size() < PUTS) {
       put(store);
     }
-    Thread.sleep(PATIENCE_MS);
+    Thread.sleep(patienceMs);
     int count = acknowledged.get();
     crashAll(count);
     disks.forEach(disk -> disk.syncDelay(Duration.ZERO));
