@@ -146,7 +146,8 @@ final class TradeoffPicture {
         drawing.add(rates.span("median", base * ratio.low(), base * ratio.high()));
       }
     }
-    String unpaired = row.isReference() ? "1× (base)" : "";
+    String missing = rate == null || table.reference() == null ? "" : "no shared block";
+    String unpaired = row.isReference() ? "1× (base)" : missing;
     return Element.of("td", "rate")
         .add(drawing)
         .add(Html.text("strong", row.status().sign().strip() + Quantities.rate(rate)))
@@ -211,7 +212,7 @@ final class TradeoffPicture {
     boolean bounded =
         table.rows().stream()
             .flatMap(row -> row.loses().all().stream())
-            .anyMatch(loss -> loss.extent() == RowLoss.Extent.BOUNDED);
+            .anyMatch(loss -> loss.label().contains("/"));
     return Phrases.joined(
         " ",
         Phrases.joined(", ", table.load().loadWords(), table.work().records())

@@ -27,8 +27,8 @@ import org.ackmark.results.text.Columns;
  * disk's speed changed during a run.
  */
 final class DriftChart extends Chart<DriftChart.Data> {
-  /** The largest ratio between probes that counts as stable: the limit for a disturbed block. */
-  private static final double STABLE = 1.3;
+  /** The largest ratio between probes that counts as stable: give or take a fifth. */
+  private static final double STABLE = 1.5;
 
   private static final double HEIGHT = 270;
   private static final double NAMES = 66;

@@ -132,9 +132,10 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
         .filter(oneIn -> valid.stream().allMatch(curve -> curve.ns(oneIn) != null))
         .findFirst()
         .map(oneIn ->
-            "Among the %svariants that survive %s, %s"
+            "Among the %s%svariants that survive %s, %s"
                 .formatted(
                     valid.size() < all.size() ? "reliably measured " : "",
+                    all.stream().anyMatch(curve -> curve.point.replicated()) ? "" : "unreplicated ",
                     Words.survived(strongest),
                     longest(valid, oneIn)))
         .orElse("There are too few commits to compare tail latencies");
