@@ -5,6 +5,7 @@ import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -111,7 +112,10 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
         .max(Comparator.comparingDouble(Tradeoff::perSecond))
         .map(fastest -> {
           Tradeoff taken =
-              rivals.stream().filter(row -> !beats(fastest, row)).min(PREFERRED).orElseThrow();
+              rivals.stream()
+                  .filter(row -> rivals.stream().noneMatch(rival -> beats(rival, row)))
+                  .min(PREFERRED)
+                  .orElse(fastest);
           return new Choice(
               taken,
               rivals.stream()
@@ -121,8 +125,12 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
         });
   }
 
+  /** Rows that share no valid block are compared like a single block, by their medians. */
   private static boolean beats(Tradeoff row, Tradeoff other) {
-    return row.ratioTo(other).filter(PairedRatio::above).isPresent();
+    return row.ratioTo(other)
+        .or(() -> PairedRatio.of(Map.of(0, row.perSecond()), Map.of(0, other.perSecond())))
+        .filter(PairedRatio::above)
+        .isPresent();
   }
 
   private Answer answer(Need need, List<Choice> all) {

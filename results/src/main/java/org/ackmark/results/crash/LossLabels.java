@@ -7,11 +7,6 @@ import org.ackmark.results.Quantities;
  * unbounded}. Pure.
  */
 public final class LossLabels {
-  public static final String MEANING =
-      "The worst loss in the tested power cuts, from the oldest lost commit to the newest."
-          + " unbounded: the log never syncs by itself, so an amount would only reflect the length"
-          + " of the test. all of run: the log lost nearly everything the test wrote. all: the log"
-          + " has no files and was not tested.";
 
   public static final String SIMULATED_MEANING =
       "Power cuts on a simulated disk that may drop, tear and reorder unsynced writes. The logs are"

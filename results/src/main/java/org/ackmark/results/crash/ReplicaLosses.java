@@ -1,12 +1,9 @@
 package org.ackmark.results.crash;
 
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.ackmark.results.Checks;
 import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
@@ -30,7 +27,6 @@ public record ReplicaLosses(List<ReplicaLoss> rows, List<StoreLoss> stores) {
   public static final ReplicaLosses NONE = new ReplicaLosses(List.of());
 
   private static final String OWN_LOG = "log";
-  private static final List<Integer> LEADER = List.of(0);
 
   public ReplicaLosses {
     rows = List.copyOf(Checks.present("rows", rows));
@@ -49,27 +45,6 @@ public record ReplicaLosses(List<ReplicaLoss> rows, List<StoreLoss> stores) {
   /** Stores the losses in a run. They are durable on return. */
   public void write(RunDirectory run) {
     run.write(FILE, this);
-  }
-
-  /** Returns the loss when one replica loses power. It is the leader, which is the worst case. */
-  public Optional<ReplicaLoss> ofOne(Point point, Fate fate) {
-    return of(point, LEADER, fate);
-  }
-
-  /** Returns the greater loss when one replica loses power, whether or not it comes back. */
-  public Optional<ReplicaLoss> ofOne(Point point) {
-    return Stream.of(Fate.values())
-        .flatMap(fate -> ofOne(point, fate).stream())
-        .max(
-            Comparator.comparing(ReplicaLoss::broken)
-                .thenComparingLong(loss -> loss.lostRecords().max()));
-  }
-
-  /** Returns the loss when all replicas lose power at once, and come back. */
-  public Optional<ReplicaLoss> ofAll(Point point) {
-    return Replication.of(point)
-        .map(replication -> IntStream.range(0, replication.replicas()).boxed().toList())
-        .flatMap(all -> of(point, all, Fate.BACK));
   }
 
   /** Returns the loss when these replicas lose power at once; empty if it was not measured. */

@@ -146,6 +146,9 @@ public enum DiskColumn {
     if (!disk.lossKnown().passed()) {
       return disk.ignoresFlushes() ? LossLabels.UNBOUNDED : "not judged";
     }
+    if (log.storeKeptAll()) {
+      return LossLabels.NONE + " (simulated)";
+    }
     boolean simulated = log.loss().crashClass() == CrashClass.SIMULATED;
     return LossLabels.lost(log.loss()) + (simulated ? " (simulated)" : "");
   }

@@ -8,8 +8,9 @@ import org.ackmark.results.crash.CrashRow;
  * guarantees that acknowledged writes survive power loss. Immutable.
  *
  * @param loss its loss in crash tests; null if the run has no record of any
+ * @param storeKeptAll whether the store on it lost nothing in the run's simulated power cuts
  */
-public record DurableLog(CandidateLog contender, CrashRow loss) {
+public record DurableLog(CandidateLog contender, CrashRow loss, boolean storeKeptAll) {
   public String variant() {
     return contender.summary().point().variant();
   }

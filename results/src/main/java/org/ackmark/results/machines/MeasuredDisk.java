@@ -15,6 +15,7 @@ import org.ackmark.results.RunStatus;
 import org.ackmark.results.answer.CandidateLog;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.Losses;
+import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.environment.Device;
 import org.ackmark.results.environment.Environment;
 import org.ackmark.results.environment.Target;
@@ -23,6 +24,8 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.summary.Work;
+import org.ackmark.results.tradeoff.LossEvidence;
+import org.ackmark.results.tradeoff.RowLoss;
 import org.ackmark.results.verdict.Evidence;
 import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.verdict.SyncDoubts;
@@ -82,7 +85,8 @@ public record MeasuredDisk(
     RunDirectory files = RunDirectory.open(found.folder());
     StoredRun stored = StoredRun.read(found.folder());
     List<ProbePoint> syncs = files.exists(RunDirectory.PROBE) ? syncs(files.probe()) : List.of();
-    Losses losses = new Losses(CrashResult.read(files));
+    LossEvidence losses =
+        new LossEvidence(new Losses(CrashResult.read(files)), ReplicaLosses.read(files), List.of());
     Run run = stored.run();
     List<CandidateLog> logs =
         run.claimsFigures()
@@ -178,7 +182,9 @@ public record MeasuredDisk(
               case DURABLE_SYNCS -> syncs.unproven();
               case CRASH_TEST ->
                   Gap.unless(
-                      log() != null && log().loss() != null && log().loss().judged().passed(),
+                      log() != null
+                          && (log().storeKeptAll()
+                              || (log().loss() != null && log().loss().judged().passed())),
                       "the run has no conclusive crash results",
                       "run ackmark crash");
             },
@@ -236,23 +242,29 @@ public record MeasuredDisk(
         .toList();
   }
 
-  private static boolean broken(CandidateLog log, Losses losses) {
-    return losses.broken(log.summary().point().variant()).isPresent();
+  private static boolean broken(CandidateLog log, LossEvidence losses) {
+    return losses.alone().broken(log.summary().point().variant()).isPresent()
+        || losses.of(log.all()).broken();
   }
 
   /** Returns the fastest durable log, preferring valid results to disturbed ones. */
-  private static DurableLog fastest(List<CandidateLog> logs, int writers, Losses losses) {
+  private static DurableLog fastest(List<CandidateLog> logs, int writers, LossEvidence losses) {
     return logs.stream()
         .filter(log -> log.summary().point().guarantee() == Guarantee.POWER_LOSS)
         .filter(log -> log.summary().point().writers() == writers)
         .filter(log -> Throughput.of(log.summary()) != null && !broken(log, losses))
         .max(Comparator.comparing(CandidateLog::valid).thenComparingDouble(CandidateLog::perSecond))
-        .map(log -> new DurableLog(log, losses.of(log.summary().point().variant()).orElse(null)))
+        .map(log ->
+            new DurableLog(
+                log,
+                losses.alone().of(log.summary().point().variant()).orElse(null),
+                !losses.replicated().storesOf(log.summary().point()).isEmpty()
+                    && losses.of(log.all()).powerLoss().check() == RowLoss.Check.CONFIRMED))
         .orElse(null);
   }
 
   private static List<String> remarks(
-      Run run, List<CandidateLog> logs, Losses losses, DurableLog one, DurableLog many) {
+      Run run, List<CandidateLog> logs, LossEvidence losses, DurableLog one, DurableLog many) {
     List<String> remarks = new ArrayList<>();
     if (!run.claimsFigures()) {
       remarks.add("profile " + run.profileName() + " is too short to measure commit performance");

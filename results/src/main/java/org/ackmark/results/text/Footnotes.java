@@ -17,20 +17,8 @@ public final class Footnotes {
   private final List<String> texts = new ArrayList<>();
   private final Set<String> withoutRoom = new LinkedHashSet<>();
 
-  /** Returns an independent copy that continues the numbering. */
-  public Footnotes copy() {
-    Footnotes copy = new Footnotes();
-    copy.texts.addAll(texts);
-    copy.starred.addAll(starred);
-    return copy;
-  }
-
   public void leftOut(List<String> columns) {
     withoutRoom.addAll(columns);
-  }
-
-  public Set<String> withoutRoom() {
-    return withoutRoom;
   }
 
   /** Returns "n/a" with a footnote that gives the reason. */

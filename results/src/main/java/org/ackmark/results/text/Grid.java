@@ -70,16 +70,6 @@ public final class Grid {
     return rows.stream().map(this::line).toList();
   }
 
-  /** Returns a row whose cells from column {@code from} on are replaced by a rule with a reason. */
-  public String struck(int row, int from, String why) {
-    int start = Math.min(from, wideGaps) + from + IntStream.of(widths).limit(from).sum();
-    String kept = body().get(row);
-    String before = kept.substring(0, Math.min(start, kept.length()));
-    int room = Math.max(2, length() - start - why.length() - 2);
-    String line = style.rule(room / 2) + " " + why + " " + style.rule(room - room / 2);
-    return before + " ".repeat(start - before.length()) + line;
-  }
-
   private int[] natural() {
     int[] natural = new int[columns.size()];
     for (int i = 0; i < natural.length; i++) {

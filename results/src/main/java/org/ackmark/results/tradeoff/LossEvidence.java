@@ -14,6 +14,7 @@ import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.crash.StoreLoss.Failure;
 import org.ackmark.results.tradeoff.RowLoss.Check;
 import org.ackmark.results.tradeoff.RowLoss.Extent;
+import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.results.verdict.SyncDoubts;
 
 /**
@@ -32,6 +33,15 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
 
   /** No copy is left, which needs no test. */
   private static final RowLoss ALL = new RowLoss(Extent.ALL, null, null, Check.CONFIRMED, 0, null);
+
+  /** Returns what the log of one point loses. Too few syncs in any block break its guarantee. */
+  public Survival of(List<Observation> ofPoint) {
+    return of(
+        ofPoint.stream()
+            .filter(it -> CountedSyncs.violation(it).isPresent())
+            .findFirst()
+            .orElse(ofPoint.getFirst()));
+  }
 
   /** Returns what the log of an observation loses, with its settings and its quorum. */
   public Survival of(Observation observation) {

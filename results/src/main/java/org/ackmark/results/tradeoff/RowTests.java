@@ -80,7 +80,10 @@ final class RowTests {
     return ofStore.stream()
         .filter(it -> it.failure() == failure)
         .filter(it -> it.broken() || it.crashes() >= StoreLoss.MIN_CRASHES)
-        .map(it -> found(claim, it.broken(), it.crashes()));
+        .map(it ->
+            it.broken()
+                ? with(claim, Check.BROKEN, it.crashes(), it.violation())
+                : found(claim, false, it.crashes()));
   }
 
   private Stream<RowLoss> byLog(Failure failure, RowLoss claim) {

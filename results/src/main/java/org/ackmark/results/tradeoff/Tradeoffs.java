@@ -29,8 +29,8 @@ import org.ackmark.results.summary.Work;
 public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> rows) {
   private static final String PUTS = "store-put";
 
-  /** The plainest durable log, against which the others are priced. */
-  private static final String BASELINE = "sync";
+  /** The logs against which the others are priced; the last one that a table has is taken. */
+  private static final List<String> BASELINES = List.of("group", "sync");
 
   private static final Comparator<Point> BY_LOAD =
       Comparator.comparingInt(Point::writers).thenComparing(Point::threadKind);
@@ -42,7 +42,7 @@ public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> 
           .thenComparing(row -> Replication.of(row.point()).map(Replication::writeQuorum).orElse(0))
           .thenComparing(row -> row.point().guarantee(), Comparator.reverseOrder())
           .thenComparing(Tradeoff::loses, Survival.ORDER)
-          .thenComparing(row -> !row.point().variant().equals(BASELINE))
+          .thenComparing(row -> -BASELINES.indexOf(row.point().variant()))
           .thenComparing(row -> Zoning.of(row.point()).map(Zoning::down).orElse(""))
           .thenComparing(Tradeoff::name)
           .thenComparing(row -> Objects.toString(row.arm(), ""));
@@ -56,13 +56,7 @@ public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> 
       Summary summary = tails.summary(own);
       all.add(
           new Tradeoff(
-              summary.point().variant(),
-              summary,
-              own,
-              false,
-              null,
-              null,
-              evidence.of(own.getFirst())));
+              summary.point().variant(), summary, own, false, null, null, evidence.of(own)));
     }
     List<Tradeoffs> tables = new ArrayList<>();
     byWork(all).forEach((work, rows) -> tables.addAll(byLoad(work, rows)));

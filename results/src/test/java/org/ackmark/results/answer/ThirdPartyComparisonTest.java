@@ -49,8 +49,8 @@ class ThirdPartyComparisonTest {
         64 callbacks  artemis    100,000  group      150,000   ?1.50
         64 callbacks  artemis    100,000  sync         5,000  ?0.050
         1 platform    artemis      5,000  group        4,000   ?0.80
-        ? Inconclusive: the results differ by less than 5 %, their ranges overlap, or there are too few
-        undisturbed measurements.
+        ? Not told apart: the 95 % interval of the ratio includes 1, or there are too few undisturbed
+        measurements.
         """,
         text("artemis", "rocksdb"));
   }

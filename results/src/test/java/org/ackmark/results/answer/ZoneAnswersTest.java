@@ -101,8 +101,7 @@ class ZoneAnswersTest {
     add(2, "east", null, 1_000_000L, 1_300);
     add(2, "central", "europe", 2_000_000L, 2_300);
     String table = ResultTable.of(observations).render(TableStyle.plain());
-    assertEquals(
-        2, table.lines().filter(line -> line.strip().startsWith("central")).count(), table);
+    assertEquals(2, table.lines().filter(line -> line.contains(" central ")).count(), table);
     assertTrue(table.contains("europe") && table.contains("emulated"), table);
   }
 }

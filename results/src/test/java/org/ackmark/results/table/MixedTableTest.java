@@ -63,6 +63,7 @@ class MixedTableTest {
         new StoreRun()
             .add("sync", 1, 1, 100, 110, 120, 100, 110, 120)
             .add("sync", 3, 2, 5, 6, 7, 8, 5, 6)
+            .add("async", 1, 1, 900_000)
             .add("async", 3, 2, LongStream.range(0, 6).map(i -> 1_500_000 + i).toArray())
             .text();
     assertRow(text, "async 2 of 3 1.50M 14000× ±.* 450 µs none 20 ms/4096.? none.");

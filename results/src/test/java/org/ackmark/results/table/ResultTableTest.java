@@ -54,23 +54,23 @@ public class ResultTableTest {
             .toList();
     String text =
         """
-        commit · records of 256 B · medians of 2 blocks
-                  simulated                                                syncs/  effi-
-          variant      loss writers      commits/s     p50     p99   p99.9 commit ciency
-          ── power loss ────────────────────────────────────────────────────────────────
-          sync         none 1                2,710  360 µs  720 µs     n/a   1.00   0.98
-          group        none 1                2,702  361 µs  722 µs 1.08 ms   1.00   0.97
-          group        none 64 callbacks   143,200  431 µs  862 µs 1.29 ms  0.016   0.86
-          ── process crash ─────────────────────────────────────────────────────────────
-          async     bounded 1              398,000 2.25 µs 4.50 µs 6.75 µs <0.001    n/a
-          async     bounded 64 callbacks 1,020,000 41.0 µs 82.0 µs  123 µs <0.001    n/a
-          ── nothing ───────────────────────────────────────────────────────────────────
-          memory        all 1            9,100,000   95 ns  190 ns  285 ns      0    n/a
+        commit · records of 256 B · 2 blocks
+                                                                    commits lost in
+                                                             syncs/ process power
+          log     commits/s  ratio      p50      p99   p99.9 commit crash   loss
+          ── 1 writer ──────────────────────────────────────────────────────────────────
+          sync        2,710     1×   360 µs   720 µs     n/a   1.00 none    none
+          group       2,702   1.0×   361 µs   722 µs 1.08 ms   1.00 none    none
+          async     398,000   150×  2.25 µs  4.50 µs 6.75 µs <0.001 none    20 ms/16384*
+          memory  9,100,000  3400×    95 ns   190 ns  285 ns      0 all     all
+          ── 64 in flight ──────────────────────────────────────────────────────────────
+          group     143,200     1×   431 µs   862 µs 1.29 ms  0.016 none    none
+          async   1,020,000   7.1×  41.0 µs  82.0 µs  123 µs <0.001 none    20 ms/16384*
+        20 ms/16384: at most the last 20 ms, and at most 16,384 commits.
+        * the time limit was not tested: run sudo ackmark crash
 
         ! mmap-sync (power loss; writers 1) failed: no space left on the device after
             214 MiB of 256 MiB
-
-        Compare within a guarantee, not across. The report and --verbose explain more.
         """;
     String shown =
         ResultTable.of(some, new Losses(List.of(CrashSamples.simulated())))
@@ -135,7 +135,7 @@ public class ResultTableTest {
 
   @Test
   void shouldDropColumnsOnANarrowTerminalAndTruncateNoValue() {
-    String text = ResultTable.of(quick()).render(TableStyle.plain().withWidth(80));
+    String text = ResultTable.of(quick()).render(TableStyle.plain().withWidth(70));
     assertTrue(text.contains("9,100,000") && text.contains("group-direct"), text);
     assertFalse(text.lines().limit(3).anyMatch(line -> line.contains("syncs/")), text);
     assertTrue(text.contains("0.016"), "a further table has what was dropped");
