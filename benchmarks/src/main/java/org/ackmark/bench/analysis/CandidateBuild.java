@@ -17,8 +17,10 @@ import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.LogInRun;
+import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.verdict.Verdict;
 
 /** Collects the evidence on whether the build that a gate checks keeps its guarantees. */
 final class CandidateBuild {
@@ -50,6 +52,10 @@ final class CandidateBuild {
   GateResult judge(List<Point> stored, List<CrashResult> supplied) {
     RunDirectory files = RunDirectory.open(run.path());
     List<LogInRun> logs = KnownLosses.logs(files);
+    Optional<String> lost = ReplicaLosses.read(files).violation();
+    if (lost.isPresent()) {
+      return speed.with(new Verdict.Failed(lost.get()));
+    }
     Stream<Point> compared =
         speed.comparisons().stream().flatMap(it -> it.judged().stream()).map(Effect::point);
     return new GuaranteeCheck(

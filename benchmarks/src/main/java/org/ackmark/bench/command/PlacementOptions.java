@@ -88,7 +88,7 @@ public final class PlacementOptions {
   /** Returns the number of replicas; empty if no option sets it. */
   public OptionalInt replicas() {
     return switch (placement()) {
-      case ONE_PROCESS -> OptionalInt.empty();
+      case ONE_PROCESS, LOOPBACK -> OptionalInt.empty();
       case PROCESSES -> OptionalInt.of(OptionValues.within(PROCESSES, processes, 1, most()));
       case NAMESPACES -> OptionalInt.of(OptionValues.within(NAMESPACES, namespaces, 1, most()));
       case HOSTS -> OptionalInt.of(here + hosts().orElseThrow().hosts().size());

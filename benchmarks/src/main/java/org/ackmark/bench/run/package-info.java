@@ -25,7 +25,8 @@
  *     ObservationAttempt              combines JMH's result with the percentiles
  *     BlockRecord                     completes the result when the round ends
  *     Summary                         computes the medians over all rounds
- *     Section, Cells, Grid            print the row of the table
+ *     Tradeoffs                       adds the ratio, pooled tails and the losses
+ *     TradeoffColumns, Section        print the row of the table
  * </pre>
  *
  * <p>Each measurement, called an observation, is one run of JMH in a newly forked or a reused JVM

@@ -8,12 +8,6 @@ import org.ackmark.results.Quantities;
  */
 public final class LossLabels {
 
-  public static final String SIMULATED_MEANING =
-      "Power cuts on a simulated disk that may drop, tear and reorder unsynced writes. The logs are"
-          + " scaled down and time is not simulated, so the amounts do not apply to the real disk."
-          + " bounded: the log lost commits, but stayed within its scaled-down byte limit; its time"
-          + " limit was not tested.";
-
   /**
    * Shown if a simulated log lost commits within its limit. Its bytes would understate the loss.
    */
@@ -104,11 +98,6 @@ public final class LossLabels {
     return row.verdict() == CrashVerdict.NO_PROMISE
         && !row.outcome().lostNothing()
         && row.outcome().runsLostWhole() == null;
-  }
-
-  /** Returns whether the size of the loss says something about the log, and not about the test. */
-  public static boolean hasAmount(CrashRow row) {
-    return !isUnbounded(row) && !isScaledDown(row) && !row.outcome().lostAWholeRun();
   }
 
   /** Formats the worst loss. A single lost record spans no time, so it is given in bytes. */

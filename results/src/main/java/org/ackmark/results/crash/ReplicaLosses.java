@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.ackmark.results.Checks;
 import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
@@ -72,6 +73,17 @@ public record ReplicaLosses(List<ReplicaLoss> rows, List<StoreLoss> stores) {
   /** Returns whether a log or a store lost what it guarantees to keep. */
   public boolean anyBroken() {
     return !broken().isEmpty() || stores.stream().anyMatch(StoreLoss::broken);
+  }
+
+  /** Names the first store or log that lost what it guarantees to keep; empty if none did. */
+  public Optional<String> violation() {
+    return Stream.concat(
+            stores.stream().filter(StoreLoss::broken).map(StoreLoss::log),
+            broken().stream().map(ReplicaLoss::log))
+        .findFirst()
+        .map(log ->
+            "%s on %s of %s lost acknowledged writes in a simulated crash"
+                .formatted(log.variant(), log.writeQuorum(), log.replicas()));
   }
 
   /** Returns the rows in which a log lost what it guarantees to keep. */

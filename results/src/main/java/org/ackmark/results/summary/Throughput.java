@@ -44,14 +44,18 @@ public final class Throughput {
    * Returns the ratio of two points' rates over the blocks that both use; empty if there is none.
    */
   public static Optional<PairedRatio> ratio(List<Observation> point, List<Observation> base) {
-    return PairedRatio.of(byBlock(point), byBlock(base));
+    // As in the gate, a few bursts of the JIT compiler are noise, and must not cost the interval.
+    return PairedRatio.of(byBlock(point, false), byBlock(base, false))
+        .filter(ratio -> ratio.blocks() >= PairedRatio.MIN_RANKED_BLOCKS)
+        .or(() -> PairedRatio.of(byBlock(point, true), byBlock(base, true)));
   }
 
-  private static Map<Integer, Double> byBlock(List<Observation> point) {
+  private static Map<Integer, Double> byBlock(List<Observation> point, boolean withCold) {
     Map<Integer, Double> rates = new TreeMap<>();
-    // As in the gate, a few bursts of the JIT compiler are noise, and must not cost their pairs.
+
     boolean fewCold =
-        2 * point.stream().filter(Observation::cold).count()
+        withCold
+            && 2 * point.stream().filter(Observation::cold).count()
                 <= point.stream().filter(Observation::comparable).count()
             && point.size() > 2;
     Stream.concat(Summary.used(point).stream(), point.stream().filter(it -> fewCold && it.cold()))

@@ -18,7 +18,7 @@ public final class Grid {
   private final TableStyle style;
   private final int[] widths;
   private final int wideGaps;
-  private final boolean fits;
+
   private final boolean whole;
 
   Grid(List<? extends Column<?>> columns, List<List<String>> rows, int margin, TableStyle style) {
@@ -30,15 +30,10 @@ public final class Grid {
     this.wideGaps = Math.clamp(-excess, 0, columns.size() - 1);
     widths[0] = excess > 0 ? shorter(widths[0], widths[0] - excess) : widths[0];
     this.whole = excess <= 0;
-    this.fits = margin + lengthWithNarrowGaps() <= style.width();
   }
 
   private static int shorter(int width, int wished) {
     return Math.min(width, Math.max(MIN_NAME_WIDTH, wished));
-  }
-
-  public boolean fits() {
-    return fits;
   }
 
   /** Returns whether the lines fit without truncating a name. */

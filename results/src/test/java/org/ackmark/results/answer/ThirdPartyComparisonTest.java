@@ -65,7 +65,7 @@ class ThirdPartyComparisonTest {
     }
 
     assertTrue(text("artemis").contains(" ?1.20\n"), text("artemis"));
-    assertTrue(text("artemis").contains("  2.40\n? Inconclusive"), text("artemis"));
+    assertTrue(text("artemis").contains("  2.40\n? Not told apart"), text("artemis"));
   }
 
   @Test

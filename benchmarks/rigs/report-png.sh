@@ -3,7 +3,7 @@
 # and report-wide.png. Needs Chromium, and uses the font Inter if it is installed.
 set -eu
 report=${1:?usage: report-png.sh REPORT.html [DIRECTORY]}
-out=${2:-$(dirname "$0")}
+out=${2:-$(dirname "$0")/../docs}
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 
@@ -22,7 +22,9 @@ header { padding: 14px 12px 1px; }
 HTML
 
 browse() {
-  "${CHROMIUM:-chromium}" --headless --no-sandbox --disable-gpu --hide-scrollbars --log-level=3 \
+  [ "$(id -u)" != 0 ] || set -- --no-sandbox "$@" # Chromium has no sandbox for root
+  "${CHROMIUM:-chromium}" --headless --disable-background-networking --disable-component-update \
+    --disable-gpu --hide-scrollbars --log-level=3 \
     --force-device-scale-factor=2 --user-data-dir="$scratch/profile" "$@" "file://$scratch/page.html"
 }
 
