@@ -45,8 +45,9 @@
     <!-- Failsafe itself does not heed -DskipTests. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
-    <!-- A gate that is tested must not write into the summary of the job that tests it. -->
-    <ackmark.hidden-from-tests>GITHUB_ACTIONS,GITHUB_STEP_SUMMARY</ackmark.hidden-from-tests>
+    <!-- A gate that is tested must not write into the summary of the job that tests it,
+         and expected text must not depend on the width of a terminal. -->
+    <ackmark.hidden-from-tests>COLUMNS,GITHUB_ACTIONS,GITHUB_STEP_SUMMARY</ackmark.hidden-from-tests>
 
     <archunit.version>1.5.0</archunit.version>
     <chronicle-bytes.version>2026.4</chronicle-bytes.version>

@@ -228,11 +228,15 @@ public class RunCommand extends RecordingCommand {
   }
 
   private Ending ended(RunPlan plan, Recorded recorded, List<CrashResult> supplied) {
+    Losses losses =
+        KnownLosses.stored().with(supplied).of(plan.profile().logs(), recorded, terminal.err());
+    return ended(plan, recorded, supplied, losses);
+  }
+
+  private Ending ended(RunPlan plan, Recorded recorded, List<CrashResult> supplied, Losses losses) {
     Path results = recorded.results().path();
     List<Observation> observations = recorded.observations();
     RunStatus status = recorded.run().status();
-    Losses losses =
-        KnownLosses.stored().with(supplied).of(plan.profile().logs(), recorded, terminal.err());
     ThirdPartyComparison rivals = ThirdPartyComparison.of(recorded.run(), observations, losses);
 
     RunDirectory directory = RunDirectory.open(results);

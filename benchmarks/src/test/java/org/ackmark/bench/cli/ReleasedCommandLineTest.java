@@ -44,7 +44,7 @@ import picocli.CommandLine.Range;
 class ReleasedCommandLineTest {
   private static final String NEEDS = " needs ";
   private static final String RELEASED_SUM =
-      "9394bbb2ec75c3dbad4a693d02907607e2fee8765dd7d11560380a437180cce8";
+      "9b0a9edca02871e821b6ad40a6b6772f5338bf614d513c6da9e4b8923ad4af29";
 
   @Test
   void shouldKeepWhatScriptsAndProfilesUse() throws IOException {

@@ -1,0 +1,91 @@
+package org.ackmark.bench.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.util.List;
+import org.ackmark.bench.command.CommandLines;
+import org.ackmark.bench.command.Terminal;
+import org.ackmark.bench.command.WorkloadOption;
+import org.ackmark.bench.load.LoadPlan;
+import org.ackmark.bench.load.StoredLoad;
+import org.ackmark.bench.session.RecordedSession.Recorded;
+import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.crash.LossTable;
+import org.ackmark.results.crash.Losses;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.json.JsonText;
+import org.ackmark.results.tune.TuneResult;
+
+/**
+ * Lets a command print its result as if it had just measured a stored run. No option does that, so
+ * this class calls the commands' private methods. It may write to the run's directory.
+ */
+final class CommandEnding {
+  private CommandEnding() {}
+
+  /** Returns the standard output of the command with these arguments. */
+  static String of(Path run, String... words) throws Exception {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    PrintStream ignored = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
+    Terminal terminal = new Terminal(new PrintStream(bytes, true, UTF_8), ignored, List.of(words));
+    if (words[0].equals("crash")) {
+      return ofCrash(run, terminal);
+    }
+    Object command =
+        new CommandLines(Ackmark.class, terminal)
+            .create()
+            .parseArgs(words)
+            .asCommandLineList()
+            .getLast()
+            .getCommand();
+    RunDirectory files = RunDirectory.open(run);
+    switch (words[0]) {
+      case "run" -> {
+        // Only the run's own losses: others depend on the bytecode, and on this machine's runs.
+        Losses losses = new Losses(CrashResult.read(files));
+        call(
+            command,
+            "ended",
+            call(command, "plan", null, true),
+            recorded(files),
+            List.of(),
+            losses);
+      }
+      case "load" -> {
+        LoadPlan plan = (LoadPlan) call(command, "plan", WorkloadOption.Taken.NOTHING);
+        call(command, "ended", StoredLoad.outcome(plan, files));
+      }
+      case "tune" -> call(command, "ended", recorded(files), TuneResult.read(files), List.of());
+      default -> throw new IllegalArgumentException(words[0]);
+    }
+    return bytes.toString(UTF_8);
+  }
+
+  /** Returns what {@code ackmark crash} prints, which depends on nothing but its result. */
+  private static String ofCrash(Path run, Terminal terminal) {
+    CrashResult result = CrashResult.read(RunDirectory.open(run)).getFirst();
+    return terminal.words().contains("--json")
+        ? JsonText.pretty(result)
+        : LossTable.render(result, terminal.style());
+  }
+
+  private static Recorded recorded(RunDirectory files) {
+    return new Recorded(files.run(), files, files.observations().all());
+  }
+
+  private static Object call(Object command, String name, Object... arguments)
+      throws ReflectiveOperationException {
+    for (Method method : command.getClass().getDeclaredMethods()) {
+      if (method.getName().equals(name) && method.getParameterCount() == arguments.length) {
+        method.setAccessible(true);
+        return method.invoke(command, arguments);
+      }
+    }
+    throw new NoSuchMethodException(command.getClass().getName() + "." + name);
+  }
+}

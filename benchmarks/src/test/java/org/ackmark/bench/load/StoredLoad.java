@@ -1,0 +1,25 @@
+package org.ackmark.bench.load;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.ackmark.results.Observation;
+import org.ackmark.results.files.RunDirectory;
+
+/** Reads a stored load of one log at given rates. */
+public final class StoredLoad {
+  private StoredLoad() {}
+
+  /** Returns the {@code LoadOutcome} that the command had at its end. */
+  public static Object outcome(LoadPlan plan, RunDirectory files) {
+    List<Observation> observations = files.observations().all();
+    List<RateTrial> trials = observations.stream().map(it -> new RateTrial(it, false)).toList();
+    OptionalLong found =
+        trials.stream().filter(it -> it.passed(null)).mapToLong(it -> it.ratePerSecond()).max();
+    VariantOutcome log =
+        new VariantOutcome(
+            plan.subjects().getFirst(), 0, trials, plan.slo(), found, Optional.empty());
+    return new LoadOutcome(
+        plan, files.run().status(), files.path(), List.of(log), observations, List.of());
+  }
+}
