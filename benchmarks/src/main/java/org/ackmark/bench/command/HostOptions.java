@@ -17,9 +17,10 @@ public final class HostOptions {
       names = SSH,
       paramLabel = "HOSTS",
       description =
-          "Run the replicas on these hosts, each written [USER@]HOST[:DIR], such as"
-              + " db2:/mnt/a,db3:/mnt/a. Ackmark copies itself there with ssh, and removes its data"
-              + " afterwards. The hosts need no Java.")
+          "Run the replicas on these hosts, each written [USER@]HOST[=ADDRESS][:DIR], such as"
+              + " db2:/mnt/a,db3:/mnt/a. With ADDRESS, replication uses that address of the host,"
+              + " and only ssh uses HOST. Ackmark copies itself there with ssh, and removes its"
+              + " data afterwards. The hosts need no Java.")
   private String logins; // read late, because a stored run has a placeholder here
 
   @Option(

@@ -4,8 +4,10 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.replicas.spec.Login;
 
-/** Chooses the address at which this machine calls a host that it knows only by its ssh login. */
+/** Chooses the address at which this machine calls the host of an ssh login. */
 final class NodeAddress {
   private static final int SERVER_ADDRESS = 2;
 
@@ -18,6 +20,24 @@ final class NodeAddress {
     } catch (UnknownHostException e) {
       return List.of();
     }
+  }
+
+  /**
+   * Blocks for a lookup. Returns the data address of a login; empty if it names none.
+   *
+   * @throws UsageException if that is not the address of one host
+   */
+  static Optional<InetAddress> given(Login login) {
+    return login
+        .dataAddress()
+        .map(name ->
+            lookUp(name).stream()
+                .filter(address -> !address.isAnyLocalAddress() && !address.isMulticastAddress())
+                .findFirst()
+                .orElseThrow(() ->
+                    new UsageException(
+                        "the data address '%s' of %s names no host here; after '=' write an IP address of that host"
+                            .formatted(name, login.destination()))));
   }
 
   /**

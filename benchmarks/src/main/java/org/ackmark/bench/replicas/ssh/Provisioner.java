@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Tool;
@@ -62,6 +63,7 @@ final class Provisioner {
    * @throws NodeException if the login fails
    */
   Examined examine(Login login) throws IOException, InterruptedException {
+    Optional<InetAddress> given = NodeAddress.given(login);
     List<String> call =
         List.of("examine", path(login.directory()), program.name, quoted(platform), libc);
     Map<String, String> facts;
@@ -78,7 +80,7 @@ final class Provisioner {
     String freeKib = facts.getOrDefault("free", "");
     return new Examined(
         login,
-        address(login, facts.get("connection")),
+        given.isPresent() ? given.get() : address(login, facts.get("connection")),
         facts.containsKey("installed"),
         builds,
         freeKib.matches("[0-9]{1,15}") ? Long.parseLong(freeKib) << 10 : Long.MAX_VALUE);

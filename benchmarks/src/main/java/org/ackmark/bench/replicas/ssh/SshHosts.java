@@ -98,7 +98,7 @@ public final class SshHosts implements AutoCloseable {
       } catch (BindException e) {
         continue;
       }
-      requireReachable(login, new InetSocketAddress(on.address(), port));
+      requireReachable(on.login(), new InetSocketAddress(on.address(), port));
       return host;
     }
     throw new NodeException(
@@ -106,15 +106,20 @@ public final class SshHosts implements AutoCloseable {
             .formatted(login, FIRST_PORT, LAST_PORT));
   }
 
-  private static void requireReachable(String login, InetSocketAddress address)
+  private static void requireReachable(Login login, InetSocketAddress address)
       throws NodeException {
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(address, (int) CONNECT_TIMEOUT.toMillis());
     } catch (IOException e) {
+      String check = login.dataAddress().isPresent() ? "check that this is its address, and " : "";
       throw new NodeException(
-          "%s can't be reached at %s, port %s (%s); open that TCP port for this machine in the firewall"
+          "%s can't be reached at %s, port %s (%s); %sopen that TCP port for this machine in the firewall"
               .formatted(
-                  login, address.getAddress().getHostAddress(), address.getPort(), e.getMessage()));
+                  login.destination(),
+                  address.getAddress().getHostAddress(),
+                  address.getPort(),
+                  e.getMessage(),
+                  check));
     }
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,6 +16,8 @@ class LoginTest {
       quoteCharacter = '"',
       value = {
         "db2|db2|~",
+        "db2:/mnt/a=10.1.0.2|db2|/mnt/a=10.1.0.2",
+        "[fd00::2]:a=fd01::2|fd00::2|a=fd01::2",
         "db2:|db2|~",
         "me@db2.example:/mnt/a|me@db2.example|/mnt/a",
         "me@corp@10.0.0.2:data|me@corp@10.0.0.2|data",
@@ -24,22 +27,45 @@ class LoginTest {
       })
   void shouldNotMixUpHostAndDirectory(String text, String destination, String directory) {
     assertEquals(
-        List.of(new Login(destination, directory), new Login("db3", "/b")),
+        List.of(
+            new Login(destination, Optional.empty(), directory),
+            new Login("db3", Optional.empty(), "/b")),
         Login.parseAll(text + ",db3:/b"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "db2=10.1.0.2, db2, 10.1.0.2, ~",
+    "me@db2=db2-fast:/a=b, me@db2, db2-fast, /a=b",
+    "[fd00::2]=[fe80::2%eth1]:/a, fd00::2, fe80::2%eth1, /a"
+  })
+  void shouldNotPassTheDataAddressToSsh(
+      String text, String destination, String data, String directory) {
+    assertEquals(
+        List.of(new Login(destination, Optional.of(data), directory)), Login.parseAll(text));
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "''|[USER@]HOST[:DIR]",
-        "db2,|[USER@]HOST[:DIR]",
-        ":/mnt/a|[USER@]HOST[:DIR]",
-        "-v:/mnt/a|[USER@]HOST[:DIR]",
-        "me@-v|[USER@]HOST[:DIR]",
-        "$(true):/mnt/a|[USER@]HOST[:DIR]",
-        "db2 db3|[USER@]HOST[:DIR]",
+        "''|[USER@]HOST[=ADDRESS][:DIR]",
+        "db2,|[USER@]HOST[=ADDRESS][:DIR]",
+        ":/mnt/a|[USER@]HOST[=ADDRESS][:DIR]",
+        "-v:/mnt/a|[USER@]HOST[=ADDRESS][:DIR]",
+        "me@-v|[USER@]HOST[=ADDRESS][:DIR]",
+        "$(true):/mnt/a|[USER@]HOST[=ADDRESS][:DIR]",
+        "db2 db3|[USER@]HOST[=ADDRESS][:DIR]",
         "fd00::2:/mnt/a|in brackets",
+        "db2=fd01::2:/mnt/a|in brackets",
+        "[fd00::2]=fd01::2|in brackets",
+        "=10.1.0.2|[USER@]HOST[=ADDRESS][:DIR]",
+        "db2=a=b|[USER@]HOST[=ADDRESS][:DIR]",
+        "db2=:/mnt/a|a name or address",
+        "db2=10.1.0.2/mnt/a|a name or address",
+        "db2=me@fast|without user or port",
+        "db2=10.1.0.2:7400|without user or port",
+        "db2=x:/a,db2=y:/a|twice",
         "db2:22|port of ssh",
         "db2:22:/mnt/a|port of ssh",
         "ssh://db2/mnt|port of ssh",

@@ -1,11 +1,15 @@
 package org.ackmark.bench.replicas.ssh;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.replicas.spec.Login;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,5 +35,15 @@ class NodeAddressTest {
         Optional.ofNullable(called).map(InetAddress::ofLiteral),
         NodeAddress.choose(addresses, "192.0.2.1 50000 " + arrived + " 22"),
         when);
+  }
+
+  @Test
+  void shouldRefuseADataAddressThatIsNotOfOneHost() {
+    for (Login login : Login.parseAll("a=0.0.0.0,b=[::],c=224.0.0.1")) {
+      assertThrows(UsageException.class, () -> NodeAddress.given(login));
+    }
+    assertEquals(
+        Optional.of(InetAddress.ofLiteral("fd01::2")),
+        NodeAddress.given(Login.parseAll("db2=[fd01::2]").getFirst()));
   }
 }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.replicas.node.NodeException;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(120)
 class ProvisionerIT {
   private static final String ODD = "-it's $(touch pwned) `x` *";
-  private static final Login DB2 = new Login("db2", ODD);
+  private static final Login DB2 = new Login("db2", Optional.empty(), ODD);
 
   /** Notes its arguments and secret, makes the directory, and never deletes it. */
   private static final String NODE =

@@ -28,10 +28,16 @@ class ThreeHostsIT {
       on 1 sh -c 'echo "echo Welcome" >~/.bashrc'
       on 2 sh -c 'echo 127.0.1.1 host2 >/etc/hosts'
       on 0 sh -c 'printf "Host second\\n HostName host2\\n" >~/.ssh/config'
+      after() {
+        for n in 1 2; do
+          bytes=$(on $n cat /sys/class/net/eth1/statistics/rx_bytes)
+          [ "$bytes" -lt 1000000 ] || echo "host$n used the data network"
+        done
+      }
       """;
 
   private static final String SHORT_RUN =
-      "quorum run --ssh root@host1:/srv/data,second:/srv/data --dir /srv/data --allow-busy"
+      "quorum run --ssh root@host1=data1:/srv/data,second:/srv/data --dir /srv/data --allow-busy"
           + " --quorum 3/2/2 --level synced -p blocks=1 -p observation.keptWarmUp=0s"
           + " -p observation.warmUp=500ms -p powerCuts=1s --out";
 
@@ -42,19 +48,22 @@ class ThreeHostsIT {
     try (DiskFolder folder = new DiskFolder()) {
       Path out = folder.path().resolve("out");
       Path hook = Files.writeString(folder.path().resolve("hook"), ORDINARY_HOSTS);
-      List<String> words = new ArrayList<>(List.of("--hook", hook.toString()));
+      List<String> words = new ArrayList<>(List.of("--data-network", "--hook", hook.toString()));
       words.add(launcher(folder.path()).toString());
       words.addAll(List.of(SHORT_RUN.split(" ")));
       words.add(out.toString());
       Ended run = rig(folder.path(), words);
       assertEquals(0, run.code(), run.said());
       assertTrue(run.said().contains("To survive one machine failing"), run.said());
+      assertTrue(run.said().contains("host1 used the data network"), run.said());
+      assertFalse(run.said().contains("host2 used the data network"), run.said());
       assertTrue(Files.exists(out.resolve("nodes/cyrene-environment.json")), run.said());
       try (Stream<Path> files = Files.walk(out)) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           String text = Files.readString(file, ISO_8859_1);
           assertFalse(
-              Stream.of("root@host1", "10.77.0.", "/srv/data").anyMatch(text::contains),
+              Stream.of("root@host1", "=data1", "10.77.0.", "10.78.0.", "/srv/data")
+                  .anyMatch(text::contains),
               file + " names a host or its directory");
         }
       }
