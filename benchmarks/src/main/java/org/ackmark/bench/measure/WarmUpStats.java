@@ -1,5 +1,4 @@
 package org.ackmark.bench.measure;
-import org.yaml.snakeyaml.error.Mark;
 
 import java.util.Optional;
 import org.ackmark.results.Cost;
@@ -64,9 +63,9 @@ public record WarmUpStats(
     return !compilerWorked() && warmUpCommits >= WarmUp.COMMITS;
   }
 
-  /** Returns the limit for the sum over the JVMs of a closed loop: all but one may be at rest. */
-  public static double maxCoresInClosedLoop(int jvms) {
-    return HARMLESS_CORES + (jvms - 1) * MAX_COMPILER_CORES;
+  /** Returns the limit for a closed loop, in which each replica adds to the compilers' time. */
+  public static double maxCoresInClosedLoop(int replicas) {
+    return HARMLESS_CORES + (replicas - 1) * MAX_COMPILER_CORES;
   }
 
   boolean compilerWorked() {

@@ -9,7 +9,6 @@ import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Parameter;
-import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Disturbance;
 import org.ackmark.bench.session.Floors;
@@ -148,9 +147,8 @@ record ObservationAttempt(
   }
 
   private double maxCompilerCores() {
-    boolean oneJvm =
-        subject.log().replication().filter(on -> on.placement() != Placement.ONE_PROCESS).isEmpty();
-    return WarmUpStats.maxCoresInClosedLoop(oneJvm ? 1 : subject.log().replicas());
+
+    return WarmUpStats.maxCoresInClosedLoop(subject.log().replicas());
   }
 
   private void addMetrics(ObservationBuilder builder, Floors before, Floors after) {

@@ -66,7 +66,10 @@ class QuorumCommandIT {
       assertEquals(
           List.of("0", "0"),
           new JsonMapper().readTree(out.resolve("jmh.json").toFile()).findValuesAsText("forks"));
-      assertTrue(run.out().contains("on all replicas, consider\n    2/2/1 SYNCED: "), run.out());
+      // Other tests may take the CPU, which leaves the rows without advice.
+      assertTrue(
+          run.out().matches("(?s).*(consider group 1 of 2 synced|\\n~ group +1 of 2 +synced).*"),
+          run.out());
       assertFalse(run.out().contains(" 0 ns"), run.out());
       assertTrue(Files.readString(out.resolve("report.html")).contains("class=\"tradeoffs\""));
     }

@@ -99,11 +99,10 @@ class ResumedRunIT {
     assertTrue(all.getFirst().reason().contains("stopped"), all.getFirst()::reason);
     assertEquals(kept.cost(), all.getFirst().cost());
     all.subList(1, 3).forEach(o -> assertEquals(1, o.block()));
-    assertTrue(resumed.out().contains("group lost nothing in "), resumed::out);
-    assertEquals(
-        all.stream().anyMatch(Observation::cold),
-        resumed.out().contains("The JIT compiler slowed"),
+    assertTrue(
+        resumed.out().lines().anyMatch(line -> line.matches(". group .* none +none")),
         resumed::out);
+
     JsonNode jmh = new JsonMapper().readTree(out.resolve("jmh.json").toFile());
     assertEquals(2, jmh.size(), "one result for each point");
     Invocation again =

@@ -72,7 +72,7 @@ public record ReplicaLosses(List<ReplicaLoss> rows, List<StoreLoss> stores) {
 
   /** Returns whether a log or a store lost what it guarantees to keep. */
   public boolean anyBroken() {
-    return !broken().isEmpty() || stores.stream().anyMatch(StoreLoss::broken);
+    return violation().isPresent();
   }
 
   /** Names the first store or log that lost what it guarantees to keep; empty if none did. */

@@ -42,7 +42,7 @@ public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> 
           .thenComparing(row -> Replication.of(row.point()).map(Replication::writeQuorum).orElse(0))
           .thenComparing(row -> row.point().guarantee(), Comparator.reverseOrder())
           .thenComparing(Tradeoff::loses, Survival.ORDER)
-          .thenComparing(row -> -BASELINES.indexOf(row.point().variant()))
+          .thenComparingInt(row -> -BASELINES.indexOf(row.point().variant()))
           .thenComparing(row -> Zoning.of(row.point()).map(Zoning::down).orElse(""))
           .thenComparing(Tradeoff::name)
           .thenComparing(row -> Objects.toString(row.arm(), ""));

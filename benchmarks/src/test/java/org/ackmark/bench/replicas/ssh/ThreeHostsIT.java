@@ -54,7 +54,7 @@ class ThreeHostsIT {
       words.add(out.toString());
       Ended run = rig(folder.path(), words);
       assertEquals(0, run.code(), run.said());
-      assertTrue(run.said().contains("To survive one machine failing"), run.said());
+      assertTrue(run.said().matches("(?s).* group +2 of 3 .*"), run.said());
       assertTrue(run.said().contains("host1 used the data network"), run.said());
       assertFalse(run.said().contains("host2 used the data network"), run.said());
       assertTrue(Files.exists(out.resolve("nodes/cyrene-environment.json")), run.said());
