@@ -55,12 +55,8 @@ public final class LoadSubjects {
       keys.addAll(replication);
       keys.addAll(overrides);
       Profile profile = ProfileReader.read(ALL_VARIANTS, keys).onlyVariants(variants);
-      List<Optional<Replication>> replications =
-          profile.points().stream().map(point -> point.log().replication()).distinct().toList();
-      replications.forEach(each -> requireLoadable(each, hosts));
-      for (LogSpec log : profile.logs()) {
-        replications.forEach(each -> subjects.add(log.on(each)));
-      }
+      profile.points().stream().map(point -> point.log()).distinct().forEach(subjects::add);
+      subjects.forEach(each -> requireLoadable(each.replication(), hosts));
     } else if (!overrides.isEmpty()) {
       throw new UsageException(
           "-p " + overrides.getFirst() + " has no effect on a third-party log");

@@ -18,10 +18,14 @@ import org.ackmark.bench.process.BuildStep;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.ClassPath;
 import org.ackmark.bench.process.PluginLoader;
+import org.ackmark.bench.profile.Point;
+import org.ackmark.bench.profile.Profile;
+import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.session.RunConsole;
 import org.ackmark.bench.subject.Handicap;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Run;
+import org.ackmark.results.ThreadKind;
 
 /**
  * Manages the worker JVMs of a benchmark run. A worker is a child process that runs JMH.
@@ -47,9 +51,17 @@ final class ArmHosts implements AutoCloseable {
             : new WarmWorkers(HostMain.class);
   }
 
-  /** Finds or compiles the builds. Their JVMs start with the first request. */
+  /**
+   * Finds or compiles the builds. Their JVMs start with the first request.
+   *
+   * @throws UsageException if one of them is too old for the profile
+   */
   static ArmHosts of(
-      List<RunArm> arms, Optional<LogBuilds> logs, JvmReuse reuse, RunConsole console)
+      List<RunArm> arms,
+      Optional<LogBuilds> logs,
+      JvmReuse reuse,
+      Profile profile,
+      RunConsole console)
       throws IOException, InterruptedException {
     ArmHosts all = new ArmHosts(reuse);
     Map<String, ArmBuild> builds = new HashMap<>(); // by jar or reference; null for this one
@@ -59,6 +71,11 @@ final class ArmHosts implements AutoCloseable {
         builds.put(against, against == null ? ArmBuild.own() : ArmBuild.of(against, console));
       }
       ArmBuild build = builds.get(against);
+      if (!build.hasTradeoffs() && profile.points().stream().anyMatch(ArmHosts::needsTradeoffs)) {
+        throw new UsageException(
+            "the build '%s' has neither puts by callback nor the placement 'loopback'; compare with a newer build, or use the profile gate"
+                .formatted(against));
+      }
       List<String> jvmArguments = new ArrayList<>();
       arm.handicap().map(Handicap::jvmArgument).ifPresent(jvmArguments::add);
       boolean base = arm.role() != Arm.Role.CANDIDATE;
@@ -92,6 +109,11 @@ final class ArmHosts implements AutoCloseable {
         .filter(Objects::nonNull)
         .distinct()
         .forEach(ArmBuild::require);
+  }
+
+  private static boolean needsTradeoffs(Point point) {
+    return (point.benchmark().usesStore() && point.threadKind() == ThreadKind.CALLBACKS)
+        || point.log().replication().filter(on -> on.placement() == Placement.LOOPBACK).isPresent();
   }
 
   static String title(Run.Git git) {
@@ -155,8 +177,10 @@ final class ArmHosts implements AutoCloseable {
    * @param title name of the build, for people
    * @param git its commit; null if that is not known
    * @param hasEngine whether it follows {@link TrialRules}
+   * @param hasTradeoffs whether it has the loads and the placement of that profile
    */
-  private record ArmBuild(String title, Run.Git git, String classPath, boolean hasEngine) {
+  private record ArmBuild(
+      String title, Run.Git git, String classPath, boolean hasEngine, boolean hasTradeoffs) {
     private static final Path ARMS = Path.of("benchmarks", "target", "arms");
     private static final Path JAR = Path.of("benchmarks", "target", "launcher", "ackmark.jar");
     private static final int SHORT_HASH = 12;
@@ -167,6 +191,7 @@ final class ArmHosts implements AutoCloseable {
           git == null ? Checkout.version() : ArmHosts.title(git),
           git,
           System.getProperty("java.class.path"),
+          true,
           true);
     }
 
@@ -227,7 +252,8 @@ final class ArmHosts implements AutoCloseable {
     private static ArmBuild of(String title, Run.Git git, Path jar) {
       String classPath =
           contains(jar, PluginLoader.class) ? jar.toString() : ClassPath.with(jar.toString());
-      return new ArmBuild(title, git, classPath, contains(jar, TrialRules.class));
+      return new ArmBuild(
+          title, git, classPath, contains(jar, TrialRules.class), contains(jar, Rehearsal.class));
     }
 
     private static void unpack(Path checkout, String commit, Path folder)

@@ -9,6 +9,7 @@ import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.session.RunConsole;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
+import org.ackmark.results.RunStatus;
 
 /**
  * Runs the two phases of {@code ackmark run}: performance measurements, then simulated power cuts.
@@ -59,9 +60,16 @@ final class CostAndLoss implements Experiment {
   @Override
   public ExperimentEnd measure(Recording recording) throws IOException, InterruptedException {
     ExperimentEnd end = costs.measure(recording);
-    PowerCuts.simulate(plan, recording);
-    ReplicaPowerCuts.of(plan).simulate(recording);
-    return end;
+    try {
+      PowerCuts.simulate(plan, recording);
+      ReplicaPowerCuts.of(plan).simulate(recording);
+      return end;
+    } catch (IOException e) { // the measurements still stand, beside untested losses
+      recording.throwIfStopped();
+      String reason = "the crash tests did not finish: " + e.getMessage();
+      recording.console().notes().println(reason);
+      return new ExperimentEnd(RunStatus.FAILED, reason, List.of());
+    }
   }
 
   @Override

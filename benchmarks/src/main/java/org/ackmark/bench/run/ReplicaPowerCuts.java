@@ -43,9 +43,10 @@ record ReplicaPowerCuts(List<Case> cases, List<LogSpec> stores, long casesNs) {
             .filter(ReplicaCutLab::covers)
             .distinct()
             .toList();
+    // Only the store's lab tests a limit in time.
     Stream<LogSpec> alone =
         plan.profile().points().stream()
-            .filter(point -> point.benchmark().usesStore())
+            .filter(point -> point.benchmark().usesStore() || point.log().lossWindow().isLimited())
             .map(Point::log)
             .filter(plan.powerCutVariants()::contains);
     long variants = logs.stream().map(LogSpec::name).distinct().count();

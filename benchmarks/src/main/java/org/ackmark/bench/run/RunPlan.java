@@ -179,6 +179,11 @@ record RunPlan(
         .flatMap(point -> point.log().missing().stream())
         .distinct()
         .forEach(why -> notes.add("skipped: " + why));
+    if (profile.rehearsalNs() > 0 && reuse().rehearsalNs() == 0) {
+      notes.add(
+          "observation.rehearsal has no effect, because these builds or replicas can't keep their"
+              + " JVMs; each measurement warms up by itself");
+    }
     if (!profile.openLoadPercents().isEmpty() && rivals().isEmpty()) {
       notes.add(
           "the open-loop test is skipped: its target rate depends on a third-party log's"

@@ -101,7 +101,7 @@ final class RunSession implements Experiment {
 
   @Override
   public List<Arm> arms(RunConsole console) throws IOException, InterruptedException {
-    hosts = ArmHosts.of(plan.arms(), plan.builds(), plan.reuse(), console);
+    hosts = ArmHosts.of(plan.arms(), plan.builds(), plan.reuse(), plan.profile(), console);
     if (hosts.compatible()) {
       console
           .notes()

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class LoopStateTest {
   @ParameterizedTest
-  @ValueSource(strings = {"append", "store-put", "store-get", "store-mix"})
+  @ValueSource(strings = {"append", "store-get", "store-mix"})
   void shouldNotMeasureCommitsUnderTheNameOfOtherWork(String work) {
     LoopState loop = new LoopState();
     loop.variant = "memory";

@@ -34,7 +34,7 @@ class LoadCommandIT {
       Invocation invocation =
           load(folder, "--rate", "40/s", "--slo", "max<1us", "--variant", "buffered", "--json");
       JsonNode tree = new JsonMapper().readTree(invocation.out());
-      String status = tree.at("/observations/0/status").textValue();
+      String status = tree.at("/observations/0/status").asText();
       // After so short a warm-up, a window that takes some CPU time counts as cold.
       boolean cold = tree.at("/observations/0/limit/cause").asText().equals("compiler");
       ExitCode expected = // a busy machine may miss even this rate

@@ -155,7 +155,7 @@ class TuneRecordsTest {
         tune("20k/s,lose 50ms", trials, Optional.empty(), _ -> losses, SyncDoubts.NONE)
             .best()
             .lossKnown();
-    assertTrue(cut.startsWith("simulated: lost up to"), cut);
+    assertTrue(cut.startsWith("simulated: lost no more than"), cut);
   }
 
   /** Returns the losses of a variant in simulated power cuts. */

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Run;
@@ -55,11 +54,16 @@ public record Answers(List<Answer> all, List<String> notes) {
             observations,
             evidence.replicated(),
             AnswerJudge.of(run.status(), evidence.findings())));
-    return new Answers(
-        all,
-        Stream.concat(
-                all.stream().flatMap(it -> it.doubt().stream()).distinct(), ofLogs.notes.stream())
-            .toList());
+    List<String> notes = new ArrayList<>();
+    Tradeoffs.main(tables)
+        .filter(_ -> tables.size() > 1 && !ofLogs.all.isEmpty())
+        .ifPresent(main ->
+            notes.add(
+                "These choices are for %s: %s."
+                    .formatted(main.load().loadWords(), main.work().anywhere().titled(", "))));
+    all.stream().flatMap(it -> it.doubt().stream()).distinct().forEach(notes::add);
+    notes.addAll(ofLogs.notes);
+    return new Answers(all, notes);
   }
 
   private static boolean onEngine(Observation observation) {

@@ -93,7 +93,7 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
   private static boolean onlyCold(Tradeoff row) {
     return row.summary().unreliable()
         && row.summary().worst() != Status.FAILED
-        && row.observations().stream().anyMatch(Observation::cold);
+        && 2 * row.observations().stream().filter(Observation::cold).count() > row.summary().used();
   }
 
   /** A log that skips syncs under one load is not recommended for another. */
@@ -148,9 +148,16 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
             .toList();
     Optional<Gap> untested =
         Gap.unless(
-            need.cells(taken).stream().allMatch(it -> it.check() == RowLoss.Check.CONFIRMED),
-            "data loss is untested for these log versions and settings",
-            "add -p powerCuts=2s, or run ackmark crash");
+                need.cells(taken).stream().allMatch(it -> it.check() == RowLoss.Check.CONFIRMED),
+                "data loss is untested for these log versions and settings",
+                "add -p powerCuts=2s, or run ackmark crash")
+            .or(() ->
+                Gap.unless(
+                    need.power() == null
+                        || taken.loses().powerLoss().maxNs() == null
+                        || taken.loses().powerLoss().caveat() == null,
+                    "no test shows that " + taken.name() + " always keeps its time limit",
+                    "rely on its limit in commits"));
     return judge(replicated(taken))
         .answer(need.words(), picks, remark(need, taken), need.power() != null, untested)
         .priced(price(taken, all.getFirst().taken));

@@ -82,7 +82,7 @@ public record ReplicaLosses(List<ReplicaLoss> rows, List<StoreLoss> stores) {
             broken().stream().map(ReplicaLoss::log))
         .findFirst()
         .map(log ->
-            "%s on %s of %s lost acknowledged writes in a simulated crash"
+            "%s on %s of %s broke its guarantee in a simulated crash"
                 .formatted(log.variant(), log.writeQuorum(), log.replicas()));
   }
 

@@ -24,8 +24,6 @@ import org.apache.commons.statistics.distribution.TDistribution;
  *     a factor of 2, or both blocks by 1.5
  */
 public record PairedRatio(double estimate, Double low, Double high, int blocks, boolean toldApart) {
-  /** Ranks give no interval for fewer. */
-  public static final int MIN_RANKED_BLOCKS = 6;
 
   private static final double CONFIDENCE = 0.95;
 

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Observation;
 import org.ackmark.results.stats.PairedRatio;
@@ -44,21 +43,13 @@ public final class Throughput {
    * Returns the ratio of two points' rates over the blocks that both use; empty if there is none.
    */
   public static Optional<PairedRatio> ratio(List<Observation> point, List<Observation> base) {
-    // As in the gate, a few bursts of the JIT compiler are noise, and must not cost the interval.
-    return PairedRatio.of(byBlock(point, false), byBlock(base, false))
-        .filter(ratio -> ratio.blocks() >= PairedRatio.MIN_RANKED_BLOCKS)
-        .or(() -> PairedRatio.of(byBlock(point, true), byBlock(base, true)));
+    return PairedRatio.of(byBlock(point), byBlock(base));
   }
 
-  private static Map<Integer, Double> byBlock(List<Observation> point, boolean withCold) {
+  private static Map<Integer, Double> byBlock(List<Observation> point) {
     Map<Integer, Double> rates = new TreeMap<>();
 
-    boolean fewCold =
-        withCold
-            && 2 * point.stream().filter(Observation::cold).count()
-                <= point.stream().filter(Observation::comparable).count()
-            && point.size() > 2;
-    Stream.concat(Summary.used(point).stream(), point.stream().filter(it -> fewCold && it.cold()))
+    Summary.used(point).stream()
         .filter(it -> of(it) != null)
         .forEach(it -> rates.put(it.block(), of(it)));
     return rates;

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import org.ackmark.results.Cost;
 import org.ackmark.results.CpuLoss;
+import org.ackmark.results.Guarantee;
 import org.ackmark.results.Replication;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
@@ -15,10 +17,14 @@ import org.ackmark.results.tradeoff.Tradeoff;
 public final class MachineNotes {
 
   private static final int MAX_NAMED = 2;
+  private static final double BUSY_CORES = 0.5;
+
+  /** Syncs per commit from which a log counts as sharing none. */
+  private static final double EACH_COMMIT = 0.9;
 
   private MachineNotes() {}
 
-  /** Returns a sentence for replicas that share a machine, and one for pauses. */
+  /** Returns a sentence for replicas that share a machine or their syncs, and one for pauses. */
   public static List<String> of(List<Tradeoff> rows) {
     List<String> notes = new ArrayList<>();
     if (rows.stream()
@@ -26,9 +32,21 @@ public final class MachineNotes {
         .anyMatch(it -> it.replicas() > 1 && !it.placement().equals("hosts"))) {
       notes.add("The replicas share this machine's disk and CPUs; --ssh gives each its own.");
     }
+    List<String> batching =
+        rows.stream()
+            .filter(row -> rows.stream().anyMatch(alone -> sharesSyncsUnlike(row, alone)))
+            .map(Tradeoff::name)
+            .distinct()
+            .toList();
+    if (!batching.isEmpty()) {
+      notes.add(
+          "The replicas of %s fell behind, and shared syncs to catch up."
+              .formatted(Phrases.first(MAX_NAMED, ", ", batching)));
+    }
     List<Tradeoff> paused =
         rows.stream()
-            .filter(row -> pausedPercent(row) > CpuLoss.SMALL_LOST_PERCENT)
+            .filter(
+                row -> row.summary().trusted() && pausedPercent(row) > CpuLoss.SMALL_LOST_PERCENT)
             .sorted(Comparator.comparingDouble(MachineNotes::pausedPercent).reversed())
             .toList();
     Groups.by(
@@ -43,12 +61,35 @@ public final class MachineNotes {
     return notes;
   }
 
+  /** Returns whether a log that syncs each commit when alone made fewer syncs on W replicas. */
+  private static boolean sharesSyncsUnlike(Tradeoff row, Tradeoff alone) {
+    Double syncs = row.summary().cost().syncsPerCommit();
+    return syncs != null
+        && row.point().guarantee() == Guarantee.POWER_LOSS
+        && Replication.of(row.point())
+            .filter(on -> syncs < EACH_COMMIT * on.writeQuorum())
+            .isPresent()
+        && Replication.of(alone.point()).isEmpty()
+        && alone.point().variant().equals(row.point().variant())
+        && alone.point().writers() == row.point().writers()
+        && Objects.requireNonNullElse(alone.summary().cost().syncsPerCommit(), 0.0) >= EACH_COMMIT;
+  }
+
+  /**
+   * A row that mostly waits for its disk is not slowed by losing a share of its little CPU time.
+   */
   private static double pausedPercent(Tradeoff row) {
-    return Summary.used(row.observations()).stream()
-        .map(it -> it.conditions().lostCpuPercent())
-        .filter(Objects::nonNull)
-        .mapToDouble(Double::doubleValue)
-        .average()
-        .orElse(0);
+    Cost cost = row.summary().cost();
+    double busy =
+        cost.cpuNsPerCommit() == null
+            ? 1
+            : Math.min(1, cost.cpuNsPerCommit() * cost.commitsPerSecond() / 1e9 / BUSY_CORES);
+    return busy
+        * Summary.used(row.observations()).stream()
+            .map(it -> it.conditions().lostCpuPercent())
+            .filter(Objects::nonNull)
+            .mapToDouble(Double::doubleValue)
+            .average()
+            .orElse(0);
   }
 }

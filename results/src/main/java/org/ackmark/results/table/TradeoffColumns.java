@@ -20,7 +20,8 @@ import org.ackmark.results.tradeoff.Tradeoff;
  * Defines the columns of the result table, for local, replicated and mixed rows alike. Not
  * thread-safe.
  *
- * @param rows the rows of one work @param footnotes receives what qualifies a cell
+ * @param rows the rows of one work
+ * @param footnotes receives what qualifies a cell
  */
 public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
   private static final String STRUCK_OUT = "-";

@@ -89,6 +89,7 @@ final class RowTests {
   private Stream<RowLoss> byLog(Failure failure, RowLoss claim) {
     return ofLog.stream()
         .filter(row -> decides(row, failure))
+        .filter(row -> row.broken() || !point.benchmark().startsWith("store")) // it can only refute
         .sorted(Comparator.comparing(CrashRow::crashClass))
         .map(row -> {
           long states = row.outcome().statesDistinct();

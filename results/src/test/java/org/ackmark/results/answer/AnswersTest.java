@@ -196,6 +196,17 @@ class AnswersTest {
   }
 
   @Test
+  void shouldNotSayTakeForATimeLimitThatWasNotTested() {
+    blocks("async", 8, 1_000, 1_000);
+    assertEquals(
+        "consider", answers(new Losses(List.of(CrashSamples.simulated()))).all().getFirst().verb());
+    assertEquals(
+        "take",
+        verb(
+            CrashRow.of(CrashSamples.async(), CrashClass.POWER, "ext4", CrashSamples.lost(9, 18))));
+  }
+
+  @Test
   void shouldNotSayTakeBeforeTheRunHasFinished() {
     blocks("group", 8, 1_000, 1_000);
     Losses losses = new Losses(List.of(CrashSamples.simulated()));
@@ -240,10 +251,11 @@ class AnswersTest {
   private static Observation observation(
       String log, int writers, int block, long perSecond, Status status) {
     var builder = Samples.observation(Samples.point(log, LOGS.get(log), writers), block);
+    builder.knobs(Parameters.of(Map.of("lagNs", 20_000_000L, "lagBytes", 4L << 20)));
     if (status == Status.SKIPPED) {
       return builder.skipped("not here");
     }
-    builder.knobs(Parameters.of(Map.of("lagNs", 20_000_000L, "lagBytes", 4L << 20)));
+
     builder.cost(Samples.cost(perSecond, 1));
     builder.latency(new Latency(400_000L, 800_000L, null, 9_000_000L, "too few"));
     return switch (status) {

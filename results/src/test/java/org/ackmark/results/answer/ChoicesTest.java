@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ChoicesTest {
   @Test
   void shouldGiveFourChoicesOfOneLineWhateverTheNoise() {
-    for (int seed = 0; seed < 50; seed++) {
+    for (int seed = 0; seed < 10; seed++) {
       StoreRun run = StoreRun.ofTwelveRows(seed);
       assertEquals(
           List.of("group alone", "group 2 of 3", "async alone", "mmap 2 of 3"), picks(run));

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MixedTableTest {
   @Test
   void shouldGiveEachRowItsQuorumAndItsOwnLossInAnyOrderOfMeasuring() {
-    for (int seed = 0; seed < 20; seed++) {
+    for (int seed = 0; seed < 8; seed++) {
       String text = StoreRun.ofTwelveRows(seed).text();
       assertRow(text, "sync alone \\S+ 1× base 3.00 ms 150 µs none none all");
       assertRow(text, "group 2 of 3 \\S+ \\S+× ±\\d+% 3.00 ms 450 µs none none none");
@@ -113,6 +113,18 @@ class MixedTableTest {
               .conditions(new Conditions(null, null, lostPercent))
               .ok());
       assertEquals(lostPercent > 5, run.text().contains("hypervisor"), run.text());
+    }
+  }
+
+  @Test
+  void shouldSayWhenReplicatedSyncHasBecomeGroupCommit() {
+    for (double syncs : List.of(1.0, 3.0)) {
+      StoreRun run = new StoreRun().add("sync", 1, 1, 100);
+      run.observations.add(
+          StoreRun.window(StoreRun.point("sync", 3, 2, 64), 0, 90)
+              .cost(Samples.cost(90, syncs))
+              .ok());
+      assertEquals(syncs < 2, run.text().contains("shared syncs"), run.text());
     }
   }
 

@@ -74,7 +74,7 @@ public final class StoreRun {
 
   public static ObservationBuilder window(Point point, int block, long rate) {
     return Samples.observation(point, block)
-        .cost(Samples.cost(rate, 1))
+        .cost(Samples.cost(rate, Replication.of(point).map(Replication::replicas).orElse(1)))
         .latency(Samples.latency(1_500_000))
         .knobs(Parameters.of(Map.of("lagNs", 20_000_000L, "lagBytes", 4L << 20)));
   }
