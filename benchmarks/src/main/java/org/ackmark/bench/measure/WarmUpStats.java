@@ -59,7 +59,7 @@ public record WarmUpStats(
   }
 
   /** Returns whether the compiler rested, and had seen enough commits to be done. */
-  public boolean isWarm() {
+  public boolean warmedUp() {
     return !compilerWorked() && warmUpCommits >= WarmUp.COMMITS;
   }
 

@@ -3,6 +3,7 @@ package org.ackmark.bench.run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -31,7 +32,7 @@ final class JmhParts implements AutoCloseable {
 
   /** Marks a file as complete, so that it is joined with the others. */
   void done(Path file, String name) throws IOException {
-    Files.move(file, folder.resolve(name + DONE));
+    Files.move(file, folder.resolve(name + DONE), StandardCopyOption.REPLACE_EXISTING);
   }
 
   /** Lets {@link #close} delete the parts. Call it when the run is complete. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.session.Recording;
+import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 
 /**
@@ -22,16 +23,22 @@ final class Rehearsal {
    */
   private static final int MAX_STARTS = 3;
 
+  /** One in so many windows of a point may stay cold, and one in so many of a run be repeated. */
+  private static final int SHARE = 4;
+
   private final ObservationRunner runner;
   private final JvmReuse reuse;
   private final Recording recording;
   private final Map<String, Integer> starts = new HashMap<>();
   private final Set<Point> failed = new HashSet<>();
+  private final Map<Point, Integer> coldWindows = new HashMap<>();
+  private int repeatsLeft;
 
   Rehearsal(ObservationRunner runner) {
     this.runner = runner;
     this.reuse = runner.arms().reuse();
     this.recording = runner.recording();
+    this.repeatsLeft = runner.profile().points().size() * runner.profile().blocks() / SHARE;
   }
 
   /** Rehearses if the JVM of this observation needs it. Blocks for at least one round then. */
@@ -47,6 +54,17 @@ final class Rehearsal {
                   it -> reuse.rehearses(it) && reuse.jvm(it).equals(jvm) && !failed.contains(it))
               .toList());
     }
+  }
+
+  /**
+   * Returns whether a window is measured again, and counts as further rehearsal. That is so if the
+   * compiler worked in it, and its point can't lose another window without losing its interval.
+   */
+  boolean repeats(Point point, Observation window) {
+    return reuse.rehearses(point)
+        && window.cold()
+        && coldWindows.merge(point, 1, Integer::sum) > runner.profile().blocks() / SHARE
+        && repeatsLeft-- > 0;
   }
 
   private void run(List<Point> points) throws IOException, InterruptedException {
@@ -69,7 +87,7 @@ final class Rehearsal {
             .println("the warm-up of " + subject.title() + " failed: " + result.failure());
         return;
       }
-      boolean warm = result.warmth().filter(WarmUpStats::isWarm).isPresent();
+      boolean warm = result.warmth().filter(WarmUpStats::warmedUp).isPresent();
       resting = warm ? resting + 1 : 0;
     }
   }

@@ -209,8 +209,12 @@ final class RunSession implements Experiment {
 
         rehearsal.precede(arms.getFirst());
         progress.begin(title(arms.getFirst(), last));
-        List<ObservationAttempt> attempts = runner.run(arms, record.before());
-        recording.throwIfStopped();
+        List<ObservationAttempt> attempts;
+        do {
+          attempts = runner.run(arms, record.before());
+          recording.throwIfStopped();
+        } while (rehearsal.repeats(
+            arms.getFirst().point(), attempts.getFirst().observation(record.before(), null)));
         for (ObservationAttempt attempt : attempts) {
           record.add(attempt);
           progress.end(title(attempt.subject(), last), attempt.summary());

@@ -17,7 +17,7 @@ import org.ackmark.results.tradeoff.Tradeoff;
 public final class MachineNotes {
 
   private static final int MAX_NAMED = 2;
-  private static final double BUSY_CORES = 0.5;
+  private static final double BUSY_CORES = 0.25;
 
   /** Syncs per commit from which a log counts as sharing none. */
   private static final double EACH_COMMIT = 0.9;
