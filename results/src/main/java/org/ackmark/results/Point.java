@@ -77,7 +77,8 @@ public record Point(
     if (jmhMode().isPresent()) {
       return writers == 1 ? variant : variant + ", " + writers + " threads";
     }
-    return "%s %s, %s writers (%s)".formatted(variant, benchmark, writers, threadKind.label());
+    return "%s %s, %s writers (%s)"
+        .formatted(variant + Replication.labelOf(this), benchmark, writers, threadKind.label());
   }
 
   /** Describes the load, as in {@code 1 writer} or {@code 64 in flight}. */

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.replicas.spec.Replication;
@@ -179,8 +180,24 @@ public record Profile(
 
   /** Returns a sentence for each variant or benchmark that was left out. */
   public List<String> notes() {
-    return leftOut.entrySet().stream()
-        .map(each -> each.getKey() + " is left out: " + each.getValue())
+    Stream<String> onlyAlone =
+        variants.stream()
+            .filter(entry ->
+                workloads.stream()
+                    .anyMatch(w ->
+                        w.replicated()
+                            && w.variants().contains(entry.label())
+                            && !w.replicates(entry.log())))
+            .map(entry ->
+                entry.label()
+                    + " runs only alone: "
+                    + (entry.log().hasFiles()
+                        ? "a third-party log can't be replicated"
+                        : "add --level received to replicate it"));
+    return Stream.concat(
+            leftOut.entrySet().stream()
+                .map(each -> each.getKey() + " is left out: " + each.getValue()),
+            onlyAlone)
         .toList();
   }
 

@@ -143,10 +143,13 @@ record Workload(
   }
 
   /** A third-party log runs only alone, and so does a log whose own level keeps nothing. */
+  boolean replicates(LogSpec log) {
+    return log.provider().isEmpty() && (log.hasFiles() || !ownLevel || !alone());
+  }
+
   private List<LogSpec> placed(LogSpec log) {
-    boolean replicates = log.provider().isEmpty() && (log.hasFiles() || !ownLevel || !alone());
     return replications.stream()
-        .filter(each -> each.isEmpty() || (replicates && !each.get().onEngine()))
+        .filter(each -> each.isEmpty() || (replicates(log) && !each.get().onEngine()))
         .map(each -> log.on(each.map(on -> ownLevel ? on.at(log.level()) : on)))
         .toList();
   }

@@ -44,7 +44,7 @@ final class DryRun {
 
   /** Returns the total and the notes of the profile. */
   static String total(RunPlan plan) {
-    return joined(List.of(plan.estimate().summary())) + joined(plan.notes());
+    return joined(List.of(plan.summary())) + joined(plan.notes());
   }
 
   private static String joined(List<String> lines) {

@@ -35,7 +35,11 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
               point.scenario().windowNs(limits.timeNs())
                   + reuse.warmUp(point, limits, false).ns()
                   + CostModel.REHEARSED_NS;
-          timeNs += eachNs + (running.add(reuse.jvm(point)) ? reuse.rehearsalNs() : 0);
+          timeNs +=
+              eachNs
+                  + (running.add(reuse.jvm(point))
+                      ? Math.max(reuse.rehearsalNs(), CostModel.FIRST_ROUND_NS)
+                      : 0);
           double rehearsals = 1 + reuse.rehearsalNs() / eachNs / block.size();
           bytes += cost.maxBytes(point, limits, false) * (1 + rehearsals / profile.blocks());
           continue;
@@ -120,6 +124,9 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
      * Opening, closing and settling, without the probes and waits of an unrehearsed observation.
      */
     private static final long REHEARSED_NS = 400_000_000L;
+
+    /** The shortest rehearsal, in which a cold JVM runs each point once. */
+    private static final long FIRST_ROUND_NS = 30_000_000_000L;
 
     private static final double NS_PER_SECOND = 1e9;
 

@@ -70,13 +70,17 @@ final class Rehearsal {
   private void run(List<Point> points) throws IOException, InterruptedException {
     recording
         .console()
-        .progress("warming up for about " + Quantities.duration(reuse.rehearsalNs()));
+        .progress(
+            "warming up for up to "
+                + Quantities.duration(reuse.rehearsalNs())
+                + ", but at least once for each row");
     long endNs = System.nanoTime() + reuse.rehearsalNs();
     for (int i = 0, resting = 0;
         resting < points.size() && (i < points.size() || System.nanoTime() - endNs < 0);
         i++) {
       PlannedObservation subject =
           new PlannedObservation(0, 0, points.get(i % points.size()), null);
+      recording.console().overwrite("warming up: " + subject.title());
       ForkResult result = runner.unrecorded(subject);
       recording.throwIfStopped();
       if (result.failure() != null) {

@@ -405,7 +405,7 @@ public class RunCommand extends RecordingCommand {
     if (!results.exists(RunDirectory.OBSERVATIONS)) {
       return; // stopped before its first measurement
     }
-    for (Observation each : results.observations().all()) {
+    for (Observation each : results.completeObservations()) {
       String log = each.point().variant();
       Optional<Object> was = each.knobs().value(CrashedLog.CODE_VERSION);
       if (was.isPresent()

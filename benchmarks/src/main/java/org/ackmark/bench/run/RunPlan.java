@@ -168,6 +168,11 @@ record RunPlan(
     return Estimate.of(profile, reuse(), of, cost);
   }
 
+  /** Returns the estimate in one line. Few of many short windows come near their byte limit. */
+  String summary() {
+    return estimate().summary() + (reuse().rehearsalNs() > 0 ? "; usually far less" : "");
+  }
+
   JvmReuse reuse() {
     return JvmReuse.of(profile, arms);
   }

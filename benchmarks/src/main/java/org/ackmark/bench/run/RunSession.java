@@ -89,9 +89,7 @@ final class RunSession implements Experiment {
   @Override
   public List<String> announcement() {
     return Stream.of(
-            Stream.of(
-                plan.estimate().summary()
-                    + (plan.reuse().rehearsalNs() > 0 ? "; usually far less" : "")),
+            Stream.of(plan.summary()),
             plan.notes().stream(),
             plan.notesOnBuilds().stream(),
             PortableVariants.sentence().stream())

@@ -73,6 +73,9 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
     }
     List<Choice> choices = needs.stream().flatMap(need -> choice(need, main).stream()).toList();
     ties(choices).ifPresent(notes::add);
+    if (main.rows().stream().allMatch(row -> row.observations().size() == 1)) {
+      notes.add("Each log was measured only once, so small differences may be noise.");
+    }
     named(this::broken)
         .ifPresent(names -> notes.add("Left out: the guarantee of " + names + " does not hold."));
     named(row -> !counts(row) && !broken(row) && row.summary().worst() != Status.SKIPPED)
@@ -80,7 +83,7 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
     named(Choices::onlyCold)
         .ifPresent(names ->
             notes.add(
-                "The JIT compiler slowed a measurement of %s; a longer or automatic observation.warmUp may change this answer."
+                "The JIT compiler slowed a measurement of %s; a longer observation.warmUp or observation.rehearsal may change this answer."
                     .formatted(names)));
     return new Answers(needs.stream().map(need -> answer(need, choices)).toList(), notes);
   }
@@ -231,9 +234,7 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
   }
 
   private Optional<String> ties(List<Choice> choices) {
-    if (main.rows().stream().allMatch(row -> row.observations().size() == 1)) {
-      return Optional.of("Each log was measured only once, so small differences may be noise.");
-    }
+
     List<String> ties = new ArrayList<>();
     Groups.by(choices, Choice::taken)
         .forEach((taken, own) -> {

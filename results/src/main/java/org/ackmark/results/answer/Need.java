@@ -53,7 +53,7 @@ record Need(String words, RowLoss power, boolean machine) {
                 new Need(
                     "If " + Quantities.exactTime(ns) + " may be lost", losses.getLast(), false)));
     if (unsynced.stream().anyMatch(Need::survivesMachine)) {
-      needs.add(new Need("If machines die, never reboot", null, true));
+      needs.add(new Need("To survive only a machine loss", null, true));
     }
     if (unsynced.stream().anyMatch(row -> row.loses().powerLoss().maxNs() == null)) {
       needs.add(new Need("If only the process can crash", null, false));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.Replication;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Grid;
 import org.ackmark.results.text.TableStyle;
@@ -35,7 +36,7 @@ public final class EffectCells {
     Point point = effect.point();
     return point.jmhMode().isPresent()
         ? point.title()
-        : point.variant() + " " + point.writersLabel();
+        : point.variant() + Replication.labelOf(point) + " " + point.writersLabel();
   }
 
   /**
@@ -48,7 +49,9 @@ public final class EffectCells {
     if (!folded) {
       boolean jmh = effects.stream().anyMatch(e -> e.point().jmhMode().isPresent());
       columns
-          .text(jmh ? "benchmark" : "variant", e -> e.primary() ? e.point().variant() : "")
+          .text(
+              jmh ? "benchmark" : "variant",
+              e -> e.primary() ? e.point().variant() + Replication.labelOf(e.point()) : "")
           .text(jmh ? "threads" : "writers", e -> e.primary() ? e.point().writersLabel() : "");
     }
     columns

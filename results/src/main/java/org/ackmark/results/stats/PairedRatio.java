@@ -82,10 +82,13 @@ public record PairedRatio(double estimate, Double low, Double high, int blocks, 
         : digits(low, RoundingMode.FLOOR) + "-" + digits(high, RoundingMode.CEILING);
   }
 
-  /** Returns the longer side of the interval, such as {@code ±12%}; empty if there is none. */
+  /**
+   * Returns the longer side of the interval, such as {@code ±12%}, or its range if that side is 100
+   * % or more; empty if there is none.
+   */
   public String plusMinus() {
-    return low == null
-        ? ""
+    return low == null || high >= 2 * estimate
+        ? range()
         : "±"
             + (long) Math.ceil(100 * Math.max(high - estimate, estimate - low) / estimate - 1e-6)
             + "%";

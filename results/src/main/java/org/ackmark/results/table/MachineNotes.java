@@ -55,7 +55,7 @@ public final class MachineNotes {
             Tradeoff::name)
         .forEach((who, names) ->
             notes.add(
-                "Pauses by %s count against %s."
+                "Kept as a cost: %s paused %s."
                     .formatted(
                         who, Phrases.first(MAX_NAMED, ", ", names.stream().distinct().toList()))));
     return notes;

@@ -148,6 +148,16 @@ class MixedTableTest {
   }
 
   @Test
+  void shouldGiveEachQuorumItsOwnTitleInComparisons() {
+    assertEquals(
+        24,
+        StoreRun.ofTwelveRows(1).observations.stream()
+            .map(it -> it.point().title())
+            .distinct()
+            .count());
+  }
+
+  @Test
   void shouldSetRowsWithAFaultApart() {
     String text =
         verbose(
