@@ -52,6 +52,9 @@ public class ReopenBenchmark {
     private static final int SCANNED_BYTES = 1 << 20;
     private static final long CLEANER_MS = 100;
 
+    /** On a busy machine, a thread of the closed store may outlive the first collection. */
+    private static final int CLEANER_ROUNDS = 4;
+
     @Param("group")
     public String variant;
 
@@ -111,8 +114,10 @@ public class ReopenBenchmark {
 
     /** Direct buffers are freed by another thread, after the collection that finds them dead. */
     private static long liveBytes() throws InterruptedException {
-      System.gc();
-      Thread.sleep(CLEANER_MS);
+      for (int round = 0; round < CLEANER_ROUNDS; round++) {
+        System.gc();
+        Thread.sleep(CLEANER_MS);
+      }
       System.gc();
       return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed()
           + ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()

@@ -76,7 +76,7 @@ class LostReplicaIT {
     String lost = "the process of node cyrene at ";
     assertTrue(enoughLeft.reason().startsWith(lost), enoughLeft.reason());
     assertTrue(enoughLeft.reason().contains("exited with code 137"), enoughLeft.reason());
-    assertTrue(run.out().contains(lost), run.out());
+    assertTrue(run.out().replaceAll("\\s+", " ").contains(lost), run.out());
     Observation tooFewLeft = observation(3);
     assertEquals(Status.FAILED, tooFewLeft.status(), tooFewLeft::toString);
     assertTrue(
