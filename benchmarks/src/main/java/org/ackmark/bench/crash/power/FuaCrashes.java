@@ -28,10 +28,11 @@ final class FuaCrashes {
   /**
    * A state that a device with FUA could leave, and this one can't.
    *
-   * @param lost the last write that it lacks
+   * @param control the same state with the writes that a flush saved here
+   * @param lost the last of those writes
    * @param synced the write whose flush saved that one here
    */
-  record Suspect(CrashState state, FileCall lost, FileCall synced) {
+  record Suspect(CrashState state, CrashState control, FileCall lost, FileCall synced) {
     String sentence() {
       return ("a device with FUA (force unit access) can lose the unsynced direct `%s` at offset %s"
               + " of `%s`; it survived this test only because the `O_DSYNC` write at offset %s"
@@ -104,10 +105,19 @@ final class FuaCrashes {
     if (lost.isEmpty()) {
       return Optional.empty();
     }
-    CrashState state =
-        new CrashState(
-            CrashState.Shape.SUBSET, from, cut, lost.stream().map(trace::whole).toList());
-    return Optional.of(new Suspect(state, unsynced.get(lost.getLast()), synced));
+    return Optional.of(
+        new Suspect(
+            dropping(from, cut),
+            dropping(trace.durable(cut), cut),
+            unsynced.get(lost.getLast()),
+            synced));
+  }
+
+  /** The writes after the last flush go, too: one of them may have replaced a lost write. */
+  private CrashState dropping(int from, int cut) {
+    List<Fragment> dropped =
+        trace.writes(from, cut).stream().filter(unsynced::containsKey).map(trace::whole).toList();
+    return new CrashState(CrashState.Shape.SUBSET, from, cut, dropped);
   }
 
   /**
@@ -118,7 +128,7 @@ final class FuaCrashes {
     for (Suspect suspect : crashes.suspects(run.history()::acknowledged)) {
       LaneCrash crash = new LaneCrash(run, suspect.state, lane);
       if (!crash.mount(crash::passes).orElse(true)
-          && crash.whole().mount(crash::passes).orElse(false)) {
+          && new LaneCrash(run, suspect.control, lane).mount(crash::passes).orElse(false)) {
         return Optional.of(suspect.sentence());
       }
     }

@@ -61,6 +61,17 @@ class FuaCrashesTest {
   }
 
   @Test
+  void shouldNotLetTheNextWriteHideALossIfTheAcknowledgementIsReadLate() {
+    write(100, 1, false);
+    write(200, 1, true);
+    write(300, 1, false);
+
+    assertEquals(
+        List.of(new Fragment(0, 0, BLOCK), new Fragment(3, 0, BLOCK)),
+        states().getFirst().dropped());
+  }
+
+  @Test
   void shouldKeepADirectWriteThatWasSynced() {
     write(100, 1, false);
     flush(150);
