@@ -1,4 +1,4 @@
-description: Puts into the store on four logs, alone and on three and five replicas, with what each survives; under five minutes.
+description: Puts into the store on four logs, alone and on three and five replicas, with what each survives; about five minutes.
 blocks: 8
 observation:
   time: 250ms
