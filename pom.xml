@@ -61,6 +61,7 @@
     <netty.version>4.2.17.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
     <ratis.version>3.3.0</ratis.version>
+    <record-builder.version>52</record-builder.version>
     <slf4j.version>2.0.18</slf4j.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <surefire.version>3.6.1</surefire.version>
@@ -130,6 +131,13 @@
         <groupId>io.aeron</groupId>
         <artifactId>aeron-archive</artifactId>
         <version>${aeron.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.soabase.record-builder</groupId>
+        <artifactId>record-builder-core</artifactId>
+        <version>${record-builder.version}</version>
+        <!-- Only the compiler reads its annotation. -->
+        <scope>provided</scope>
       </dependency>
       <dependency>
         <groupId>net.openhft</groupId>

@@ -43,6 +43,10 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.soabase.record-builder</groupId>
+      <artifactId>record-builder-core</artifactId>
+    </dependency>
+    <dependency>
       <groupId>net.openhft</groupId>
       <artifactId>chronicle-bytes</artifactId>
     </dependency>
@@ -133,6 +137,11 @@
               <groupId>org.openjdk.jmh</groupId>
               <artifactId>jmh-generator-annprocess</artifactId>
               <version>${jmh.version}</version>
+            </path>
+            <path>
+              <groupId>io.soabase.record-builder</groupId>
+              <artifactId>record-builder-processor</artifactId>
+              <version>${record-builder.version}</version>
             </path>
           </annotationProcessorPaths>
         </configuration>
@@ -229,6 +238,7 @@
                 <configuration>
                   <outputFormat>json</outputFormat>
                   <outputName>sbom</outputName>
+                  <includeProvidedScope>false</includeProvidedScope>
                   <includeTestScope>false</includeTestScope>
                   <includeBomSerialNumber>false</includeBomSerialNumber>
                   <skipAttach>true</skipAttach>

@@ -1,5 +1,6 @@
 package org.ackmark.bench.systems;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Limit;
@@ -39,6 +40,7 @@ import org.ackmark.results.answer.BackgroundComparison;
  *     was no drop
  * @param limit the bottleneck with one sync per commit; absent if no such commits were written
  */
+@RecordBuilder
 record CheckResult(
     String system,
     String setting,
@@ -62,38 +64,12 @@ record CheckResult(
     List<Plateau> plateaus,
     Long droppedAtNs,
     Limit limit,
-    BackgroundComparison background) {
+    BackgroundComparison background)
+    implements CheckResultBuilder.With {
 
   CheckResult {
     instead = List.copyOf(instead);
     syncs = List.copyOf(syncs);
     plateaus = plateaus == null ? null : List.copyOf(plateaus);
-  }
-
-  CheckResult withLimit(Limit found) {
-    return new CheckResult(
-        system,
-        setting,
-        note,
-        directory,
-        writeCache,
-        written,
-        alone,
-        grouped,
-        commitsPerSecond,
-        driftPercent,
-        needs,
-        bounds,
-        source,
-        outcome,
-        reason,
-        tried,
-        notJudged,
-        instead,
-        syncs,
-        plateaus,
-        droppedAtNs,
-        found,
-        background);
   }
 }

@@ -1,6 +1,7 @@
 package org.ackmark.results.history;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.results.Point;
@@ -16,6 +17,7 @@ import org.ackmark.results.stats.ChangePoints;
  * @param changes the change points, oldest first; empty if there are too few runs
  * @param annotations the annotations dated after the last run
  */
+@RecordBuilder
 public record Series(
     String fingerprint,
     int methodVersion,
@@ -26,7 +28,8 @@ public record Series(
     boolean higherIsBetter,
     List<Session> sessions,
     List<Change> changes,
-    List<Annotation> annotations) {
+    List<Annotation> annotations)
+    implements SeriesBuilder.With {
   /**
    * The minimum number of runs for change detection. With three before and three after, Student's t
    * detects a change of seven standard deviations; with two and three it needs twelve.
@@ -60,7 +63,7 @@ public record Series(
             .stream()
             .map(point -> change(valid, point))
             .toList();
-    return with(sessions, found, annotations);
+    return withChanges(found);
   }
 
   /** Returns a copy with each annotation attached to the first run that started at or after it. */
@@ -74,7 +77,7 @@ public record Series(
       left.removeAll(notes);
       annotated.add(session.annotated(notes));
     }
-    return with(annotated, changes, left);
+    return withSessions(annotated).withAnnotations(left);
   }
 
   private Change change(List<Session> valid, ChangePoint point) {
@@ -87,19 +90,5 @@ public record Series(
         point.meanAfter(),
         point.pValue(),
         percent != 0 && (percent > 0) != higherIsBetter);
-  }
-
-  private Series with(List<Session> sessions, List<Change> changes, List<Annotation> annotations) {
-    return new Series(
-        fingerprint,
-        methodVersion,
-        profileName,
-        profileHash,
-        point,
-        metric,
-        higherIsBetter,
-        sessions,
-        changes,
-        annotations);
   }
 }
