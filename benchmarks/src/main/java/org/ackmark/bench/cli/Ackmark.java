@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.ackmark.bench.analysis.AnalysisCommands;
 import org.ackmark.bench.command.CommandGroup;
 import org.ackmark.bench.command.CommandLines;
@@ -28,6 +29,7 @@ import org.ackmark.bench.run.RunCommand;
 import org.ackmark.bench.systems.SystemsCommands;
 import org.ackmark.bench.tune.TuneCommand;
 import org.ackmark.bench.watch.WatchCommand;
+import org.ackmark.results.Reason;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Mixin;
@@ -96,10 +98,10 @@ public final class Ackmark extends CommandGroup {
     WatchedOutput watched = new WatchedOutput(standard);
     PrintStream out =
         new PrintStream(new BufferedOutputStream(watched), true, StandardCharsets.UTF_8);
-    Terminal terminal = new Terminal(out, err, List.of(args));
+    Terminal terminal = new Terminal(out, err, List.of(asOptions(args)));
     int code;
     try (out) {
-      code = runCommand(terminal, args);
+      code = runCommand(terminal);
       out.flush();
     }
     if (watched.loss() == null) {
@@ -110,13 +112,24 @@ public final class Ackmark extends CommandGroup {
     return code == ExitCode.OK.code() ? ExitCode.USAGE.code() : code;
   }
 
-  private static int runCommand(Terminal terminal, String... args) {
+  private static int runCommand(Terminal terminal) {
     try {
-      return new CommandLines(Ackmark.class, terminal).create().execute(args);
+      return new CommandLines(Ackmark.class, terminal)
+          .create()
+          .setExecutionStrategy(new BriefHelp())
+          .execute(terminal.words().toArray(String[]::new));
     } catch (Error e) {
-      terminal.error("the JVM failed: " + e);
+      terminal.error("the JVM failed: " + Reason.of(e));
       return ExitCode.FAILED.code();
     }
+  }
+
+  /** Takes {@code help run} for {@code run --help}, and {@code version} for {@code --version}. */
+  private static String[] asOptions(String... args) {
+    if (args.length == 0 || !List.of("help", "version").contains(args[0])) {
+      return args;
+    }
+    return Stream.concat(Stream.of(args).skip(1), Stream.of("--" + args[0])).toArray(String[]::new);
   }
 
   static final class Version implements IVersionProvider {

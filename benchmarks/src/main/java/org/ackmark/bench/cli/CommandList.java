@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.ackmark.results.text.Wrapping;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
@@ -49,6 +50,20 @@ final class CommandList implements IModelTransformer, IHelpSectionRenderer {
     }
     lines.addAll(group(program, "Tools", rest));
     return String.join(System.lineSeparator(), lines) + System.lineSeparator();
+  }
+
+  /** Explains the first commands, and only names the others. */
+  static List<String> brief(CommandSpec parent) {
+    List<String> rest = new ArrayList<>(parent.subcommands().keySet());
+    if (parent.parent() != null) {
+      return group(parent, "Commands", rest);
+    }
+    List<String> lines = group(parent, TASKS.getFirst().heading(), TASKS.getFirst().commands());
+    lines.add("");
+    TASKS.forEach(task -> rest.removeAll(task.commands()));
+    Stream.concat(TASKS.stream().skip(1), Stream.of(new Task("Tools", rest)))
+        .forEach(task -> lines.add(task.heading() + ": " + String.join(", ", task.commands())));
+    return lines;
   }
 
   private static List<String> group(CommandSpec program, String heading, List<String> names) {

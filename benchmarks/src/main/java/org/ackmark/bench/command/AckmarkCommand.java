@@ -20,7 +20,7 @@ public abstract class AckmarkCommand implements Callable<Integer> {
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Show this help.")
+      description = "Show this help; -h shows one screen of it.")
   boolean help;
 
   /** Does the command's work after all options have been set. */

@@ -23,7 +23,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
  * Lays out the help of a command so that lines break only at spaces. The default layout of picocli
  * would also break a line inside a word such as {@code tuned.yaml} or {@code 20k/s}.
  */
-record HelpLayout(CommandSpec command) {
+public record HelpLayout(CommandSpec command) {
   private static final int NAME_COLUMNS = 22;
   private static final int CODE_COLUMNS = 3;
 
@@ -64,7 +64,8 @@ record HelpLayout(CommandSpec command) {
     return lines.stream();
   }
 
-  private static String name(ArgSpec argument) {
+  /** Returns an argument as it is typed, such as {@code --dir DIR}. */
+  public static String name(ArgSpec argument) {
     if (argument instanceof OptionSpec option) {
       String value = option.arity().max() > 0 ? " " + option.paramLabel() : "";
       return String.join(", ", option.names()) + value;

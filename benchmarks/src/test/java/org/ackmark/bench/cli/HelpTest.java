@@ -41,6 +41,27 @@ class HelpTest {
   }
 
   @Test
+  void shouldFitTheBriefHelpOfEachCommandOnOneScreen() {
+    for (CommandLine line : commands(new CommandLines(Ackmark.class, TERMINAL).create()).toList()) {
+      String name = line.getCommandSpec().qualifiedName();
+      Invocation help = Invocation.of((name + " -h").replaceFirst("ackmark ", "").split(" "));
+
+      assertEquals(0, help.code(), help::err);
+      assertTrue(help.out().matches("(.{0,80}\n){5,23}"), help::out);
+      assertTrue(
+          help.out().contains("\nExample: ") && help.out().endsWith(name + " --help\n"), help::out);
+    }
+  }
+
+  @Test
+  void shouldNotRefuseHelpAndVersionAsUnknownCommands() {
+    assertEquals(Invocation.of("--version"), Invocation.of("version"));
+    assertEquals(Invocation.of("--help"), Invocation.of("help"));
+    assertEquals(Invocation.of("run", "--help"), Invocation.of("help", "run"));
+    assertEquals(Invocation.of("quorum", "run", "--help"), Invocation.of("help", "quorum", "run"));
+  }
+
+  @Test
   void shouldNotMixReplicaOptionsWithTheUsualOnes() {
     String help = Invocation.of("run", "--help").out();
     assertTrue(
