@@ -2,7 +2,6 @@ package org.ackmark.results;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.OptionalInt;
@@ -37,22 +36,17 @@ public final class ResultsException extends RuntimeException {
 
   public static ResultsException unreadable(Path file, IOException cause) {
     boolean plain = cause instanceof NoSuchFileException || cause instanceof AccessDeniedException;
-    String problem = (plain ? "" : "cannot be read: ") + reason(cause, "no such file");
+    String problem = (plain ? "" : "cannot be read: ") + Reason.withoutFile(cause);
     return new ResultsException(file, 0, problem, cause);
   }
 
   public static ResultsException unwritable(Path file, IOException cause) {
-    String problem = "cannot be written: " + reason(cause, "no such directory");
+    String problem =
+        "cannot be written: "
+            + (cause instanceof NoSuchFileException
+                ? "no such directory"
+                : Reason.withoutFile(cause));
     return new ResultsException(file, 0, problem, cause);
-  }
-
-  private static String reason(IOException cause, String absent) {
-    return switch (cause) {
-      case NoSuchFileException _ -> absent;
-      case AccessDeniedException _ -> "permission denied";
-      case FileSystemException e when e.getReason() != null -> e.getReason();
-      default -> cause.getMessage();
-    };
   }
 
   /** Returns the message with the name of the file instead of its path. */

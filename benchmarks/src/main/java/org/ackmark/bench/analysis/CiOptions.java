@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import org.ackmark.bench.command.Terminal;
+import org.ackmark.results.Reason;
 import org.ackmark.results.ci.Annotations;
 import org.ackmark.results.ci.GateResult;
 import org.ackmark.results.ci.JUnitReport;
@@ -67,7 +68,7 @@ final class CiOptions {
           StandardOpenOption.CREATE,
           StandardOpenOption.APPEND);
     } catch (IOException e) {
-      terminal.note("the GitHub step summary can't be written: " + e);
+      terminal.note("the GitHub step summary can't be written: " + Reason.of(e));
     }
   }
 }

@@ -1,8 +1,6 @@
 package org.ackmark.bench.command;
 
-import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +8,7 @@ import java.util.Locale;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.DirectoryException;
+import org.ackmark.results.Reason;
 import org.ackmark.results.ResultsException;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -67,7 +66,7 @@ record ErrorPrinter(Terminal terminal)
 
   @Override
   public int handleExecutionException(Exception e, CommandLine line, ParseResult parsed) {
-    terminal.error(String.valueOf(sentence(e)));
+    terminal.error(Reason.of(e));
     if (isVerbose(parsed)) {
       e.printStackTrace(terminal.err());
     } else if (code(e) == ExitCode.FAILED) {
@@ -87,19 +86,6 @@ record ErrorPrinter(Terminal terminal)
       case NoSuchFileException _, AccessDeniedException _ -> ExitCode.USAGE;
       case InterruptedException _ -> ExitCode.INTERRUPTED;
       default -> ExitCode.FAILED;
-    };
-  }
-
-  private static String sentence(Exception e) {
-    return switch (e) {
-      case NoSuchFileException missing -> missing.getFile() + ": no such file";
-      case AccessDeniedException denied -> denied.getFile() + ": permission denied";
-      case FileSystemException file when file.getReason() == null ->
-          file.getFile() + ": " + file.getClass().getSimpleName();
-      case IOException io when io.getMessage() == null -> io.getClass().getSimpleName();
-      case UsageException _, ResultsException _ when e.getMessage() != null -> e.getMessage();
-      case RuntimeException bug -> bug.toString();
-      default -> e.getMessage();
     };
   }
 }

@@ -24,6 +24,7 @@ import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.measure.Watchdog;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
+import org.ackmark.results.Reason;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.spi.LogProvider;
 
@@ -176,6 +177,6 @@ final class PluginValidator {
       String what = e.getMessage().replaceFirst("^[\\w.]+: ", "");
       return e.getCause() == null ? what : what + ": " + why(e.getCause());
     }
-    return e.toString();
+    return Reason.of(e);
   }
 }

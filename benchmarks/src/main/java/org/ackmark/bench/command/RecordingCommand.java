@@ -11,7 +11,7 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.replicas.HostSource;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.results.Observation;
-import org.ackmark.results.ResultsException;
+import org.ackmark.results.Reason;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.files.RunDirectory;
@@ -212,8 +212,7 @@ public abstract class RecordingCommand extends ResultCommand {
       notes().println("Report: " + file);
       return code;
     } catch (RuntimeException e) {
-      String why = e instanceof ResultsException ? e.getMessage() : e.toString();
-      terminal.error("the report was not written: " + why);
+      terminal.error("the report was not written: " + Reason.of(e));
       return code == ExitCode.OK ? ExitCode.USAGE : code;
     }
   }

@@ -11,6 +11,7 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.profile.KnobTexts;
 import org.ackmark.bench.profile.TunedFile;
 import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.results.ResultsException;
 import org.ackmark.wal.WalOptions;
 import picocli.CommandLine.Option;
 
@@ -34,7 +35,7 @@ public final class TunedOption {
     } catch (IllegalArgumentException e) {
       throw new UsageException("--tuned: " + e.getMessage(), e);
     } catch (IOException e) {
-      throw new UsageException("--tuned: " + file + " can't be read: " + e, e);
+      throw new UsageException("--tuned: " + ResultsException.unreadable(file, e).getMessage(), e);
     }
   }
 

@@ -2,6 +2,7 @@ package org.ackmark.bench.process;
 
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.ackmark.results.Reason;
 import org.openjdk.jmh.runner.RunnerException;
 
 /**
@@ -17,7 +18,7 @@ public final class ForkFailure {
     return t instanceof RunnerException ofJmh ? in(ofJmh) : sentence(t);
   }
 
-  /** Returns the benchmark's exception, such as {@code IOException: no space left}, else JMH's. */
+  /** Returns the benchmark's exception, such as {@code no space left}, else JMH's. */
   public static String in(RunnerException e) {
     return Stream.iterate((Throwable) e, t -> t != null, Throwable::getCause)
         .flatMap(t -> Stream.of(t.getSuppressed()))
@@ -26,10 +27,8 @@ public final class ForkFailure {
         .orElseGet(() -> sentence(Optional.ofNullable(e.getCause()).orElse(e)));
   }
 
-  /** Returns the exception's class and the first line of its message. */
+  /** Returns the first line of the reason. */
   public static String sentence(Throwable t) {
-    String message = t.getMessage();
-    String name = t.getClass().getSimpleName();
-    return message == null ? name : name + ": " + message.lines().findFirst().orElse("").strip();
+    return Reason.of(t).lines().findFirst().orElse("").strip();
   }
 }

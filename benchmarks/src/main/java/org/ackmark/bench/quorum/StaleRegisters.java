@@ -38,6 +38,7 @@ import org.ackmark.quorum.register.ReadRepair;
 import org.ackmark.quorum.register.RegisterMessage;
 import org.ackmark.quorum.register.RegisterOptions;
 import org.ackmark.quorum.register.RegisterStore;
+import org.ackmark.results.Reason;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.store.Batch;
 import org.ackmark.wal.store.Bytes;
@@ -202,7 +203,7 @@ final class StaleRegisters implements AutoCloseable {
     } catch (ExecutionException e) {
       throw new NodeException("a write or the following read failed: " + e.getCause().getMessage());
     } catch (TimeoutException e) {
-      throw new NodeException("a write or the following read timed out: " + e);
+      throw new NodeException("a write or the following read timed out: " + Reason.of(e));
     }
   }
 

@@ -25,6 +25,7 @@ import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Reason;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.compare.SetupChange;
@@ -203,7 +204,7 @@ public final class RecordedSession {
           .withObjectives(ending.objectives());
     } catch (IOException | InterruptedException | RuntimeException e) {
       if (!interruption.requested()) {
-        recording.results().write(run.ended(RunStatus.FAILED, e.toString(), Instant.now()));
+        recording.results().write(run.ended(RunStatus.FAILED, Reason.of(e), Instant.now()));
         throw e;
       }
       return run.ended(

@@ -128,7 +128,8 @@ class ForeignLogIT {
         "return \"outside\" | return \"ratis\" | Outside is named 'ratis', which is reserved",
         "return \"outside\" | return \"a/b\" | Outside returns the name 'a/b'",
         "return \"outside\" | return \"plain-file\" | two logs are named 'plain-file'",
-        "return \"outside\" | throw new IllegalStateException(\"why\") | Outside: java.lang.Ill",
+        "return \"outside\" | throw new IllegalStateException(\"why\") | Outside: unexpected error"
+            + " at Outside.java:",
         "return Guarantee.NOTHING | return null | Outside returns null from guarantee()",
         "public static | public Outside() { throw new Error(\"no\"); } public static | Error: no",
       })

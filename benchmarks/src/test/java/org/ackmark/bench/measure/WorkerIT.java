@@ -54,7 +54,7 @@ class WorkerIT {
     try (Worker worker = Worker.of(Echo.class)) {
       long first = pid(worker);
       assertEquals(first, pid(worker));
-      assertEquals("IOException: no space", worker.call(new Word("throw"), 0).failure());
+      assertEquals("no space", worker.call(new Word("throw"), 0).failure());
       assertNotEquals(first, pid(worker));
       String died = worker.call(new Word("die"), 0).failure();
       assertTrue(died.startsWith("the benchmark JVM exited with code 7"), died);

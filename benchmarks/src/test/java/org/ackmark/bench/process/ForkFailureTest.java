@@ -12,13 +12,13 @@ class ForkFailureTest {
     IllegalStateException ofJmh = new IllegalStateException("Benchmark error during the run");
     ofJmh.addSuppressed(new IOException("no space left\nin two lines"));
     RunnerException e = new RunnerException("Benchmark caught the exception", ofJmh);
-    assertEquals("IOException: no space left", ForkFailure.in(e));
+    assertEquals("no space left", ForkFailure.in(e));
   }
 
   @Test
   void shouldReportAJvmThatDiedWithoutAnException() {
     assertEquals(
-        "RunnerException: forked VM failed with exit code 137",
+        "forked VM failed with exit code 137",
         ForkFailure.in(new RunnerException("forked VM failed with exit code 137")));
   }
 }

@@ -17,6 +17,7 @@ import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.ScriptedLog;
+import org.ackmark.results.Reason;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
@@ -109,7 +110,7 @@ final class Victim {
       try {
         write(log, task.script().resumedAfter(foundLsn));
       } catch (IOException | RuntimeException | InterruptedException e) {
-        pipe.failed(index, e.toString());
+        pipe.failed(index, Reason.of(e));
       }
     }
 

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import org.ackmark.results.Reason;
 import org.ackmark.wal.Level;
 
 /**
@@ -220,7 +221,7 @@ public final class CrashWorkload {
       throw stuck;
     }
     if (failure != null) {
-      throw new IOException(failure.toString(), failure);
+      throw new IOException(Reason.of(failure), failure);
     }
   }
 

@@ -3,6 +3,7 @@ package org.ackmark.bench.crash.lab;
 import java.io.IOException;
 import java.util.function.LongConsumer;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
+import org.ackmark.results.Reason;
 import org.ackmark.wal.Level;
 
 /**
@@ -99,7 +100,7 @@ public interface ScriptedLog extends AutoCloseable {
           e.validLsn(), e.fault(), e.getMessage(), System.nanoTime() - startNs);
     } catch (IOException | RuntimeException | Error e) { // any error counts as a refusal
       return new RecoveryFinding(
-          0, ContentFault.REFUSED, e.toString(), System.nanoTime() - startNs);
+          0, ContentFault.REFUSED, Reason.of(e), System.nanoTime() - startNs);
     }
   }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.ackmark.bench.crash.cause.CauseAnalysis;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
+import org.ackmark.results.Reason;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.Diagnosis;
 
@@ -54,7 +55,8 @@ interface CrashableRun {
     } catch (InterruptedIOException e) {
       throw e;
     } catch (IOException | RuntimeException e) {
-      return new Diagnosis(List.of(), List.of(), null, "the cause analysis failed with " + e);
+      return new Diagnosis(
+          List.of(), List.of(), null, "the cause analysis failed: " + Reason.of(e));
     }
   }
 

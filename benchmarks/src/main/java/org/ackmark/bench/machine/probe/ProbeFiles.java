@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.machine.PageCache;
 import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
+import org.ackmark.results.Reason;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.ForeignFunctions;
@@ -105,7 +106,7 @@ final class ProbeFiles implements AutoCloseable {
     try {
       return disk.open(zeroed, method);
     } catch (IOException | RuntimeException | LinkageError e) {
-      throw new UnavailableException("the file could not be mapped: " + e);
+      throw new UnavailableException("the file could not be mapped: " + Reason.of(e));
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.Mount;
 import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.results.Reason;
 
 /**
  * Records the system calls that child processes make on the files in a directory. The first
@@ -120,7 +121,9 @@ public final class CallTracer implements AutoCloseable {
   }
 
   private static String why(IOException e) {
-    return e instanceof NoTraceException ? e.getMessage() : "system call tracing failed: " + e;
+    return e instanceof NoTraceException
+        ? e.getMessage()
+        : "system call tracing failed: " + Reason.of(e);
   }
 
   /** Removes the instance, if there is one. */

@@ -9,6 +9,7 @@ import org.ackmark.bench.machine.doctor.Doctor;
 import org.ackmark.bench.machine.probe.Floor;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.Finding;
+import org.ackmark.results.Reason;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
@@ -44,7 +45,7 @@ final class NodeDoctor {
           diagnosis.findings().stream().map(finding -> forLeader(finding, redactor)).toList();
       return new ControlMessage.Examined(findings, diagnosis.refused() ? 0 : syncNs(folder));
     } catch (IOException | RuntimeException e) {
-      throw new IOException(redactor.redact(e.toString()), e);
+      throw new IOException(redactor.redact(Reason.of(e)), e);
     } finally {
       DirectoryTrees.delete(folder);
     }

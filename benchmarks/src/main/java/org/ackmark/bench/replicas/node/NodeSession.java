@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +20,7 @@ import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service;
 import org.ackmark.quorum.net.Timer;
+import org.ackmark.results.Reason;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.io.Disk;
@@ -125,10 +127,10 @@ final class NodeSession implements Service, AutoCloseable {
             new ControlMessage.Failed("expected a request, but received a reply: " + request);
       };
     } catch (FileSystemException e) { // its message may be only the file's name
-      String reason = e.getReason() == null ? e.getClass().getSimpleName() : e.getReason();
-      return new ControlMessage.Failed(Path.of(e.getFile()).getFileName() + ": " + reason);
+      return new ControlMessage.Failed(
+          Path.of(e.getFile()).getFileName() + ": " + Reason.withoutFile(e));
     } catch (IOException | RuntimeException e) {
-      String reason = e.getMessage() == null ? e.toString() : e.getMessage();
+      String reason = Objects.requireNonNullElse(e.getMessage(), Reason.of(e));
       // The leader stores it, and does not know this host's paths.
       return new ControlMessage.Failed(Redactor.standard().hiding(folder, "target").redact(reason));
     }
