@@ -56,7 +56,7 @@ import picocli.CommandLine.Option;
     versionProvider = Ackmark.Version.class,
     footer = {
       "",
-      "Example: ackmark run quick --dir /mnt/disk/ackmark-data",
+      "Example: ackmark run tradeoffs --dir /mnt/disk/ackmark-data",
       "",
       "Exit codes:",
       "    0  ok",

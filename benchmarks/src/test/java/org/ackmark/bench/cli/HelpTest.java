@@ -44,6 +44,9 @@ class HelpTest {
   void shouldFitTheBriefHelpOfEachCommandOnOneScreen() {
     for (CommandLine line : commands(new CommandLines(Ackmark.class, TERMINAL).create()).toList()) {
       String name = line.getCommandSpec().qualifiedName();
+      if (name.endsWith(" jmh")) {
+        continue; // JMH prints its own help
+      }
       Invocation help = Invocation.of((name + " -h").replaceFirst("ackmark ", "").split(" "));
 
       assertEquals(0, help.code(), help::err);

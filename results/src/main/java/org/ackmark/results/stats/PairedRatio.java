@@ -83,15 +83,16 @@ public record PairedRatio(double estimate, Double low, Double high, int blocks, 
   }
 
   /**
-   * Returns the longer side of the interval, such as {@code ±12%}, or its range if that side is 100
-   * % or more; empty if there is none.
+   * Returns the longer side of the interval, such as {@code ±12%}, or {@code wide} from 100 % on,
+   * so that a table keeps room for it; empty if there is none.
    */
   public String plusMinus() {
-    return low == null || high >= 2 * estimate
-        ? range()
-        : "±"
-            + (long) Math.ceil(100 * Math.max(high - estimate, estimate - low) / estimate - 1e-6)
-            + "%";
+    if (low == null) {
+      return "";
+    }
+    long percent =
+        (long) Math.ceil(100 * Math.max(high - estimate, estimate - low) / estimate - 1e-6);
+    return percent < 100 ? "±" + percent + "%" : "wide";
   }
 
   /** Returns estimate and range, such as {@code 18× (16-21)}. */

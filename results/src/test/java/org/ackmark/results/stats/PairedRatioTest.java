@@ -32,6 +32,12 @@ class PairedRatioTest {
   }
 
   @Test
+  void shouldNotPushTheIntervalsOutOfATableIfOneIsWide() {
+    assertEquals("±99%", new PairedRatio(1, 0.5, 1.99, 3, false).plusMinus());
+    assertEquals("wide", new PairedRatio(1, 0.5, 1.995, 3, false).plusMinus());
+  }
+
+  @Test
   void shouldTellApartOnlyGrossDifferencesWithoutAnInterval() {
     Map<Integer, Double> base = Map.of(0, 1.0, 1, 1.0);
     assertTrue(PairedRatio.of(Map.of(0, 15.0, 1, 30.0), base).orElseThrow().above());
