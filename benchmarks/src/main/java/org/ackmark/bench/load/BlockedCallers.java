@@ -12,8 +12,8 @@ import org.ackmark.bench.measure.WriterGroup;
 
 /**
  * Sends the records of an open-loop load through blocking threads, one per in-flight record. Each
- * thread appends a record and waits for its acknowledgement, so the response time includes the
- * delay until the thread is scheduled again.
+ * thread writes a record and waits for its acknowledgement, so the response time includes the delay
+ * until the thread is scheduled again.
  */
 final class BlockedCallers implements InFlight.Callers {
   private static final long NOTHING = Long.MIN_VALUE;
@@ -83,7 +83,7 @@ final class BlockedCallers implements InFlight.Callers {
 
     private IOException committed() {
       try {
-        target.log().commit(target.append(records.next(size)));
+        target.write(records.next(size));
         return null;
       } catch (IOException e) {
         return e;

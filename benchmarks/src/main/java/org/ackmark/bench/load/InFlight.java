@@ -21,7 +21,7 @@ import org.ackmark.wal.AckListener;
  * sent late, but their latency is still measured from their scheduled send time.
  *
  * <p>Only the sender calls {@link #send}, {@link #giveUp} and {@link #drain}. The threads that
- * receive acknowledgements call {@link #completed}. Allocates nothing per record.
+ * receive acknowledgements call {@link #completed}. Allocates nothing per record of a bare log.
  */
 final class InFlight implements OpenLoop.Sender, AutoCloseable {
 
@@ -49,7 +49,7 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
   private long acknowledgedInTime;
 
   private volatile long acknowledged; // written under this
-  private volatile IOException failure;
+  private volatile Throwable failure;
   private volatile LongSupplier endNs;
   private volatile long clockOffsetNs; // of System.nanoTime from the ticker
 
@@ -64,13 +64,26 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
     this.givenUpTimes = group.addResponses();
     this.callers =
         switch (threads) {
-          case CALLBACKS -> new CallbackCaller(target, ticker, group.records(), bound, this);
+          case CALLBACKS ->
+              target.log() == null
+                  ? putting(target, group.records())
+                  : new CallbackCaller(target, ticker, group.records(), bound, this);
           case EVENT_LOOP -> throw new IllegalArgumentException("threads=" + threads.label());
           case VIRTUAL ->
               new BlockedCallers(target, ticker, group, bound, Thread.ofVirtual(), this);
           case PLATFORM ->
               new BlockedCallers(target, ticker, group, bound, Thread.ofPlatform().daemon(), this);
         };
+  }
+
+  /** Returns callers without threads for a store, whose puts may complete in any order. */
+  private Callers putting(Target target, Records values) {
+    return (intended, front, size) -> {
+      long sentNs = ticker.nowNs();
+      target
+          .putAsync(values.next(size))
+          .whenComplete((_, e) -> completed(intended, sentNs, front, size, e));
+    };
   }
 
   /**
@@ -128,7 +141,7 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
    * @param cause null if it was acknowledged
    */
   @SuppressWarnings("NonAtomicVolatileUpdate") // written under this lock alone
-  void completed(long intended, long sentNs, int inFront, int size, IOException cause) {
+  void completed(long intended, long sentNs, int inFront, int size, Throwable cause) {
     long nowNs = ticker.nowNs(); // before this thread waits for the lock
     synchronized (this) {
       if (cause == null) {
@@ -197,7 +210,7 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
 
     /** Ends the threads that it has started. No record may be in flight. */
     @Override
-    void close();
+    default void close() {}
   }
 
   /**
@@ -246,11 +259,6 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
     public void completed(long lsn, IOException failure) {
       int slot = (int) lsn & mask;
       load.completed(intendedNs[slot], sentNs[slot], inFront[slot], sizes[slot], failure);
-    }
-
-    @Override
-    public void close() {
-      // there are no threads to end
     }
   }
 }

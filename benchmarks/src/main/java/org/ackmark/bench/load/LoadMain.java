@@ -19,6 +19,7 @@ import org.ackmark.bench.measure.Trial;
 import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.WorkerLoop;
 import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.replicas.ReusedNodes;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.bench.subject.MeasuredLog;
@@ -31,6 +32,7 @@ import org.ackmark.results.latency.Timing;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.io.PosixDisk;
+import org.ackmark.wal.store.StoreOptions;
 
 /**
  * Main class of the worker JVM for open-loop load tests. Runs one trial per request from the parent
@@ -47,7 +49,12 @@ final class LoadMain {
       TrialRules rules,
       OpenLoad.Offer offer,
       long windowNs,
-      long likelyBytes) {}
+      long likelyBytes) {
+    /** Returns whether the load goes to a store, and not to the bare log. */
+    boolean puts() {
+      return assignment.keys() > 0;
+    }
+  }
 
   private final Request request;
   private final Ticker ticker = new SystemTicker();
@@ -65,7 +72,11 @@ final class LoadMain {
   private LoadResult run() throws IOException, InterruptedException {
     System.setProperty(Logs.LIKELY_BYTES, Long.toString(request.likelyBytes));
     try (Trial trial =
-        Trial.open(request.assignment, request.rules, this::open, request.offer.by(ticker))) {
+        Trial.open(
+            request.assignment,
+            request.rules,
+            this::open,
+            request.offer.by(ticker, request.puts()))) {
       OpenLoad load = (OpenLoad) trial.load();
       trial.warmUpReplicas(new WatchedLoad(load));
       trial.measure(new WatchedLoad(load), request.rules.warmUp().lastIterationNs(), true);
@@ -87,7 +98,10 @@ final class LoadMain {
     if (log.equals(request.assignment.log())) {
       disk = watched;
     }
-    return OpenedLog.log(log, each -> each.equals(own) ? watched : new PosixDisk(each));
+    Disks disks = each -> each.equals(own) ? watched : new PosixDisk(each);
+    return request.puts()
+        ? OpenedLog.store(log, disks, StoreOptions.DEFAULTS)
+        : OpenedLog.log(log, disks);
   }
 
   /** Runs the load while monitoring the machine, to find the causes of slow commits. */

@@ -38,14 +38,14 @@ final class OpenLoad implements Load {
       this(threads, bound, arrival, ratePerSecond, seed, null);
     }
 
-    Load.Kind by(Ticker ticker) {
+    Load.Kind by(Ticker ticker, boolean puts) {
       Offer small =
           new Offer(
               threads, Math.min(bound, 4 * FEW_WRITERS), arrival, WARM_UP_PER_SECOND, seed, bursts);
       return new Load.Kind() {
         @Override
         public String name() {
-          return "open " + threads.label();
+          return (puts ? "store-open " : "open ") + threads.label();
         }
 
         @Override

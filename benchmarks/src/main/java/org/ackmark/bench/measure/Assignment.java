@@ -49,8 +49,17 @@ public record Assignment(
 
   /** Returns an assignment of commits without a byte limit. */
   public static Assignment ofCommits(MeasuredLog log, int writers) {
+    return unlimited(log, writers, 0);
+  }
+
+  /** Like {@link #ofCommits}, for puts into a store on that log. */
+  public static Assignment ofPuts(MeasuredLog log, int writers) {
+    return unlimited(log, writers, StoreKeys.ofLoad(log.recordBytes()).count());
+  }
+
+  private static Assignment unlimited(MeasuredLog log, int writers, int keys) {
     return new Assignment(
-        log.spec().name(), log, writers, 0, 0, 0, 0, Long.MAX_VALUE, Long.MAX_VALUE, null);
+        log.spec().name(), log, writers, 0, keys, 0, 0, Long.MAX_VALUE, Long.MAX_VALUE, null);
   }
 
   /** Returns a copy with another limit for the warm-up. */

@@ -6,8 +6,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.process.HelperThread;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.wal.Level;
-import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.WalOptions;
 
@@ -29,7 +27,7 @@ final class Cleaner implements AutoCloseable {
   /** Those that are partly filled at both ends of the log, the prepared one, and one in reserve. */
   private static final int RESERVED_SEGMENTS = 4;
 
-  private final Wal log;
+  private final CleanedLog log;
   private final WriterGroup group;
   private final boolean syncs;
   private final long roomBytes; // 0 if writers never wait
@@ -40,7 +38,7 @@ final class Cleaner implements AutoCloseable {
   private volatile long syncedAtNs = System.nanoTime();
   private volatile long syncedLsn;
 
-  Cleaner(Wal log, LogSpec spec, int recordBytes, WriterGroup group) {
+  Cleaner(CleanedLog log, LogSpec spec, int recordBytes, WriterGroup group) {
     WalOptions options = spec.options().orElseThrow();
     long segments = Math.max(2 * SEGMENTS_PER_MARK, options.spareSegments() - RESERVED_SEGMENTS);
     this.log = log;
@@ -50,6 +48,11 @@ final class Cleaner implements AutoCloseable {
     // The listeners of a replicated log may run on a thread that its sync needs.
     this.roomBytes = syncs && spec.replication().isEmpty() ? segments * options.segmentBytes() : 0;
     this.thread = new HelperThread("ackmark-cleaner", this::work).start();
+  }
+
+  /** Blocks while the last record is too far ahead of the low-water mark. */
+  void admit() throws IOException {
+    admit(log.lastLsn());
   }
 
   /** Blocks while the record is too far ahead of the low-water mark. */
@@ -66,7 +69,7 @@ final class Cleaner implements AutoCloseable {
    * were, by {@link System#nanoTime}; empty for other logs. The writers must be idle.
    */
   OptionalLong awaitSynced() throws IOException, InterruptedException {
-    while (syncs && syncedLsn < log.appendedLsn()) {
+    while (syncs && syncedLsn < log.lastLsn()) {
       group.throwIfFailed();
       thread.wake();
       TimeUnit.NANOSECONDS.sleep(WAIT_INTERVAL_NS);
@@ -84,9 +87,8 @@ final class Cleaner implements AutoCloseable {
         if (syncs && (due || !group.isOpen())) {
           sync();
         }
-        if (due && log.durableLsn() >= log.firstLsn()) {
+        if (due && log.truncate()) {
           markedRolls = counted.rolls();
-          log.truncateBefore(log.durableLsn());
           moveLimit(counted);
           writerWaits = false;
         } else {
@@ -99,9 +101,9 @@ final class Cleaner implements AutoCloseable {
   }
 
   private void sync() throws IOException, InterruptedException {
-    long lsn = log.appendedLsn();
+    long lsn = log.lastLsn();
     if (lsn > syncedLsn) {
-      log.await(lsn, Level.SYNCED);
+      log.sync(lsn);
       syncedAtNs = System.nanoTime();
       syncedLsn = lsn;
     }

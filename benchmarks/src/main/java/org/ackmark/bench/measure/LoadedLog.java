@@ -76,20 +76,21 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
             maxRecordBytes);
     watchdog.watch("open");
     OpenedLog opened = opener.open(assignment.log());
+    // Older builds never clean a store.
+    boolean cleans = rules.cleans() && (opened.store() == null || !rules.compatible());
     try {
       if (opened.store() != null) {
         AtomicLong puts = new AtomicLong();
         watchdog.watch("put", puts::get);
         StoreKeys keys = new StoreKeys(assignment.keys());
-        if (rules.rehearsed() && opened.store() instanceof LogStore store) {
+        if ((rules.rehearsed() || cleans) && opened.store() instanceof LogStore store) {
           keys.fillInBatches(
               store, group.records(), assignment.log().recordBytes(), puts::incrementAndGet);
         } else {
           keys.fill(opened, group.records(), puts::incrementAndGet);
         }
       }
-      return new LoadedLog(
-          new Target(assignment, opened, rules.cleans(), group), group, watchdog, commits);
+      return new LoadedLog(new Target(assignment, opened, cleans, group), group, watchdog, commits);
     } catch (IOException | InterruptedException | RuntimeException e) {
       try (opened) {
         throw e;
@@ -123,7 +124,7 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
 
   /** Makes a few {@link LoneCommits} if syncs can be counted. The writers must be idle. */
   void commitAlone() throws IOException, InterruptedException {
-    if (syncs.isPresent() && target.log() != null) {
+    if (syncs.isPresent()) {
       loneSyncedShare = LoneCommits.syncedShare(target, group.records(), syncs.get(), watchdog);
       watchdog.rest();
     }

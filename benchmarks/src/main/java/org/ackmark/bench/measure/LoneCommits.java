@@ -26,7 +26,7 @@ final class LoneCommits {
     watchdog.watch("commit", commits::get);
     long before = disk.read();
     while (commits.get() < (System.nanoTime() < endNs ? MAX_COMMITS : MIN_COMMITS)) {
-      target.log().commit(target.append(records.next()));
+      target.write(records.next());
       long after = disk.read();
       synced += after > before ? 1 : 0;
       before = after;

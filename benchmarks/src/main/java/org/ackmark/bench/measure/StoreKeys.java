@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntUnaryOperator;
 import org.ackmark.bench.subject.OpenedLog;
@@ -30,6 +31,21 @@ public record StoreKeys(int count) {
   private static final int OUTSTANDING = 8_192;
 
   private static final int BATCH_BYTES = 128 << 10;
+
+  /** As many as in the profile {@code tradeoffs}. */
+  private static final int OF_LOAD = 1000;
+
+  /** Keeps a snapshot much smaller than the segments that it replaces. */
+  private static final int MAX_LOAD_BYTES = 4 << 20;
+
+  /** Returns the keys of an open load, which are fewer if the values are large. */
+  public static StoreKeys ofLoad(int valueBytes) {
+    return new StoreKeys(Math.clamp(MAX_LOAD_BYTES / valueBytes, 1, OF_LOAD));
+  }
+
+  Bytes random() {
+    return key(ThreadLocalRandom.current().nextInt(count));
+  }
 
   Bytes key(int number) {
     return Bytes.of(ByteBuffer.allocate(Long.BYTES).putLong(number).flip());

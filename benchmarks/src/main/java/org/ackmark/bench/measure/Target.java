@@ -5,15 +5,19 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
 import org.ackmark.bench.machine.CompilerTime;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.OpenedLog;
 import org.ackmark.results.Guarantee;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
+import org.ackmark.wal.store.Bytes;
+import org.ackmark.wal.store.KeyValue;
+import org.ackmark.wal.store.LogStore;
 
 /**
- * The open log or key-value store that a load generator writes to. Appending is thread-safe; all
+ * The open log or key-value store that a load generator writes to. Writing is thread-safe; all
  * other methods must be called from one thread.
  */
 public final class Target implements AutoCloseable {
@@ -21,6 +25,7 @@ public final class Target implements AutoCloseable {
   private final LogSpec spec;
   private final OpenedLog opened;
   private final Wal log; // null under a store
+  private final StoreKeys keys;
   private final boolean foreign;
   private final Cleaner cleaner; // null if the log is not cleaned
   private boolean replicaIsSilent;
@@ -31,9 +36,14 @@ public final class Target implements AutoCloseable {
     this.opened = opened;
     this.log = opened.log();
     this.foreign = spec.provider().isPresent();
+    this.keys = new StoreKeys(assignment.keys());
+    CleanedLog cleaned =
+        opened.store() instanceof LogStore store
+            ? new CleanedLog.UnderStore(store)
+            : log == null ? null : new CleanedLog.Bare(log);
     this.cleaner =
-        cleans && log != null && spec.fileMethod().isPresent()
-            ? new Cleaner(log, spec, assignment.log().recordBytes(), group)
+        cleans && cleaned != null && spec.fileMethod().isPresent()
+            ? new Cleaner(cleaned, spec, assignment.log().recordBytes(), group)
             : null;
   }
 
@@ -52,6 +62,30 @@ public final class Target implements AutoCloseable {
     return lsn;
   }
 
+  /**
+   * Commits a record, or puts it under a random key of a store. Blocks until it is acknowledged.
+   */
+  public void write(ByteBuffer record) throws IOException, InterruptedException {
+    if (log != null) {
+      log.commit(append(record));
+    } else {
+      admittedStore().put(keys.random(), Bytes.of(record));
+    }
+  }
+
+  /** Puts a value under a random key of the store. Blocks only while there is no room for it. */
+  public CompletionStage<Boolean> putAsync(ByteBuffer value) throws IOException {
+    return admittedStore().putAsync(keys.random(), Bytes.of(value));
+  }
+
+  private KeyValue admittedStore() throws IOException {
+    if (cleaner != null) {
+      cleaner.admit();
+    }
+    return opened.store();
+  }
+
+  /** Returns null under a store. */
   public Wal log() {
     return log;
   }
