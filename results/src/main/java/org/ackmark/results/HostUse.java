@@ -1,5 +1,6 @@
 package org.ackmark.results;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.function.Function;
  * @param throttledPercent the time for which a CPU quota held its process back, of the measured
  *     time
  */
+@RecordBuilder
 public record HostUse(
     String host,
     String problem,
@@ -42,32 +44,22 @@ public record HostUse(
     Double roundTripNs,
     Double usedCpus,
     Double cpus,
-    Double throttledPercent) {
+    Double throttledPercent)
+    implements HostUseBuilder.With {
   public HostUse {
     Checks.text("host", host);
   }
 
   /** Returns the row of a host that could not be measured. */
   public static HostUse lost(String host, String problem) {
-    return new HostUse(
-        host, problem, null, null, null, null, null, null, null, null, null, null, null);
+    return HostUseBuilder.builder().host(host).problem(problem).build();
   }
 
   public HostUse withLink(Double capacityBytesPerSecond, double idleRoundTripNs) {
-    return new HostUse(
-        host,
-        problem,
-        syncNs,
-        diskBusyPercent,
-        replyNs,
-        probedNs,
-        lagRecords,
-        linkBytesPerSecond,
-        capacityBytesPerSecond,
-        idleRoundTripNs,
-        usedCpus,
-        cpus,
-        throttledPercent);
+    return with()
+        .linkCapacityBytesPerSecond(capacityBytesPerSecond)
+        .roundTripNs(idleRoundTripNs)
+        .build();
   }
 
   /** Returns the used share of the link's bandwidth; null if one of them is not known. */

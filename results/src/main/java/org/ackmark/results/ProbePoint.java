@@ -1,6 +1,7 @@
 package org.ackmark.results;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 
 /**
@@ -19,6 +20,7 @@ import java.time.Instant;
  *     benchmark run
  * @param startedAt when it began; absent outside a run
  */
+@RecordBuilder
 public record ProbePoint(
     String method,
     int sizeBytes,
@@ -28,7 +30,8 @@ public record ProbePoint(
     Double deviceFlushesPerSync,
     String skipped,
     Integer block,
-    Instant startedAt) {
+    Instant startedAt)
+    implements ProbePointBuilder.With {
 
   public ProbePoint {
     Checks.text("method", method);
@@ -73,15 +76,6 @@ public record ProbePoint(
   }
 
   public ProbePoint inRun(int block, Instant startedAt) {
-    return new ProbePoint(
-        method,
-        sizeBytes,
-        queueDepth,
-        opsPerSecond,
-        latency,
-        deviceFlushesPerSync,
-        skipped,
-        block,
-        startedAt);
+    return with().block(block).startedAt(startedAt).build();
   }
 }

@@ -1,6 +1,7 @@
 package org.ackmark.results;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 
@@ -30,6 +31,7 @@ import java.util.List;
  * @param logGit the commit of the measured third-party log, or of its candidate if two builds were
  *     compared; absent if it is not known. Since 1.4
  */
+@RecordBuilder
 public record Run(
     SchemaVersion schemaVersion,
     int methodVersion,
@@ -46,7 +48,8 @@ public record Run(
     Instant endedAt,
     List<Arm> arms,
     List<Objective> objectives,
-    Git logGit) {
+    Git logGit)
+    implements RunBuilder.With {
   private static final String SMOKE = "smoke";
   private static final String NO_FIGURES = "none";
 
@@ -103,51 +106,12 @@ public record Run(
 
   /** Returns a copy that has ended; {@code reason} is null if it is complete. */
   public Run ended(RunStatus status, String reason, Instant endedAt) {
-    return with(status, reason, endedAt, arms, objectives, logGit);
-  }
-
-  public Run withArms(List<Arm> arms) {
-    return with(status, reason, endedAt, arms, objectives, logGit);
-  }
-
-  public Run withObjectives(List<Objective> objectives) {
-    return with(status, reason, endedAt, arms, objectives, logGit);
-  }
-
-  /** Returns a copy with the commit of a third-party log, which may be null. */
-  public Run withLogGit(Git logGit) {
-    return with(status, reason, endedAt, arms, objectives, logGit);
+    return with().status(status).reason(reason).endedAt(endedAt).build();
   }
 
   /** Returns the commit of the measured log, or else Ackmark's; null if neither is known. */
   public Git measuredGit() {
     return logGit == null ? git : logGit;
-  }
-
-  private Run with(
-      RunStatus status,
-      String reason,
-      Instant endedAt,
-      List<Arm> arms,
-      List<Objective> objectives,
-      Git logGit) {
-    return new Run(
-        schemaVersion,
-        methodVersion,
-        toolVersion,
-        id,
-        status,
-        reason,
-        profileName,
-        profile,
-        seed,
-        command,
-        git,
-        startedAt,
-        endedAt,
-        arms,
-        objectives,
-        logGit);
   }
 
   /**

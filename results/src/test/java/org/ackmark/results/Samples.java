@@ -126,7 +126,8 @@ public final class Samples {
         new Cgroup(8.0, 17_179_869_184L, List.of("259:0 wbps=1048576")),
         List.of(target()),
         List.of(new NetworkInterface("eth0", true, "ena", null, 25_000, 9001, null)),
-        Parameters.of(Map.of("dirtyRatioPercent", 20)));
+        Parameters.of(Map.of("dirtyRatioPercent", 20)),
+        null);
   }
 
   /** Returns the doctor's finding on a disk that receives its syncs. */

@@ -55,7 +55,8 @@ public final class EnvironmentReader {
         CgroupDirectories.read(files, MountTable.read(files)).limits(),
         measured.stream().map(EnvironmentReader::target).toList(),
         NetworkReader.read(files),
-        facts(files, measured));
+        facts(files, measured),
+        null);
   }
 
   private static Kernel kernel(KernelFiles files) {

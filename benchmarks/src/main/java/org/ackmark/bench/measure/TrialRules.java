@@ -1,6 +1,7 @@
 package org.ackmark.bench.measure;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Path;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.subject.LogSpec;
@@ -24,6 +25,7 @@ import org.ackmark.results.latency.Quantile;
  * @param rehearsed whether it is one of many short trials in a JVM that has rehearsed them
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
+@RecordBuilder
 public record TrialRules(
     WarmUp warmUp,
     boolean cleans,
@@ -33,7 +35,8 @@ public record TrialRules(
     Scenario scenario,
     long seed,
     String backgroundFolder,
-    boolean rehearsed) {
+    boolean rehearsed)
+    implements TrialRulesBuilder.With {
   /** The system property that passes the rules to a JVM of JMH. */
   public static final String PROPERTY = "ackmark.rules";
 
@@ -49,16 +52,11 @@ public record TrialRules(
 
   /** Returns a copy for a scenario; {@code folder} is null unless its background I/O runs. */
   public TrialRules with(Scenario other, long itsSeed, Path folder) {
-    return new TrialRules(
-        warmUp,
-        cleans,
-        minOperations,
-        compatible,
-        stuckAfterNs,
-        other,
-        itsSeed,
-        folder == null ? null : folder.toString(),
-        rehearsed);
+    return with()
+        .scenario(other)
+        .seed(itsSeed)
+        .backgroundFolder(folder == null ? null : folder.toString())
+        .build();
   }
 
   /** Returns the rules for windows of exactly the requested length. */
@@ -74,29 +72,11 @@ public record TrialRules(
 
   /** Returns a copy whose windows are extended until they have a 99th percentile. */
   public TrialRules withP99() {
-    return new TrialRules(
-        warmUp,
-        cleans,
-        Quantile.P99.minCount(),
-        compatible,
-        stuckAfterNs,
-        scenario,
-        seed,
-        backgroundFolder,
-        rehearsed);
+    return withMinOperations(Quantile.P99.minCount());
   }
 
   /** Returns a copy for a rehearsed trial, whose window is extended to this many operations. */
   public TrialRules rehearsedWith(long operations) {
-    return new TrialRules(
-        warmUp,
-        cleans,
-        operations,
-        compatible,
-        stuckAfterNs,
-        scenario,
-        seed,
-        backgroundFolder,
-        true);
+    return with().minOperations(operations).rehearsed(true).build();
   }
 }

@@ -110,7 +110,8 @@ record BuiltInLog(String name, WalOptions settings, Optional<Replication> replic
             knobs,
             CodeVersion.ofLog(),
             window.nsOrNull(),
-            window.bytesOrNull()));
+            window.bytesOrNull(),
+            null));
   }
 
   @Override

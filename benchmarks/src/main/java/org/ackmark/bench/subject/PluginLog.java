@@ -109,7 +109,7 @@ record PluginLog(LogProvider plugin, Optional<String> missing) implements LogSpe
   public Optional<CrashedLog> crashedLog() {
     String codeVersion = CodeVersion.of(plugin);
     return Optional.of(
-        new CrashedLog(name(), guarantee(), Parameters.none(), codeVersion, null, null));
+        new CrashedLog(name(), guarantee(), Parameters.none(), codeVersion, null, null, null));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package org.ackmark.bench.systems;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import org.ackmark.results.Labelled;
  * @param grouping the settings that let more commits share a sync
  * @param traps behaviour that often surprises users
  */
+@RecordBuilder
 record StorageSystem(
     String name,
     List<String> aliases,
@@ -29,7 +31,8 @@ record StorageSystem(
     Requirement requires,
     List<DurabilitySetting> settings,
     List<Remark> grouping,
-    List<Remark> traps) {
+    List<Remark> traps)
+    implements StorageSystemBuilder.With {
 
   StorageSystem {
     aliases = List.copyOf(aliases);
@@ -62,18 +65,11 @@ record StorageSystem(
 
   /** Returns a copy with only the statements about {@code setting}. */
   StorageSystem about(SettingName setting) {
-    return new StorageSystem(
-        name,
-        aliases,
-        note,
-        version,
-        source,
-        configuredIn,
-        writes,
-        requires,
-        settings.stream().filter(setting::matches).toList(),
-        grouping.stream().filter(setting::isMentionedIn).toList(),
-        traps.stream().filter(setting::isMentionedIn).toList());
+    return with()
+        .settings(settings.stream().filter(setting::matches).toList())
+        .grouping(grouping.stream().filter(setting::isMentionedIn).toList())
+        .traps(traps.stream().filter(setting::isMentionedIn).toList())
+        .build();
   }
 
   String hint(String setting) {

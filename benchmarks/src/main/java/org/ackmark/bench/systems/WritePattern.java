@@ -76,7 +76,8 @@ record WritePattern(ProbeMethod method, int sizeBytes, int groupSize) {
         commits * sizeBytes,
         commits * sizeBytes,
         1,
-        1);
+        1,
+        WriteStream.Variation.NONE);
   }
 
   /** Returns a plan that alternates single commits and groups for a total time. */

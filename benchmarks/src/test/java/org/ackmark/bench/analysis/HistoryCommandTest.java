@@ -243,7 +243,8 @@ class HistoryCommandTest {
         null,
         List.of(),
         List.of(),
-        Parameters.none());
+        Parameters.none(),
+        null);
   }
 
   private static int indexOf(List<String> lines, String part) {

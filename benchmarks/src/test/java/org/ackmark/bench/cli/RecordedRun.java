@@ -101,6 +101,7 @@ public final class RecordedRun {
         null,
         List.of(),
         List.of(),
+        null,
         null);
   }
 }

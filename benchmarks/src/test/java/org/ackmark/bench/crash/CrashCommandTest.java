@@ -51,7 +51,8 @@ class CrashCommandTest {
             0L,
             0L,
             new Spread(1, 1, 1),
-            null);
+            null,
+            CrashOutcome.METHOD_VERSION);
     return CrashRow.of(
         TestedLog.of(WalOptions.of(variant)).log(), CrashClass.SIMULATED, "posix-worst", outcome);
   }

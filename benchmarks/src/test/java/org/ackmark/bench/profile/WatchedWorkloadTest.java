@@ -95,9 +95,9 @@ class WatchedWorkloadTest {
             null,
             List.of(families),
             List.of(
-                new WatchedDisk("vda", "ext4", false, syncingNs),
-                new WatchedDisk("vdb", "xfs", false, 0),
-                new WatchedDisk("shm", "tmpfs", true, 0)),
+                new WatchedDisk("vda", "ext4", false, syncingNs, null, null),
+                new WatchedDisk("vdb", "xfs", false, 0, null, null),
+                new WatchedDisk("shm", "tmpfs", true, 0, null, null)),
             List.of(),
             List.of(),
             unseen));

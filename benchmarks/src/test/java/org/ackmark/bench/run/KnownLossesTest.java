@@ -173,7 +173,8 @@ class KnownLossesTest {
         0L,
         0L,
         lost,
-        null);
+        null,
+        CrashOutcome.METHOD_VERSION);
   }
 
   private static Run run(String id) {

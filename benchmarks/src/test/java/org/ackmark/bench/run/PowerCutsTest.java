@@ -155,8 +155,24 @@ class PowerCutsTest {
     Spread spread = new Spread(0, 0, lost);
     CrashOutcome outcome =
         new CrashOutcome(
-            4, states, states, spread, lost, spread, spread, null, null, 0, 0, 0, 0, 0L, 0L, spread,
-            null);
+            4,
+            states,
+            states,
+            spread,
+            lost,
+            spread,
+            spread,
+            null,
+            null,
+            0,
+            0,
+            0,
+            0,
+            0L,
+            0L,
+            spread,
+            null,
+            CrashOutcome.METHOD_VERSION);
     return CrashRow.of(log.log(), CrashClass.SIMULATED, SimulatedLab.FILE_SYSTEM, outcome);
   }
 

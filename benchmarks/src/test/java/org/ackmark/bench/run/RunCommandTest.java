@@ -63,7 +63,24 @@ class RunCommandTest {
     Spread lost = new Spread(0, 0, records);
     CrashOutcome outcome =
         new CrashOutcome(
-            4, 90, 90, lost, records, lost, lost, null, null, 0, 0, 0, 0, 0L, 0L, lost, null);
+            4,
+            90,
+            90,
+            lost,
+            records,
+            lost,
+            lost,
+            null,
+            null,
+            0,
+            0,
+            0,
+            0,
+            0L,
+            0L,
+            lost,
+            null,
+            CrashOutcome.METHOD_VERSION);
     TestedLog group = TestedLog.of(WalOptions.of(Variant.GROUP));
     List<CrashRow> rows = List.of(CrashRow.of(group.log(), CrashClass.SIMULATED, "any", outcome));
     Instant now = Instant.EPOCH;

@@ -11,6 +11,7 @@ import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.systems.MeasuredVariant.Load;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.systems.DocumentedLoss;
 import org.ackmark.results.systems.MeasuredSetting;
 import org.ackmark.results.systems.RunLoss;
@@ -118,8 +119,12 @@ class AdviceTest {
   @Test
   void shouldNotAdviseASettingThatLostCommitsInACrashTest() {
     assertEquals(
-        Outcome.INCONCLUSIVE, after(new RunLoss(Instant.EPOCH, 30, 1, 0, 0L, 0L, 0L, 1, 0, false)));
-    RunLoss onlyTorn = new RunLoss(Instant.EPOCH, 30, 0, 1, 0L, 0L, 1L, 0, 0, false);
+        Outcome.INCONCLUSIVE,
+        after(
+            new RunLoss(
+                Instant.EPOCH, 30, 1, 0, 0L, 0L, 0L, 1, 0, false, CrashOutcome.METHOD_VERSION)));
+    RunLoss onlyTorn =
+        new RunLoss(Instant.EPOCH, 30, 0, 1, 0L, 0L, 1L, 0, 0, false, CrashOutcome.METHOD_VERSION);
     assertEquals(Outcome.MET, after(onlyTorn));
   }
 
@@ -144,6 +149,7 @@ class AdviceTest {
             List.of(),
             List.of(run),
             List.of(),
+            null,
             null);
     return Advice.of(
             SYSTEMS.named("etcd").orElseThrow(),

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.systems.DocumentedLoss;
 import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.RunLoss;
@@ -32,9 +33,12 @@ class ListedLossesTest {
           "0.1.0",
           "ackmark crash",
           List.of(),
-          List.of(new RunLoss(Instant.EPOCH, 11, 1, 0, 0L, 0L, 0L, 2, 0, false)),
+          List.of(
+              new RunLoss(
+                  Instant.EPOCH, 11, 1, 0, 0L, 0L, 0L, 2, 0, false, CrashOutcome.METHOD_VERSION)),
           List.of(),
-          Setup.UNSTATED);
+          Setup.UNSTATED,
+          null);
 
   private record Log(
       String name, Optional<String> version, Guarantee guarantee, Optional<String> adapterWork)
@@ -50,7 +54,7 @@ class ListedLossesTest {
   }
 
   private static String shown(LogProvider log) {
-    MeasuredSystems measured = new MeasuredSystems(List.of(LOSS), List.of(), Map.of());
+    MeasuredSystems measured = new MeasuredSystems(List.of(LOSS), List.of(), List.of(), Map.of());
     return SystemsTable.losses(ListedLosses.of(List.of(log), measured), TableStyle.plain());
   }
 

@@ -121,7 +121,8 @@ class LossRunsTest {
             "at the end",
             "all",
             "nothing",
-            "ackmark crash"));
+            "ackmark crash",
+            null));
     runs.next();
     assertEquals(
         "can't open <target>/log", measured().losses().getFirst().failures().getFirst().found());

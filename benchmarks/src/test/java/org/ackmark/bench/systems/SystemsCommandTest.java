@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.command.ExitCode;
+import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.systems.DocumentedLoss;
 import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.RunLoss;
@@ -23,7 +24,8 @@ class SystemsCommandTest {
 
   private void store(String system, String setting) {
     DocumentedLoss nothing = new DocumentedLoss("none", 0L, null, false, "manual");
-    RunLoss run = new RunLoss(Instant.EPOCH, 11, 0, 0, 0L, 0L, 0L, 0, 0, false);
+    RunLoss run =
+        new RunLoss(Instant.EPOCH, 11, 0, 0, 0L, 0L, 0L, 0, 0, false, CrashOutcome.METHOD_VERSION);
     MeasuredSystems.write(
         folder,
         new SettingLoss(
@@ -38,7 +40,8 @@ class SystemsCommandTest {
             List.of(),
             List.of(run),
             List.of(),
-            Setup.UNSTATED));
+            Setup.UNSTATED,
+            null));
   }
 
   @Test

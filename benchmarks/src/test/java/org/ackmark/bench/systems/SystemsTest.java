@@ -91,7 +91,7 @@ class SystemsTest {
             Setup.UNSTATED,
             null);
     List<MeasuredSetting> measured =
-        new MeasuredSystems(List.of(), List.of(cost), Map.of()).settings(List.of());
+        new MeasuredSystems(List.of(), List.of(), List.of(cost), Map.of()).settings(List.of());
     String text =
         ExplainText.system(
             sqlite,

@@ -260,7 +260,16 @@ class WorkloadCheckTest {
   @Test
   void shouldMeetBothTheMedianAndTheMeanOfTheBytes() {
     assertEquals(
-        new WriteStream(FileMethod.FSYNC, Blocks.GROWING, true, 1_000, 1_000, 1_800, 2, 1),
+        new WriteStream(
+            FileMethod.FSYNC,
+            Blocks.GROWING,
+            true,
+            1_000,
+            1_000,
+            1_800,
+            2,
+            1,
+            WriteStream.Variation.NONE),
         new Imitation(log(1_000, null), true).stream());
   }
 
@@ -273,7 +282,16 @@ class WorkloadCheckTest {
   @Test
   void shouldImitateOnlyTheBytesOfFilesThatAreRarelySynced() {
     assertEquals(
-        new WriteStream(FileMethod.FSYNC, Blocks.GROWING, false, 1_000, 1_200, 1_200, 2, 1),
+        new WriteStream(
+            FileMethod.FSYNC,
+            Blocks.GROWING,
+            false,
+            1_000,
+            1_200,
+            1_200,
+            2,
+            1,
+            WriteStream.Variation.NONE),
         new Imitation(log(0.1, null), true).stream());
     assertThrows(UsageException.class, () -> check(log(0.1, null), "p99<1ms"));
   }

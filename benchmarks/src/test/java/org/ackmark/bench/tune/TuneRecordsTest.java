@@ -179,7 +179,8 @@ class TuneRecordsTest {
             0L,
             0L,
             lost,
-            null);
+            null,
+            CrashOutcome.METHOD_VERSION);
     CrashRow row = CrashRow.of(log, CrashClass.SIMULATED, "posix-worst", outcome);
     Run run =
         Run.started(

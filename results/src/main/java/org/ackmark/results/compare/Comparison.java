@@ -1,5 +1,6 @@
 package org.ackmark.results.compare;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.verdict.StoredVerdict;
@@ -23,6 +24,7 @@ import org.ackmark.results.verdict.Verdict;
  * @param notes caveats for the reader
  * @param guarantee whether the candidate keeps its data; absent if that was not checked. Since 1.2
  */
+@RecordBuilder
 public record Comparison(
     SchemaVersion schemaVersion,
     int methodVersion,
@@ -39,7 +41,8 @@ public record Comparison(
     ChangeKind verdict,
     String noVerdict,
     List<String> notes,
-    StoredVerdict guarantee) {
+    StoredVerdict guarantee)
+    implements ComparisonBuilder.With {
   public static final SchemaVersion SCHEMA = new SchemaVersion(1, 2);
 
   public Comparison {
@@ -53,42 +56,6 @@ public record Comparison(
     }
   }
 
-  /** Creates a comparison of performance alone. */
-  public Comparison(
-      SchemaVersion schemaVersion,
-      int methodVersion,
-      String profileName,
-      Design design,
-      Side base,
-      Side candidate,
-      Rules rules,
-      int blocks,
-      List<DroppedBlock> dropped,
-      List<Effect> effects,
-      List<Effect> controls,
-      List<String> environment,
-      ChangeKind verdict,
-      String noVerdict,
-      List<String> notes) {
-    this(
-        schemaVersion,
-        methodVersion,
-        profileName,
-        design,
-        base,
-        candidate,
-        rules,
-        blocks,
-        dropped,
-        effects,
-        controls,
-        environment,
-        verdict,
-        noVerdict,
-        notes,
-        null);
-  }
-
   /** Returns a copy with the verdict on the guarantee. Unless that has passed, the copy can't. */
   public Comparison with(Verdict kept) {
     String withheld =
@@ -100,23 +67,11 @@ public record Comparison(
                   ? "the candidate is no slower, but its guarantee was not judged"
                   : null;
         };
-    return new Comparison(
-        schemaVersion,
-        methodVersion,
-        profileName,
-        design,
-        base,
-        candidate,
-        rules,
-        blocks,
-        dropped,
-        effects,
-        controls,
-        environment,
-        withheld == null ? verdict : null,
-        withheld == null ? noVerdict : withheld,
-        notes,
-        StoredVerdict.of(kept));
+    return with()
+        .verdict(withheld == null ? verdict : null)
+        .noVerdict(withheld == null ? noVerdict : withheld)
+        .guarantee(StoredVerdict.of(kept))
+        .build();
   }
 
   /**

@@ -1,6 +1,7 @@
 package org.ackmark.results.compare;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.ackmark.results.Point;
 
 /**
@@ -29,6 +30,7 @@ import org.ackmark.results.Point;
  * @param failure why the candidate has missing results, such as a failed or skipped benchmark;
  *     absent if its results are complete
  */
+@RecordBuilder
 public record Effect(
     @JsonUnwrapped Point point,
     String metric,
@@ -49,7 +51,8 @@ public record Effect(
     ChangeKind verdict,
     Integer moreSamples,
     String note,
-    String failure) {
+    String failure)
+    implements EffectBuilder.With {
 
   public Outcome outcome() {
     return failure != null ? Outcome.FAILED : Outcome.of(verdict);

@@ -89,7 +89,8 @@ public final class JmhComparison {
         across ? changes : List.of(),
         noVerdict == null ? Overall.of(effects, List.of(), run, Optional.empty()).verdict() : null,
         noVerdict,
-        notes(effects, across ? List.of() : changes));
+        notes(effects, across ? List.of() : changes),
+        null);
   }
 
   private LogEffect estimate(Point point, Set<Point> all) {
@@ -193,29 +194,14 @@ public final class JmhComparison {
 
   /** Removes the advice to make more runs, because the samples are forks. */
   private static Effect inForks(Effect e) {
-    return new Effect(
-        e.point(),
-        e.metric(),
-        e.higherIsBetter(),
-        e.primary(),
-        e.base(),
-        e.candidate(),
-        e.samples(),
-        e.effectPercent(),
-        e.lowPercent(),
-        e.highPercent(),
-        e.p(),
-        e.pAdjusted(),
-        e.marginPercent(),
-        e.marginSource(),
-        e.noisePercent(),
-        e.samples() < MIN_FORKS ? null : e.detectablePercent(),
-        e.verdict(),
-        null,
-        hasTooFewForks(e)
-            ? "a verdict needs %s forks on each side, and one side has %s"
-                .formatted(MIN_FORKS, Quantities.count(e.samples(), "fork"))
-            : e.note(),
-        e.failure());
+    return e.with()
+        .detectablePercent(e.samples() < MIN_FORKS ? null : e.detectablePercent())
+        .moreSamples(null)
+        .note(
+            hasTooFewForks(e)
+                ? "a verdict needs %s forks on each side, and one side has %s"
+                    .formatted(MIN_FORKS, Quantities.count(e.samples(), "fork"))
+                : e.note())
+        .build();
   }
 }

@@ -117,7 +117,8 @@ public final class PairedComparison {
         List.of(),
         obstacle == null ? overall.verdict() : null,
         obstacle,
-        notes);
+        notes,
+        null);
   }
 
   private Side side(Arm arm) {

@@ -274,26 +274,12 @@ public final class SeriesComparison {
   private Effect judged(
       LogEffect log, Double adjusted, ChangeKind verdict, String note, String failure) {
     Effect e = family.shown(List.of(log), true).getFirst();
-    return new Effect(
-        e.point(),
-        e.metric(),
-        e.higherIsBetter(),
-        e.primary(),
-        e.base(),
-        e.candidate(),
-        e.samples(),
-        e.effectPercent(),
-        e.lowPercent(),
-        e.highPercent(),
-        e.p(),
-        adjusted,
-        e.marginPercent(),
-        e.marginSource(),
-        e.noisePercent(),
-        e.detectablePercent(),
-        verdict,
-        null,
-        note,
-        failure);
+    return e.with()
+        .pAdjusted(adjusted)
+        .verdict(verdict)
+        .moreSamples(null)
+        .note(note)
+        .failure(failure)
+        .build();
   }
 }

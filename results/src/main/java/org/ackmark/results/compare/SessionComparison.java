@@ -186,7 +186,8 @@ public final class SessionComparison {
         differences,
         judging ? overall.verdict() : null,
         noVerdict,
-        notes);
+        notes,
+        null);
   }
 
   private Optional<Gap> wrongBuild() {

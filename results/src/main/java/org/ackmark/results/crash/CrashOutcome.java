@@ -96,46 +96,6 @@ public record CrashOutcome(
     }
   }
 
-  /** Creates a result of the current method. */
-  public CrashOutcome(
-      int independentRuns,
-      long statesTried,
-      long statesDistinct,
-      Spread acknowledgedRecords,
-      long statesLosing,
-      Spread lostRecords,
-      Spread lostBytes,
-      Spread lossWindowNs,
-      Spread lossAgeNs,
-      long holes,
-      long phantoms,
-      long wrongBytes,
-      long refusedStarts,
-      Long lateStarts,
-      Long tornTails,
-      Spread recoveryNs,
-      Integer runsLostWhole) {
-    this(
-        independentRuns,
-        statesTried,
-        statesDistinct,
-        acknowledgedRecords,
-        statesLosing,
-        lostRecords,
-        lostBytes,
-        lossWindowNs,
-        lossAgeNs,
-        holes,
-        phantoms,
-        wrongBytes,
-        refusedStarts,
-        lateStarts,
-        tornTails,
-        recoveryNs,
-        runsLostWhole,
-        METHOD_VERSION);
-  }
-
   public boolean lostNothing() {
     return statesLosing == 0;
   }

@@ -1,5 +1,6 @@
 package org.ackmark.results.crash;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,6 +36,7 @@ import org.ackmark.results.verdict.Verdict;
  * @param answer the verdict on the whole test; absent in older results and in those of other
  *     commands
  */
+@RecordBuilder
 public record CrashResult(
     String id,
     String toolVersion,
@@ -50,7 +52,8 @@ public record CrashResult(
     List<FailingState> failures,
     List<Observation> costs,
     List<String> warnings,
-    StoredVerdict answer) {
+    StoredVerdict answer)
+    implements CrashResultBuilder.With {
   /**
    * The file in a run's directory. A crash run stores its one result there; a benchmark run stores
    * the results for the logs that it measured.
@@ -105,31 +108,12 @@ public record CrashResult(
 
   /** Returns a copy with these warnings. */
   public CrashResult with(List<String> sentences) {
-    return with(sentences, answer);
+    return withWarnings(sentences);
   }
 
   /** Returns a copy with the verdict on the whole test. */
   public CrashResult with(Verdict verdict) {
-    return with(warnings, StoredVerdict.of(verdict));
-  }
-
-  private CrashResult with(List<String> sentences, StoredVerdict verdict) {
-    return new CrashResult(
-        id,
-        toolVersion,
-        git,
-        kernel,
-        seed,
-        command,
-        startedAt,
-        endedAt,
-        workload,
-        rows,
-        controls,
-        failures,
-        costs,
-        sentences,
-        verdict);
+    return withAnswer(StoredVerdict.of(verdict));
   }
 
   /** Returns whether it tested a command with a check, and no log. */
@@ -151,30 +135,23 @@ public record CrashResult(
   record Shown(CrashRow row, String label) {}
 
   CrashResult only(List<Shown> shown) {
-    return new CrashResult(
-        id,
-        toolVersion,
-        git,
-        kernel,
-        seed,
-        command,
-        startedAt,
-        endedAt,
-        workload,
-        shown.stream().map(each -> each.row.named(each.label)).toList(),
-        controls.stream()
-            .filter(control -> shown.stream().anyMatch(each -> control.vouchesFor(each.row)))
-            .toList(),
-        shown.stream().flatMap(this::failures).toList(),
-        List.of(),
-        List.of(),
-        null);
+    return with()
+        .rows(shown.stream().map(each -> each.row.named(each.label)).toList())
+        .controls(
+            controls.stream()
+                .filter(control -> shown.stream().anyMatch(each -> control.vouchesFor(each.row)))
+                .toList())
+        .failures(shown.stream().flatMap(this::failures).toList())
+        .costs(List.of())
+        .warnings(List.of())
+        .answer(null)
+        .build();
   }
 
   private Stream<FailingState> failures(Shown shown) {
     return failures.stream()
         .filter(failure -> failure.of(shown.row))
-        .map(failure -> failure.named(shown.label));
+        .map(failure -> failure.withVariant(shown.label));
   }
 
   private static CrashRow believed(CrashRow row, List<CrashControl> controls) {

@@ -1,6 +1,7 @@
 package org.ackmark.results.crash;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +25,7 @@ import org.ackmark.results.verdict.Verdict;
  *     loses data; absent if data was lost
  * @param outcome the measured losses; absent if the row was skipped
  */
+@RecordBuilder
 public record CrashRow(
     @JsonUnwrapped CrashedLog log,
     CrashClass crashClass,
@@ -31,7 +33,8 @@ public record CrashRow(
     CrashVerdict verdict,
     String reason,
     Double lossProbabilityBound,
-    CrashOutcome outcome) {
+    CrashOutcome outcome)
+    implements CrashRowBuilder.With {
   /** Checks that the verdict matches the outcome. */
   public CrashRow {
     Checks.present("log", log);
@@ -129,17 +132,7 @@ public record CrashRow(
 
   /** Returns a copy in which the log has the label that a run gave it. */
   public CrashRow named(String name) {
-    CrashedLog other =
-        new CrashedLog(
-            name,
-            log.guarantee(),
-            log.knobs(),
-            log.codeVersion(),
-            log.statedWindowNs(),
-            log.statedWindowBytes(),
-            log.command());
-    return new CrashRow(
-        other, crashClass, fileSystem, verdict, reason, lossProbabilityBound, outcome);
+    return withLog(log.withVariant(name));
   }
 
   public boolean isSameCase(CrashRow row) {

@@ -1,5 +1,6 @@
 package org.ackmark.results.crash;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.ackmark.results.Checks;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Parameters;
@@ -17,6 +18,7 @@ import org.ackmark.results.Parameters;
  * @param statedWindowBytes the stated limit in bytes; absent if none is stated
  * @param command true for a command that is judged by a check; otherwise absent
  */
+@RecordBuilder
 public record CrashedLog(
     String variant,
     Guarantee guarantee,
@@ -24,7 +26,8 @@ public record CrashedLog(
     String codeVersion,
     Long statedWindowNs,
     Long statedWindowBytes,
-    Boolean command) {
+    Boolean command)
+    implements CrashedLogBuilder.With {
   /** The knob in which an observation of a third-party log stores its {@link #codeVersion}. */
   public static final String CODE_VERSION = "codeVersion";
 
@@ -35,17 +38,6 @@ public record CrashedLog(
     Checks.atLeast(1, "statedWindowNs", statedWindowNs);
     Checks.atLeast(1, "statedWindowBytes", statedWindowBytes);
     knobs = knobs == null ? Parameters.none() : knobs;
-  }
-
-  /** Creates a log that is no command. */
-  public CrashedLog(
-      String variant,
-      Guarantee guarantee,
-      Parameters knobs,
-      String codeVersion,
-      Long statedWindowNs,
-      Long statedWindowBytes) {
-    this(variant, guarantee, knobs, codeVersion, statedWindowNs, statedWindowBytes, null);
   }
 
   /** Returns whether it has a check in place of records and a recovery. */

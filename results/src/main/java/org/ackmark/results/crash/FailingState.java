@@ -1,5 +1,6 @@
 package org.ackmark.results.crash;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.ackmark.results.Checks;
 
 /**
@@ -15,6 +16,7 @@ import org.ackmark.results.Checks;
  * @param replay the command that reproduces the state
  * @param diagnosis why it violated the guarantee; absent if that was not examined
  */
+@RecordBuilder
 public record FailingState(
     String variant,
     CrashClass crashClass,
@@ -25,7 +27,8 @@ public record FailingState(
     String kept,
     String dropped,
     String replay,
-    Diagnosis diagnosis) {
+    Diagnosis diagnosis)
+    implements FailingStateBuilder.With {
   public FailingState {
     Checks.text("variant", variant);
     Checks.present("crashClass", crashClass);
@@ -35,34 +38,14 @@ public record FailingState(
     Checks.text("replay", replay);
   }
 
-  /** Creates a state without a diagnosis. */
-  public FailingState(
-      String variant,
-      CrashClass crashClass,
-      String fileSystem,
-      String found,
-      Long lsn,
-      String position,
-      String kept,
-      String dropped,
-      String replay) {
-    this(variant, crashClass, fileSystem, found, lsn, position, kept, dropped, replay, null);
-  }
-
   /** Returns a copy with a diagnosis. */
   public FailingState with(Diagnosis why) {
-    return new FailingState(
-        variant, crashClass, fileSystem, found, lsn, position, kept, dropped, replay, why);
+    return withDiagnosis(why);
   }
 
   public boolean of(CrashRow row) {
     return variant.equals(row.log().variant())
         && crashClass == row.crashClass()
         && fileSystem.equals(row.fileSystem());
-  }
-
-  FailingState named(String name) {
-    return new FailingState(
-        name, crashClass, fileSystem, found, lsn, position, kept, dropped, replay, diagnosis);
   }
 }

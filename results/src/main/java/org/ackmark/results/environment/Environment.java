@@ -1,6 +1,7 @@
 package org.ackmark.results.environment;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -27,6 +28,7 @@ import org.ackmark.results.Parameters;
  * @param followers the hosts of the other replicas, by the names of their nodes; absent if all
  *     replicas ran on this machine. Since 1.4
  */
+@RecordBuilder
 public record Environment(
     String fingerprint,
     Instant takenAt,
@@ -39,7 +41,8 @@ public record Environment(
     List<Target> targets,
     List<NetworkInterface> networkInterfaces,
     Parameters facts,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Environment> followers) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Environment> followers)
+    implements EnvironmentBuilder.With {
 
   public Environment {
     Checks.present("takenAt", takenAt);
@@ -61,48 +64,8 @@ public record Environment(
             : fingerprint;
   }
 
-  /** Creates the environment of one machine. */
-  public Environment(
-      String fingerprint,
-      Instant takenAt,
-      String hostName,
-      Cpu cpu,
-      Kernel kernel,
-      Jdk jdk,
-      Memory memory,
-      Cgroup cgroup,
-      List<Target> targets,
-      List<NetworkInterface> networkInterfaces,
-      Parameters facts) {
-    this(
-        fingerprint,
-        takenAt,
-        hostName,
-        cpu,
-        kernel,
-        jdk,
-        memory,
-        cgroup,
-        targets,
-        networkInterfaces,
-        facts,
-        null);
-  }
-
   /** Returns this machine with these followers, and a fingerprint that covers them all. */
   public Environment with(Map<String, Environment> hosts) {
-    return new Environment(
-        null,
-        takenAt,
-        hostName,
-        cpu,
-        kernel,
-        jdk,
-        memory,
-        cgroup,
-        targets,
-        networkInterfaces,
-        facts,
-        hosts);
+    return with().fingerprint(null).followers(hosts).build();
   }
 }

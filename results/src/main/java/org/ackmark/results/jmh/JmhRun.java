@@ -123,6 +123,7 @@ public record JmhRun(Run run, List<Observation> observations) {
         null,
         List.of(),
         null,
+        null,
         null);
   }
 

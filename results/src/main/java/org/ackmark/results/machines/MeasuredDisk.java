@@ -1,5 +1,6 @@
 package org.ackmark.results.machines;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -48,6 +49,7 @@ import org.ackmark.results.verdict.Verdict;
  * @param syncs what the doctor found out about syncs
  * @param remarks caveats about the results, one clause each
  */
+@RecordBuilder
 public record MeasuredDisk(
     String host,
     Run run,
@@ -60,7 +62,8 @@ public record MeasuredDisk(
     DurableLog manyWriters,
     boolean losesData,
     SyncDoubts syncs,
-    List<String> remarks) {
+    List<String> remarks)
+    implements MeasuredDiskBuilder.With {
   /** The number of writers that shows the benefit of group commit. */
   public static final int MANY = 64;
 
@@ -119,22 +122,6 @@ public record MeasuredDisk(
   /** Returns the lowest device of the stack, which stores the data; null if it is unknown. */
   public Device device() {
     return target == null || target.devices().isEmpty() ? null : target.devices().getLast();
-  }
-
-  MeasuredDisk withHost(String name) {
-    return new MeasuredDisk(
-        name,
-        run,
-        method,
-        fingerprint,
-        target,
-        fdatasync,
-        deviceFlushesPerSync,
-        oneWriter,
-        manyWriters,
-        losesData,
-        syncs,
-        remarks);
   }
 
   /** Returns whether this is a newer run of the other's disk. */

@@ -45,12 +45,6 @@ public record MeasuredSystems(
     unreadable = Map.copyOf(unreadable);
   }
 
-  /** Creates measurements without faults of the disk. */
-  public MeasuredSystems(
-      List<SettingLoss> losses, List<SettingCost> costs, Map<Path, String> unreadable) {
-    this(losses, List.of(), costs, unreadable);
-  }
-
   /**
    * Reads the directories, which need not exist. If several hold the same measurement, the first
    * wins.
@@ -127,10 +121,6 @@ public record MeasuredSystems(
     Path folder = file.toAbsolutePath().getParent();
     String text = JsonText.pretty(value, redactor.hiding(folder, "out"));
     DurableFile.replace(file, text.getBytes(StandardCharsets.UTF_8));
-  }
-
-  public Optional<SettingLoss> loss(String system, String setting, String fileSystem) {
-    return loss(system, setting, fileSystem, null);
   }
 
   /** Returns the losses after a fault, or after power cuts if {@code fault} is null. */

@@ -54,32 +54,6 @@ public record RunLoss(
     }
   }
 
-  /** Creates a result of the current method. */
-  public RunLoss(
-      Instant endedAt,
-      long states,
-      long losing,
-      long damaged,
-      Long refused,
-      Long late,
-      Long torn,
-      long lostCommits,
-      long lostNs,
-      Boolean lostWhole) {
-    this(
-        endedAt,
-        states,
-        losing,
-        damaged,
-        refused,
-        late,
-        torn,
-        lostCommits,
-        lostNs,
-        lostWhole,
-        CrashOutcome.METHOD_VERSION);
-  }
-
   /** Sums the rows of one run, one for each kind of crash. At least one must have an outcome. */
   public static RunLoss of(Instant endedAt, List<CrashRow> rows) {
     RunLoss sum = null;
@@ -103,7 +77,8 @@ public record RunLoss(
         outcome.tornTails(),
         outcome.lostRecords().max(),
         outcome.lossWindowNs() == null ? 0 : outcome.lossWindowNs().max(),
-        outcome.runsLostWhole() == null ? null : outcome.lostAWholeRun());
+        outcome.runsLostWhole() == null ? null : outcome.lostAWholeRun(),
+        CrashOutcome.METHOD_VERSION);
   }
 
   private RunLoss and(RunLoss other) {
@@ -117,7 +92,8 @@ public record RunLoss(
         torn + other.torn,
         Math.max(lostCommits, other.lostCommits),
         Math.max(lostNs, other.lostNs),
-        Boolean.TRUE.equals(other.lostWhole) ? other.lostWhole : lostWhole);
+        Boolean.TRUE.equals(other.lostWhole) ? other.lostWhole : lostWhole,
+        CrashOutcome.METHOD_VERSION);
   }
 
   boolean lostNothing() {

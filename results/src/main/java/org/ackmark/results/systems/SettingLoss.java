@@ -1,6 +1,7 @@
 package org.ackmark.results.systems;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -31,6 +32,7 @@ import org.ackmark.results.verdict.Verdict;
  * @param setup how the system was run; absent in older results
  * @param fault the disk fault that was injected in each run; absent for power-loss tests
  */
+@RecordBuilder
 public record SettingLoss(
     String system,
     String setting,
@@ -44,7 +46,8 @@ public record SettingLoss(
     List<RunLoss> runs,
     List<FailingState> failures,
     Setup setup,
-    CrashClass fault) {
+    CrashClass fault)
+    implements SettingLossBuilder.With {
   /** With no loss in this many runs, fewer than 1 run in 10 loses data, with 95 % confidence. */
   public static final int RUNS = 30;
 
@@ -84,52 +87,12 @@ public record SettingLoss(
     failures = List.copyOf(Checks.present("failures", failures));
   }
 
-  /** Creates the losses in power cuts. */
-  public SettingLoss(
-      String system,
-      String setting,
-      String fileSystem,
-      DocumentedLoss documented,
-      String version,
-      String kernel,
-      String ackmark,
-      String repeat,
-      List<CrashControl> controls,
-      List<RunLoss> runs,
-      List<FailingState> failures,
-      Setup setup) {
-    this(
-        system,
-        setting,
-        fileSystem,
-        documented,
-        version,
-        kernel,
-        ackmark,
-        repeat,
-        controls,
-        runs,
-        failures,
-        setup,
-        null);
-  }
-
   /** Returns the losses of both file systems as one, for a single cell. */
   SettingLoss and(SettingLoss other) {
-    return new SettingLoss(
-        system,
-        setting,
-        fileSystem + ", " + other.fileSystem,
-        documented,
-        version,
-        kernel,
-        ackmark,
-        repeat,
-        controls,
-        Stream.concat(runs.stream(), other.runs.stream()).toList(),
-        failures,
-        setup,
-        fault);
+    return with()
+        .fileSystem(fileSystem + ", " + other.fileSystem)
+        .runs(Stream.concat(runs.stream(), other.runs.stream()).toList())
+        .build();
   }
 
   String title() {
@@ -143,20 +106,12 @@ public record SettingLoss(
     runs.add(run);
     List<FailingState> kept = new ArrayList<>(this.failures);
     kept.addAll(failures);
-    return new SettingLoss(
-        system,
-        setting,
-        fileSystem,
-        documented,
-        version,
-        kernel,
-        ackmark,
-        repeat,
-        controls,
-        runs,
-        kept.subList(0, Math.min(MAX_FAILURES, kept.size())),
-        setup,
-        fault);
+    return with()
+        .ackmark(ackmark)
+        .controls(controls)
+        .runs(runs)
+        .failures(kept.subList(0, Math.min(MAX_FAILURES, kept.size())))
+        .build();
   }
 
   /** Returns the number of runs that had a fault, have enough states, or show a loss. */

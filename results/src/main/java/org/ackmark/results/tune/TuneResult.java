@@ -1,5 +1,6 @@
 package org.ackmark.results.tune;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.ackmark.results.tune.TunedSetting.Place;
  * @param skippedKnobs the parameters that were not tuned because they are irrelevant here, each
  *     with the reason; absent in files of earlier versions
  */
+@RecordBuilder
 public record TuneResult(
     String requirement,
     Outcome outcome,
@@ -62,20 +64,9 @@ public record TuneResult(
 
   /** Returns a copy with more notes after its own. */
   public TuneResult withNotes(List<String> more) {
-    return new TuneResult(
-        requirement,
-        outcome,
-        bounds,
-        p99LimitNs,
-        ratePerSecond,
-        mostLostNs,
-        mostLostBytes,
-        crash,
-        settle,
-        Stream.concat(notes.stream(), more.stream()).toList(),
-        settings,
-        curves,
-        skippedKnobs);
+    return TuneResultBuilder.builder(this)
+        .notes(Stream.concat(notes.stream(), more.stream()).toList())
+        .build();
   }
 
   /** Replaces the run's {@code tune.json} atomically and syncs it. */

@@ -24,8 +24,4 @@ public record WatchedDisk(
   public WatchedDisk {
     Checks.present("name", name);
   }
-
-  public WatchedDisk(String name, String fileSystem, boolean memory, long syncingNs) {
-    this(name, fileSystem, memory, syncingNs, null, null);
-  }
 }

@@ -99,6 +99,7 @@ final class Night {
         null,
         List.of(new Target("/data", "ext4", null, null, List.of(device))),
         null,
+        null,
         null);
   }
 }

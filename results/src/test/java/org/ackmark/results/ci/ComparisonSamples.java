@@ -101,7 +101,8 @@ final class ComparisonSamples {
         List.of(),
         verdict,
         why,
-        notes);
+        notes,
+        null);
   }
 
   static GateResult result(Comparison... comparisons) {

@@ -49,7 +49,8 @@ class EnvironmentDifferenceTest {
             BASE.cgroup(),
             List.of(target(DISK, 490_000_000_000L)),
             BASE.networkInterfaces(),
-            BASE.facts());
+            BASE.facts(),
+            null);
     assertEquals(List.of(), EnvironmentDifference.between(BASE, later));
   }
 
@@ -100,7 +101,8 @@ class EnvironmentDifferenceTest {
             new Cgroup(4.0, 17_179_869_184L, List.of("259:0 wbps=1048576")),
             List.of(target(disk(DISK.model(), DISK.serial(), "mq-deadline"), 5L)),
             BASE.networkInterfaces(),
-            Parameters.of(Map.of("dirtyRatioPercent", 10)));
+            Parameters.of(Map.of("dirtyRatioPercent", 10)),
+            null);
     List<EnvironmentDifference> all = EnvironmentDifference.between(BASE, other);
     assertEquals(
         List.of(
@@ -134,6 +136,7 @@ class EnvironmentDifferenceTest {
             null,
             List.of(),
             BASE.networkInterfaces(),
+            null,
             null);
     List<EnvironmentDifference> all = EnvironmentDifference.between(BASE, bare);
     assertTrue(
@@ -161,7 +164,8 @@ class EnvironmentDifferenceTest {
             BASE.cgroup(),
             List.of(target(disk(DISK.model(), "S64FNE0R999999", DISK.scheduler()), null)),
             BASE.networkInterfaces(),
-            BASE.facts());
+            BASE.facts(),
+            null);
     Environment base = with(arguments("-Xmx1g", "-Dkeys=/home/alice/keys"));
     assertNotEquals(List.of(), facts(EnvironmentDifference.between(base, renamed)));
     assertEquals(List.of(), EnvironmentDifference.between(stored("a", base), stored("b", renamed)));
@@ -214,7 +218,8 @@ class EnvironmentDifferenceTest {
         BASE.cgroup(),
         targets,
         BASE.networkInterfaces(),
-        BASE.facts());
+        BASE.facts(),
+        null);
   }
 
   private static Jdk arguments(String... arguments) {

@@ -145,7 +145,8 @@ class CrashArchiveTest {
         Parameters.of(Map.copyOf(knobs.values())),
         code,
         ASYNC.statedWindowNs(),
-        ASYNC.statedWindowBytes());
+        ASYNC.statedWindowBytes(),
+        null);
   }
 
   private static CrashRow power(CrashedLog log, String fileSystem) {

@@ -67,7 +67,8 @@ class CrashRowTest {
             0L,
             0L,
             good.recoveryNs(),
-            null);
+            null,
+            CrashOutcome.METHOD_VERSION);
     assertEquals(CrashVerdict.NO_PROMISE, power(BUFFERED, good).verdict());
     assertEquals(
         "a phantom record in 1 state; a failed recovery in 2 states",

@@ -21,13 +21,13 @@ public final class CrashSamples {
 
   /** A log without a bound for what it may lose. */
   public static CrashedLog log(String variant, Guarantee guarantee) {
-    return new CrashedLog(variant, guarantee, Parameters.none(), CODE, null, null);
+    return new CrashedLog(variant, guarantee, Parameters.none(), CODE, null, null, null);
   }
 
   /** A log that states what it may lose. */
   public static CrashedLog async() {
     Parameters knobs = Parameters.of(Map.of("lagNs", LAG_NS, "lagBytes", LAG_BYTES));
-    return new CrashedLog("async", Guarantee.PROCESS_CRASH, knobs, CODE, LAG_NS, LAG_BYTES);
+    return new CrashedLog("async", Guarantee.PROCESS_CRASH, knobs, CODE, LAG_NS, LAG_BYTES, null);
   }
 
   /** Every acknowledged record was there in every state. */
@@ -49,7 +49,8 @@ public final class CrashSamples {
         0L,
         0L,
         new Spread(9 * MS, 14 * MS, 31 * MS),
-        null);
+        null,
+        CrashOutcome.METHOD_VERSION);
   }
 
   /** Some states lost records, at most over that time. */
@@ -91,7 +92,8 @@ public final class CrashSamples {
         0L,
         0L,
         new Spread(9 * MS, 14 * MS, 31 * MS),
-        null);
+        null,
+        CrashOutcome.METHOD_VERSION);
   }
 
   /** Returns the lying-flush control, passed or failed. */
@@ -116,7 +118,8 @@ public final class CrashSamples {
         "epoch 12, write 340",
         "writes 338, 339",
         "write 340, 512 bytes at 81920",
-        "ackmark crash --replay crash/group-ext4-4711.replay");
+        "ackmark crash --replay crash/group-ext4-4711.replay",
+        null);
   }
 
   /** A result in which two kinds of crash lost a write to this file, which was synced too late. */

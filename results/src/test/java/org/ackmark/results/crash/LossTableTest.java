@@ -24,7 +24,24 @@ class LossTableTest {
     Spread recoveryNs = new Spread(1, 1, 30_000_000_000L);
     CrashOutcome slow =
         new CrashOutcome(
-            4, 40, 40, none, 0, none, none, none, none, 0, 0, 0, 3, 3L, 0L, recoveryNs, null);
+            4,
+            40,
+            40,
+            none,
+            0,
+            none,
+            none,
+            none,
+            none,
+            0,
+            0,
+            0,
+            3,
+            3L,
+            0L,
+            recoveryNs,
+            null,
+            CrashOutcome.METHOD_VERSION);
     CrashRow row = CrashRow.of(GROUP, CrashClass.POWER, "ext4", slow);
     String text = LossTable.render(CrashSamples.result(row), TableStyle.plain());
     assertTrue(text.matches("(?s).*not recovered\\n.* in 30.0 s\\n.*BROKEN +3 states\\n.*"), text);
@@ -43,7 +60,25 @@ class LossTableTest {
     Spread some = new Spread(0, 1, 600);
     Spread ns = new Spread(0, 1, 150_000_000);
     CrashOutcome lost =
-        new CrashOutcome(4, 40, 40, some, 30, some, some, ns, ns, 0, 0, 0, 0, 0L, 0L, ns, runs);
+        new CrashOutcome(
+            4,
+            40,
+            40,
+            some,
+            30,
+            some,
+            some,
+            ns,
+            ns,
+            0,
+            0,
+            0,
+            0,
+            0L,
+            0L,
+            ns,
+            runs,
+            CrashOutcome.METHOD_VERSION);
     CrashRow row = CrashRow.of(BUFFERED, CrashClass.POWER, "ext4", lost);
     return LossTable.render(CrashSamples.result(row), TableStyle.plain());
   }

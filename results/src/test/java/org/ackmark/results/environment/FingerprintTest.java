@@ -57,7 +57,8 @@ class FingerprintTest {
                     10_000,
                     1500,
                     new NetworkLink("up", "full", 4, 4, 7L, 9L))),
-            Parameters.of(Map.of("dirtyRatioPercent", 10)));
+            Parameters.of(Map.of("dirtyRatioPercent", 10)),
+            null);
     assertEquals(BASE.fingerprint(), later.fingerprint());
   }
 
@@ -139,7 +140,8 @@ class FingerprintTest {
         e.cgroup(),
         e.targets(),
         e.networkInterfaces(),
-        e.facts());
+        e.facts(),
+        null);
   }
 
   private static Environment with(Environment e, Target target) {
@@ -154,6 +156,7 @@ class FingerprintTest {
         e.cgroup(),
         List.of(target),
         e.networkInterfaces(),
-        e.facts());
+        e.facts(),
+        null);
   }
 }

@@ -172,6 +172,7 @@ class BenchfmtExporterTest {
         null,
         List.of(),
         List.of(),
+        null,
         null);
   }
 

@@ -337,7 +337,8 @@ class HistoryTest {
         one.cgroup(),
         one.targets(),
         one.networkInterfaces(),
-        one.facts());
+        one.facts(),
+        null);
   }
 
   private static Series only(History history) {

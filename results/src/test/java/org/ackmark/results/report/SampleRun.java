@@ -138,7 +138,8 @@ public final class SampleRun {
             List.of(),
             effects[0].verdict(),
             null,
-            List.of());
+            List.of(),
+            null);
     directory.write("compare.json", List.of(comparison));
     return this;
   }

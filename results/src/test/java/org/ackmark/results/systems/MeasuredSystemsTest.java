@@ -19,7 +19,7 @@ class MeasuredSystemsTest {
     SettingLoss loss = SystemsSamples.without("flush = always", 2);
     MeasuredSystems.write(folder, loss);
     assertEquals(
-        new MeasuredSystems(List.of(loss), List.of(), Map.of()),
+        new MeasuredSystems(List.of(loss), List.of(), List.of(), Map.of()),
         MeasuredSystems.in(List.of(folder, folder.resolve("missing"))));
   }
 
@@ -38,7 +38,8 @@ class MeasuredSystemsTest {
             List.of(),
             List.of(),
             List.of(),
-            Setup.UNSTATED);
+            Setup.UNSTATED,
+            null);
     MeasuredSystems.write(folder, loss);
     String text = Files.readString(MeasuredSystems.lossFile(folder, "Ledger", "a = b", "ext4"));
     assertTrue(text.contains("--replay <out>/failed/power-1.gz"), text);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import org.ackmark.results.crash.CrashOutcome;
 import org.junit.jupiter.api.Test;
 
 class SettingLossTest {
@@ -18,7 +19,8 @@ class SettingLossTest {
   }
 
   private static RunLoss clean(int states) {
-    return new RunLoss(Instant.EPOCH, states, 0, 0, 0L, 0L, 0L, 0, 0, false);
+    return new RunLoss(
+        Instant.EPOCH, states, 0, 0, 0L, 0L, 0L, 0, 0, false, CrashOutcome.METHOD_VERSION);
   }
 
   @Test
@@ -48,14 +50,37 @@ class SettingLossTest {
 
   private static String unlimited(Boolean lostWhole) {
     DocumentedLoss late = new DocumentedLoss("writeback", null, null, false, "manual");
-    RunLoss run = new RunLoss(Instant.EPOCH, 3, 2, 0, 0L, 0L, 0L, 339, 32_000_000, lostWhole);
+    RunLoss run =
+        new RunLoss(
+            Instant.EPOCH,
+            3,
+            2,
+            0,
+            0L,
+            0L,
+            0L,
+            339,
+            32_000_000,
+            lostWhole,
+            CrashOutcome.METHOD_VERSION);
     return SystemsSamples.loss("a = b", late, List.of(run)).words();
   }
 
   @Test
   void shouldNotCountRunsWithFewStates() {
     RunLoss small =
-        new RunLoss(Instant.EPOCH, SettingLoss.STATES - 1, 0, 0, 0L, 0L, 0L, 0, 0, false);
+        new RunLoss(
+            Instant.EPOCH,
+            SettingLoss.STATES - 1,
+            0,
+            0,
+            0L,
+            0L,
+            0L,
+            0,
+            0,
+            false,
+            CrashOutcome.METHOD_VERSION);
     SettingLoss loss =
         SystemsSamples.loss("a = b", SystemsSamples.NOTHING, Collections.nCopies(99, small));
     assertFalse(loss.isFull());
@@ -83,8 +108,10 @@ class SettingLossTest {
 
   @Test
   void shouldNotCallARefusedOrSlowStartDamageNorLetItHideALoss() {
-    RunLoss late = new RunLoss(Instant.EPOCH, 11, 0, 1, 1L, 1L, 0L, 0, 0, false);
-    RunLoss refused = new RunLoss(Instant.EPOCH, 11, 0, 1, 1L, 0L, 0L, 0, 0, false);
+    RunLoss late =
+        new RunLoss(Instant.EPOCH, 11, 0, 1, 1L, 1L, 0L, 0, 0, false, CrashOutcome.METHOD_VERSION);
+    RunLoss refused =
+        new RunLoss(Instant.EPOCH, 11, 0, 1, 1L, 0L, 0L, 0, 0, false, CrashOutcome.METHOD_VERSION);
     assertEquals(
         "too slow", SystemsSamples.loss("a = b", SystemsSamples.NOTHING, List.of(late)).words());
     SettingLoss loss =
@@ -98,7 +125,8 @@ class SettingLossTest {
 
   @Test
   void shouldSayTornOnlyIfAllThatWasAcknowledgedIsRight() {
-    RunLoss torn = new RunLoss(Instant.EPOCH, 11, 0, 1, 0L, 0L, 1L, 0, 0, false);
+    RunLoss torn =
+        new RunLoss(Instant.EPOCH, 11, 0, 1, 0L, 0L, 1L, 0, 0, false, CrashOutcome.METHOD_VERSION);
     assertEquals("torn", words(torn));
     assertEquals("1 commit", words(torn, SystemsSamples.run(1, 0)));
     assertEquals("damaged", words(torn, SystemsSamples.damaged()));

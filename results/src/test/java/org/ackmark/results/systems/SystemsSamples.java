@@ -3,6 +3,7 @@ package org.ackmark.results.systems;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import org.ackmark.results.crash.CrashOutcome;
 
 /** Measurements of a made-up system. */
 public final class SystemsSamples {
@@ -18,11 +19,21 @@ public final class SystemsSamples {
   /** Returns a run in whose states so many commits were lost, over so many milliseconds. */
   public static RunLoss run(long lostCommits, long lostMs) {
     return new RunLoss(
-        AT, 11, Math.min(lostCommits, 1), 0, 0L, 0L, 0L, lostCommits, lostMs * 1_000_000, false);
+        AT,
+        11,
+        Math.min(lostCommits, 1),
+        0,
+        0L,
+        0L,
+        0L,
+        lostCommits,
+        lostMs * 1_000_000,
+        false,
+        CrashOutcome.METHOD_VERSION);
   }
 
   public static RunLoss damaged() {
-    return new RunLoss(AT, 11, 0, 1, 0L, 0L, 0L, 0, 0, false);
+    return new RunLoss(AT, 11, 0, 1, 0L, 0L, 0L, 0, 0, false, CrashOutcome.METHOD_VERSION);
   }
 
   public static SettingLoss loss(String setting, DocumentedLoss documented, List<RunLoss> runs) {
@@ -38,7 +49,8 @@ public final class SystemsSamples {
         List.of(),
         runs,
         List.of(),
-        SETUP);
+        SETUP,
+        null);
   }
 
   /** Returns a setting after so many runs that lost nothing. */

@@ -15,7 +15,7 @@ class SystemsTableTest {
   private static final TableStyle NARROW = TableStyle.plain().withWidth(80);
 
   private static List<MeasuredSetting> measured(SettingLoss... losses) {
-    return new MeasuredSystems(List.of(losses), List.of(), Map.of()).settings(List.of());
+    return new MeasuredSystems(List.of(losses), List.of(), List.of(), Map.of()).settings(List.of());
   }
 
   private static String line(String text, String begin) {
@@ -67,7 +67,7 @@ class SystemsTableTest {
             ofCost,
             "1 KiB over a socket");
     return new MeasuredSystems(
-            List.of(SystemsSamples.without("a = b", 30)), List.of(cost), Map.of())
+            List.of(SystemsSamples.without("a = b", 30)), List.of(), List.of(cost), Map.of())
         .settings(List.of());
   }
 

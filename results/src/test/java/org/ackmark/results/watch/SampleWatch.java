@@ -173,8 +173,8 @@ public final class SampleWatch {
         null,
         files.stream().map(Files::family).toList(),
         List.of(
-            new WatchedDisk("vda", "ext4", false, syncingNs),
-            new WatchedDisk("0:25", "tmpfs", true, 0)),
+            new WatchedDisk("vda", "ext4", false, syncingNs, null, null),
+            new WatchedDisk("0:25", "tmpfs", true, 0, null, null)),
         renames,
         slowest,
         unseen);

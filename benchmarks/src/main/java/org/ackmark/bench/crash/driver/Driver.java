@@ -1,6 +1,7 @@
 package org.ackmark.bench.crash.driver;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ import org.ackmark.results.crash.CrashedLog;
  *     is true only if {@code check} was seen to exit with code 0 on valid files; false if absent
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record Driver(
     String command,
     String user,
@@ -45,7 +47,7 @@ public record Driver(
     Integer operations,
     Commands commands,
     Boolean exitCodeCounts)
-    implements Lab.Subject {
+    implements DriverBuilder.With, Lab.Subject {
   /** In place of a timeout: a recovery fails only if it stops making progress. */
   public static final long UNLESS_HUNG = 0;
 
@@ -93,32 +95,14 @@ public record Driver(
         command, user, promise, recoveryNs, Isolation.available(), OPERATIONS, null, false);
   }
 
-  public Driver withOperations(int operations) {
-    return new Driver(
-        command, user, promise, recoveryNs, isolation, operations, commands, exitCodeCounts);
-  }
-
   /** Returns the same driver with a timeout of {@code check} that is at most this long. */
   public Driver recoveringWithin(long ns) {
-    return new Driver(
-        command,
-        user,
-        promise,
-        recoveryNs == UNLESS_HUNG ? ns : Math.min(ns, recoveryNs),
-        isolation,
-        operations,
-        commands,
-        exitCodeCounts);
+    return withRecoveryNs(recoveryNs == UNLESS_HUNG ? ns : Math.min(ns, recoveryNs));
   }
 
   /** Returns a copy that crash-tests {@link #command} as a plain shell command. */
   public Driver with(Commands commands) {
-    return new Driver(
-        command, user, promise, recoveryNs, isolation, operations, commands, exitCodeCounts);
-  }
-
-  Driver withExitCodeCounting(boolean counts) {
-    return new Driver(command, user, promise, recoveryNs, isolation, operations, commands, counts);
+    return withCommands(commands);
   }
 
   /**

@@ -201,6 +201,7 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
         "after %s acknowledged operations".formatted(verdict.ackedLsn()),
         null,
         null,
-        driver.again(CrashClass.KILL));
+        driver.again(CrashClass.KILL),
+        null);
   }
 }

@@ -43,7 +43,7 @@ record KeyProtocol(Driver driver) implements Protocol {
                   "the driver's check step fails even without a crash: "
                       + content.failure().get()));
     }
-    return new Driver.Prepared(driver.withExitCodeCounting(check.succeeded()), content.values());
+    return new Driver.Prepared(driver.withExitCodeCounts(check.succeeded()), content.values());
   }
 
   @Override

@@ -160,7 +160,8 @@ public final class CrashTally {
         late,
         torn,
         spread(State::recoveryNs),
-        timed && !forcedSyncs ? runsLostWhole() : null);
+        timed && !forcedSyncs ? runsLostWhole() : null,
+        CrashOutcome.METHOD_VERSION);
   }
 
   private Spread spread(ToLongFunction<State> value) {

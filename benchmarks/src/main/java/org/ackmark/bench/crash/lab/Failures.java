@@ -64,7 +64,8 @@ public final class Failures {
             position,
             null,
             null,
-            "ackmark crash --replay " + place));
+            "ackmark crash --replay " + place,
+            null));
   }
 
   /** Returns the stored states. Throws if one of them could not be written. */

@@ -64,7 +64,8 @@ final class FaultFailures implements DiskFaultTrial.Listener {
                 when,
                 null,
                 null,
-                replay)
+                replay,
+                null)
             .with(run.diagnoseOrSayWhyNot(judged.state(), verdict, lane)));
   }
 }

@@ -113,7 +113,8 @@ final class SmallestFailures {
             "before any crash",
             null,
             null,
-            "ackmark crash --class power --fs " + fileSystem + " --variant " + log));
+            "ackmark crash --class power --fs " + fileSystem + " --variant " + log,
+            null));
   }
 
   private static CrashState shrunk(CrashableRun run, CrashState state, RecoveryLane lane)
@@ -157,7 +158,8 @@ final class SmallestFailures {
             verdict.ackedLsn()),
         "%s of %s unflushed writes intact".formatted(pending - hit, pending),
         dropped(trace, state),
-        replay);
+        replay,
+        null);
   }
 
   private static String dropped(BlockTrace trace, CrashState state) {

@@ -77,7 +77,8 @@ record FaultLab(long seed) implements Lab<TestedLog> {
         result.fault().label(),
         null,
         null,
-        "ackmark crash --class simulated --variant " + result.log() + " --seed " + seed);
+        "ackmark crash --class simulated --variant " + result.log() + " --seed " + seed,
+        null);
   }
 
   private static List<FaultTrial.Result> of(FaultScenario fault, List<FaultTrial.Result> results) {

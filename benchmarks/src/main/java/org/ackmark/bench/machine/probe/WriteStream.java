@@ -57,28 +57,6 @@ public record WriteStream(
     public static final Variation NONE = new Variation(null, null, 0, 0);
   }
 
-  /** Creates a stream without variation. */
-  public WriteStream(
-      FileMethod method,
-      Blocks blocks,
-      boolean synced,
-      double stepsPerSecond,
-      long usualBytes,
-      long fourthBytes,
-      long writes,
-      int threads) {
-    this(
-        method,
-        blocks,
-        synced,
-        stepsPerSecond,
-        usualBytes,
-        fourthBytes,
-        writes,
-        threads,
-        Variation.NONE);
-  }
-
   public WriteStream {
     if (!(stepsPerSecond > 0) || usualBytes < 0 || fourthBytes < 0 || writes < 1 || threads < 1) {
       throw new IllegalArgumentException(
@@ -91,7 +69,15 @@ public record WriteStream(
   public WriteStream grouped(int factor) {
     long bytes = Math.round(meanBytes() * factor);
     return new WriteStream(
-        method, blocks, synced, stepsPerSecond / factor, bytes, bytes, writes, threads);
+        method,
+        blocks,
+        synced,
+        stepsPerSecond / factor,
+        bytes,
+        bytes,
+        writes,
+        threads,
+        Variation.NONE);
   }
 
   /** Returns the size of all its files that exist at the same time. */

@@ -1,5 +1,6 @@
 package org.ackmark.bench.machine.trace;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -21,6 +22,7 @@ import java.util.Set;
  * @param thread the kernel's ID of the calling thread
  * @param result return value, or the negated errno on failure
  */
+@RecordBuilder
 public record FileCall(
     Kind kind,
     String name,
@@ -33,7 +35,8 @@ public record FileCall(
     long startNs,
     long endNs,
     int thread,
-    long result) {
+    long result)
+    implements FileCallBuilder.With {
   /** An offset or a length that is not known, or that the call does not have. */
   public static final long UNKNOWN = -1;
 
@@ -114,19 +117,7 @@ public record FileCall(
 
   /** Returns the same call with other paths. */
   FileCall at(String otherPath, String otherNewPath) {
-    return new FileCall(
-        kind,
-        name,
-        otherPath,
-        otherNewPath,
-        file,
-        offset,
-        length,
-        flags,
-        startNs,
-        endNs,
-        thread,
-        result);
+    return with().path(otherPath).newPath(otherNewPath).build();
   }
 
   public boolean has(Flag flag) {
@@ -137,8 +128,7 @@ public record FileCall(
   FileCall with(Flag flag) {
     Set<Flag> all = EnumSet.of(flag);
     all.addAll(flags);
-    return new FileCall(
-        kind, name, path, newPath, file, offset, length, all, startNs, endNs, thread, result);
+    return withFlags(all);
   }
 
   /** Returns the directory of its new path, or else of its path. */

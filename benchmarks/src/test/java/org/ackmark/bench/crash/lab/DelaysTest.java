@@ -19,7 +19,7 @@ class DelaysTest {
   private static final long MS = 1_000_000;
   private static final long CRASH_NS = 2000 * MS;
   private static final CrashedLog LOG =
-      new CrashedLog("timer", Guarantee.PROCESS_CRASH, null, "1", 500 * MS, null);
+      new CrashedLog("timer", Guarantee.PROCESS_CRASH, null, "1", 500 * MS, null, null);
 
   private final CrashTally tally = new CrashTally();
   private final DelayedRuns runs = new DelayedRuns();

@@ -69,7 +69,16 @@ class MixedProbeTest {
   }
 
   private static WriteStream stream(double perSecond, long bytes) {
-    return new WriteStream(FileMethod.FSYNC, Blocks.GROWING, true, perSecond, bytes, bytes, 1, 1);
+    return new WriteStream(
+        FileMethod.FSYNC,
+        Blocks.GROWING,
+        true,
+        perSecond,
+        bytes,
+        bytes,
+        1,
+        1,
+        WriteStream.Variation.NONE);
   }
 
   private MixedProbe open(boolean oneAtATime, WriteStream... streams) throws Exception {
@@ -125,7 +134,18 @@ class MixedProbeTest {
   @Test
   void shouldMakeTheWritesOfAStepBeforeItsSync() throws Exception {
     try (MixedProbe probe =
-        open(false, new WriteStream(FileMethod.FSYNC, Blocks.GROWING, true, 3, 10, 31, 2, 1))) {
+        open(
+            false,
+            new WriteStream(
+                FileMethod.FSYNC,
+                Blocks.GROWING,
+                true,
+                3,
+                10,
+                31,
+                2,
+                1,
+                WriteStream.Variation.NONE))) {
       probe.unpaced(HOUR_NS, 1);
     }
     assertEquals(
@@ -162,7 +182,18 @@ class MixedProbeTest {
   @Test
   void shouldNotTakeTheLastSyncOfAPacedSliceForALag() throws Exception {
     try (MixedProbe probe =
-        open(false, new WriteStream(FileMethod.FSYNC, Blocks.GROWING, false, 2, 7, 7, 1, 1))) {
+        open(
+            false,
+            new WriteStream(
+                FileMethod.FSYNC,
+                Blocks.GROWING,
+                false,
+                2,
+                7,
+                7,
+                1,
+                1,
+                WriteStream.Variation.NONE))) {
       syncNs = 600_000_000; // longer than the period of its only step
       assertEquals(2, probe.paced(1_000_000).getFirst().stepsPerSecond());
     }
@@ -171,7 +202,18 @@ class MixedProbeTest {
   @Test
   void shouldSyncWhatIsNeverSyncedOnlyAtTheEnd() throws Exception {
     try (MixedProbe probe =
-        open(false, new WriteStream(FileMethod.FSYNC, Blocks.GROWING, false, 2, 7, 7, 1, 1))) {
+        open(
+            false,
+            new WriteStream(
+                FileMethod.FSYNC,
+                Blocks.GROWING,
+                false,
+                2,
+                7,
+                7,
+                1,
+                1,
+                WriteStream.Variation.NONE))) {
       probe.unpaced(HOUR_NS, 1);
     }
     assertEquals(List.of(7L, 7L, SYNC), calls.stream().map(Call::bytes).toList());
@@ -210,7 +252,17 @@ class MixedProbeTest {
   @Test
   void shouldSayThatDirectWritesAreRefusedAndLeaveNoFiles() throws IOException {
     List<WriteStream> streams =
-        List.of(new WriteStream(FileMethod.DIRECT, Blocks.GROWING, true, 1, 1, 1, 1, 1));
+        List.of(
+            new WriteStream(
+                FileMethod.DIRECT,
+                Blocks.GROWING,
+                true,
+                1,
+                1,
+                1,
+                1,
+                1,
+                WriteStream.Variation.NONE));
     FailingDisk disk = FailingDisk.withoutDirect(folder);
     assertThrows(UnavailableException.class, () -> MixedProbe.open(disk, streams, false));
     assertEquals(List.of(), disk.list());
