@@ -1,5 +1,7 @@
 package org.ackmark.results;
 
+import java.util.function.Function;
+
 /**
  * The commit throughput and per-commit resource usage of one benchmark measurement. A value that
  * was not measured is null.
@@ -29,10 +31,8 @@ public record Cost(
     Double allocatedBytesPerCommit,
     Double deviceBytesPerCommit,
     Double cpuNsPerCommit) {
-  /** The name of the further metric for the bytes between all replicas, in both directions. */
-  public static final String WIRE_BYTES_PER_COMMIT = "wireBytesPerCommit";
 
-  private static final Cost NONE = new Cost(null, null, null, null, null, null, null, null);
+  private static final Cost NONE = of(null, _ -> null);
 
   public Cost {
     Checks.atLeast(1, "commits", commits);
@@ -51,51 +51,23 @@ public record Cost(
     }
   }
 
-  /** Creates a cost without device bytes and CPU time. */
-  public Cost(
-      Long commits,
-      Double commitsPerSecond,
-      Double writesPerCommit,
-      Double syncsPerCommit,
-      Double bytesPerCommit,
-      Double deviceFlushesPerSync,
-      Double efficiency,
-      Double allocatedBytesPerCommit) {
-    this(
-        commits,
-        commitsPerSecond,
-        writesPerCommit,
-        syncsPerCommit,
-        bytesPerCommit,
-        deviceFlushesPerSync,
-        efficiency,
-        allocatedBytesPerCommit,
-        null,
-        null);
-  }
-
   public static Cost none() {
     return NONE;
   }
 
-  /**
-   * Creates a cost from counts over a duration.
-   *
-   * @throws IllegalArgumentException if there was no commit or no time: that is a failed
-   *     observation, not one of zero cost
-   */
-  public static Cost of(long commits, long durationNs, long writes, long syncs, long bytes) {
-    Checks.atLeast(1, "commits", commits);
-    Checks.atLeast(1, "durationNs", durationNs);
+  /** Creates a cost from the value of each metric, which is null if it is unknown. */
+  public static Cost of(Long commits, Function<Metric, Double> values) {
     return new Cost(
         commits,
-        commits * 1e9 / durationNs,
-        (double) writes / commits,
-        (double) syncs / commits,
-        (double) bytes / commits,
-        null,
-        null,
-        null);
+        values.apply(Metric.COMMITS_PER_SECOND),
+        values.apply(Metric.WRITES_PER_COMMIT),
+        values.apply(Metric.SYNCS_PER_COMMIT),
+        values.apply(Metric.BYTES_PER_COMMIT),
+        values.apply(Metric.DEVICE_FLUSHES_PER_SYNC),
+        values.apply(Metric.EFFICIENCY),
+        values.apply(Metric.ALLOCATED_BYTES_PER_COMMIT),
+        values.apply(Metric.DEVICE_BYTES_PER_COMMIT),
+        values.apply(Metric.CPU_NS_PER_COMMIT));
   }
 
   /**
@@ -103,36 +75,7 @@ public record Cost(
    * not count syncs either.
    */
   public static Cost counted(long commits, double commitsPerSecond, Double syncsPerCommit) {
-    return new Cost(commits, commitsPerSecond, null, syncsPerCommit, null, null, null, null);
-  }
-
-  /** Returns a copy with the metrics that a log does not count itself; null where unknown. */
-  public Cost with(Double deviceFlushesPerSync, Double efficiency, Double allocatedBytesPerCommit) {
     return new Cost(
-        commits,
-        commitsPerSecond,
-        writesPerCommit,
-        syncsPerCommit,
-        bytesPerCommit,
-        deviceFlushesPerSync,
-        efficiency,
-        allocatedBytesPerCommit,
-        deviceBytesPerCommit,
-        cpuNsPerCommit);
-  }
-
-  /** Returns a copy with the usage that the kernel counted; null where unknown. */
-  public Cost withUsage(Double deviceBytesPerCommit, Double cpuNsPerCommit) {
-    return new Cost(
-        commits,
-        commitsPerSecond,
-        writesPerCommit,
-        syncsPerCommit,
-        bytesPerCommit,
-        deviceFlushesPerSync,
-        efficiency,
-        allocatedBytesPerCommit,
-        deviceBytesPerCommit,
-        cpuNsPerCommit);
+        commits, commitsPerSecond, null, syncsPerCommit, null, null, null, null, null, null);
   }
 }

@@ -4,11 +4,6 @@ import java.util.Optional;
 
 /** Says who kept the CPU from a measurement: other processes, a cgroup quota or the hypervisor. */
 public final class CpuLoss {
-  /** The metric for the share of the requested CPU time that other processes took. */
-  public static final String COMPETITION_PERCENT = "cpuCompetitionPercent";
-
-  /** The metric for the time that a cgroup quota withheld, in cores. */
-  public static final String THROTTLED_CORES = "throttledCores";
 
   /** Up to here, {@link Conditions#lostCpuPercent} is not worth a mention. */
   public static final double SMALL_LOST_PERCENT = 5;
@@ -20,7 +15,7 @@ public final class CpuLoss {
 
   /** Describes the competition for the CPU; empty if it was small or not measured. */
   public static Optional<String> competition(Observation observation) {
-    return Optional.ofNullable(observation.metrics().get(COMPETITION_PERCENT))
+    return Optional.ofNullable(observation.metrics().get(Metric.CPU_COMPETITION_PERCENT.label()))
         .filter(percent -> percent > MAX_COMPETITION_PERCENT)
         .map(percent ->
             "other processes took " + Quantities.percent(percent) + " of the requested CPU time");
@@ -39,7 +34,7 @@ public final class CpuLoss {
   /** Names the cause of {@link Conditions#lostCpuPercent}, as the subject of a sentence. */
   public static String withheldBy(Observation observation) {
     boolean quota =
-        observation.metrics().getOrDefault(THROTTLED_CORES, 0.0) > 0
+        Metric.THROTTLED_CORES.of(observation).orElse(0) > 0
             || (observation.limit() != null
                 && observation.limit().cause() == Limit.Cause.CPU_QUOTA);
     return quota ? "a CPU quota" : "the hypervisor";

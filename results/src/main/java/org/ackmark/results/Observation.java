@@ -22,6 +22,7 @@ import java.util.TreeMap;
  * @param status how it ended
  * @param reason why the measurement was disturbed, fell short of its target rate or failed; absent
  *     otherwise
+ * @param disturbedBy absent unless it was disturbed. Since 1.6
  * @param skipped why it did not run; absent otherwise
  * @param cost the throughput and the resource usage per commit
  * @param latency service time: from submit to acknowledgement
@@ -44,6 +45,7 @@ public record Observation(
     long durationNs,
     Status status,
     String reason,
+    DisturbedBy disturbedBy,
     String skipped,
     @JsonUnwrapped Cost cost,
     @JsonUnwrapped Latency latency,
@@ -56,6 +58,13 @@ public record Observation(
     Parameters knobs,
     SortedMap<String, Double> metrics,
     String histogram) {
+
+  /** What disturbed a measurement, as far as comparisons tell it apart. */
+  public enum DisturbedBy {
+    /** Only the JIT compiler, which had not finished. */
+    COMPILER,
+    CONDITIONS
+  }
 
   public Observation {
     Checks.present("point", point);
@@ -74,6 +83,9 @@ public record Observation(
     knobs = knobs == null ? Parameters.none() : knobs;
     metrics = checked(metrics);
     checkReasons(status, reason, skipped);
+    if (status == Status.DISTURBED && disturbedBy == null) {
+      disturbedBy = OlderFiles.disturbedBy(reason);
+    }
     checkMeasurements(status, durationNs, cost.commits() != null || !metrics.isEmpty());
   }
 
@@ -82,20 +94,20 @@ public record Observation(
   }
 
   public Observation inBlock(int number) {
-    return with(number, status, reason);
+    return with(number, status, reason, disturbedBy);
   }
 
   /** Returns a copy that is marked as disturbed. */
   public Observation disturbed(String why) {
-    return with(block, Status.DISTURBED, why);
+    return with(block, Status.DISTURBED, why, DisturbedBy.CONDITIONS);
   }
 
   /** Returns a copy with status OK, for a caller that prints its own warning. */
   public Observation unmarked() {
-    return with(block, Status.OK, null);
+    return with(block, Status.OK, null, null);
   }
 
-  private Observation with(int block, Status status, String reason) {
+  private Observation with(int block, Status status, String reason, DisturbedBy disturbedBy) {
     return new Observation(
         point,
         arm,
@@ -105,6 +117,7 @@ public record Observation(
         durationNs,
         status,
         reason,
+        disturbedBy,
         skipped,
         cost,
         latency,
@@ -121,7 +134,7 @@ public record Observation(
 
   /** Returns whether it is marked only because its code was not fully compiled. */
   public boolean cold() {
-    return status == Status.DISTURBED && reason.contains(Limit.Cause.COMPILER.words());
+    return status == Status.DISTURBED && disturbedBy == DisturbedBy.COMPILER;
   }
 
   /**

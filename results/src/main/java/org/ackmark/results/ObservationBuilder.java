@@ -52,6 +52,15 @@ public final class ObservationBuilder {
     return this;
   }
 
+  /** Sets the cost, if there were commits, and all further metrics that the readings have. */
+  public ObservationBuilder readings(Readings readings) {
+    cost = readings.cost();
+    readings.values().keySet().stream()
+        .filter(Metric::further)
+        .forEach(it -> metric(it, readings.get(it)));
+    return this;
+  }
+
   public ObservationBuilder latency(Latency latency) {
     this.latency = latency;
     return this;
@@ -90,7 +99,12 @@ public final class ObservationBuilder {
     return this;
   }
 
-  /** Adds a metric, whose name carries its unit. */
+  /** Adds a {@linkplain Metric#further further} metric. */
+  public ObservationBuilder metric(Metric metric, double value) {
+    return metric(metric.label(), value);
+  }
+
+  /** Adds a metric outside the catalogue, whose name carries its unit. */
   public ObservationBuilder metric(String name, double value) {
     metrics.put(name, value);
     return this;
@@ -106,7 +120,12 @@ public final class ObservationBuilder {
   }
 
   public Observation disturbed(String reason) {
-    return ended(Status.DISTURBED, reason, null);
+    return ended(Status.DISTURBED, reason, Observation.DisturbedBy.CONDITIONS);
+  }
+
+  /** Ends an observation that is disturbed only because its code was not fully compiled. */
+  public Observation cold(String reason) {
+    return ended(Status.DISTURBED, reason, Observation.DisturbedBy.COMPILER);
   }
 
   public Observation missed(String reason) {
@@ -118,10 +137,10 @@ public final class ObservationBuilder {
   }
 
   public Observation skipped(String reason) {
-    return ended(Status.SKIPPED, null, reason);
+    return ended(Status.SKIPPED, reason, null);
   }
 
-  private Observation ended(Status status, String reason, String skipped) {
+  private Observation ended(Status status, String why, Observation.DisturbedBy disturbedBy) {
     return new Observation(
         point,
         arm,
@@ -130,8 +149,9 @@ public final class ObservationBuilder {
         startedAt,
         durationNs,
         status,
-        reason,
-        skipped,
+        status == Status.SKIPPED ? null : why,
+        disturbedBy,
+        status == Status.SKIPPED ? why : null,
         cost,
         latency,
         probeBeforeP50Ns,

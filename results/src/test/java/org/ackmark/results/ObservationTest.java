@@ -62,13 +62,13 @@ class ObservationTest {
 
   @Test
   void shouldRejectZeroCommits() {
-    assertRefused("commits=0, must be at least 1", () -> Cost.of(0, 1_000, 0, 0, 0));
+    assertRefused("commits=0, must be at least 1", () -> Cost.counted(0, 0, null));
   }
 
   @Test
   void shouldDeriveRatiosFromCounts() {
-    Cost cost = Cost.of(1_000, 2_000_000_000L, 100, 50, 288_000);
-    assertEquals(new Cost(1_000L, 500.0, 0.1, 0.05, 288.0, null, null, null), cost);
+    Cost cost = Costs.of(1_000, 2_000_000_000L, 100, 50, 288_000);
+    assertEquals(new Cost(1_000L, 500.0, 0.1, 0.05, 288.0, null, null, null, null, null), cost);
   }
 
   @Test

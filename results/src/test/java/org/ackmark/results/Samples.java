@@ -36,7 +36,16 @@ public final class Samples {
 
   public static Cost cost(long perSecond, double syncsPerCommit) {
     return new Cost(
-        perSecond * 2, (double) perSecond, 1.0, syncsPerCommit, 288.0, null, null, null);
+        perSecond * 2,
+        (double) perSecond,
+        1.0,
+        syncsPerCommit,
+        288.0,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   public static ObservationBuilder observation(Point point, int block) {

@@ -36,7 +36,7 @@ final class Converters {
     line.registerConverter(Requirement.class, Requirement::parse);
     addTo(line, line.getCommandSpec());
     line.registerConverter(CrashKind.class, CrashKind::parse);
-    Rule<Metric> metrics = Rule.choice(List.of(Metric.values()), Metric::label);
+    Rule<Metric> metrics = Rule.choice(Metric.all(Metric.Use.GATED), Metric::label);
     line.registerConverter(Metric.class, metrics::read); // its names are those of JSON fields
   }
 

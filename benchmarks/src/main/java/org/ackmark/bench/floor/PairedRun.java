@@ -9,6 +9,7 @@ import org.ackmark.bench.measure.Load;
 import org.ackmark.bench.measure.Sample;
 import org.ackmark.bench.measure.Trial;
 import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.results.Metric;
 import org.ackmark.results.latency.Timing;
 
 /**
@@ -67,7 +68,7 @@ final class PairedRun {
           Pairing.Pair.of(
               many.work().commits(),
               many.work().activeNs(),
-              many.counters().syncs(),
+              many.readings().count(Metric.SYNCS),
               floorNs,
               load.writers(),
               many.warmth().compilerCores()));
@@ -89,13 +90,13 @@ final class PairedRun {
         p50Ns(many),
         p50Ns(synced),
         p50Ns(unsynced),
-        (double) unsynced.counters().syncs() / unsynced.work().commits());
+        (double) unsynced.readings().count(Metric.SYNCS) / unsynced.work().commits());
   }
 
   private static Sample slice(Trial of, Load writers, long sliceNs)
       throws IOException, InterruptedException {
     Sample sample = of.measure(writers, sliceNs, false);
-    if (sample.counters() == null || sample.warmth().compilerCores() == null) {
+    if (!sample.readings().has(Metric.SYNCS) || sample.warmth().compilerCores() == null) {
       throw new IOException("a replica has stopped responding");
     }
     return sample;

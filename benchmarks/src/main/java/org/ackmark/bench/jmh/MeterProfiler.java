@@ -2,11 +2,14 @@ package org.ackmark.bench.jmh;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.Sample;
 import org.ackmark.bench.process.JvmAssignment;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Metric;
+import org.ackmark.results.Readings;
+import org.ackmark.results.latency.Timing;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.profile.InternalProfiler;
@@ -50,21 +53,25 @@ public final class MeterProfiler implements InternalProfiler {
       BenchmarkParams benchmark, IterationParams params, IterationResult result) {
     Sample measured = LAST.getAndSet(null);
     if (measured == null) {
-      Long bytes = MEMORY_BYTES.getAndSet(null);
-      return bytes == null
-          ? List.of()
-          : List.of(result(Map.entry(ForkMetric.MEMORY_BYTES, bytes.doubleValue())));
+      return results(new Readings().put(Metric.MEMORY_BYTES, MEMORY_BYTES.getAndSet(null)));
     }
     if (params.getType() == IterationType.MEASUREMENT) {
       writeFiles(measured);
     }
-    return new SampleMetrics(measured)
-        .metrics().entrySet().stream().map(MeterProfiler::result).toList();
+    Latency latency = measured.times(Timing.SERVICE).latency();
+    return results(
+        measured
+            .readings()
+            .put(Metric.P50_NS, latency.p50Ns())
+            .put(Metric.P99_NS, latency.p99Ns())
+            .put(Metric.P999_NS, latency.p999Ns())
+            .put(Metric.MAX_NS, latency.maxNs()));
   }
 
-  private static ScalarResult result(Map.Entry<ForkMetric, Double> entry) {
-    ForkMetric metric = entry.getKey();
-    return new ScalarResult(metric.label(), entry.getValue(), metric.unit(), AggregationPolicy.AVG);
+  private static List<ScalarResult> results(Readings readings) {
+    return readings.values().keySet().stream()
+        .map(it -> new ScalarResult(it.label(), readings.get(it), it.unit(), AggregationPolicy.AVG))
+        .toList();
   }
 
   private static void writeFiles(Sample measured) {

@@ -6,7 +6,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.limit.MachineWatch;
@@ -16,6 +15,7 @@ import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.Load;
 import org.ackmark.bench.measure.Sample;
 import org.ackmark.bench.measure.Trial;
+import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.WorkerLoop;
 import org.ackmark.bench.objective.Slo;
@@ -24,13 +24,13 @@ import org.ackmark.bench.replicas.ReusedNodes;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.bench.subject.OpenedLog;
-import org.ackmark.results.HostUse;
 import org.ackmark.results.Latency;
+import org.ackmark.results.Metric;
+import org.ackmark.results.Readings;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.Quantile;
 import org.ackmark.results.latency.Timing;
 import org.ackmark.wal.Level;
-import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.io.PosixDisk;
 import org.ackmark.wal.store.StoreOptions;
 
@@ -134,11 +134,7 @@ final class LoadMain {
     }
 
     LoadResult result(Sample sample) throws IOException {
-      WalCounters counted = Objects.requireNonNullElse(sample.counters(), WalCounters.NONE);
-      String remark =
-          sample.counters() == null
-              ? request.assignment.remark()
-              : HostUse.problems(sample.hosts()).or(sample.breakdown()::problem).orElse(null);
+
       InFlight inFlight = load.inFlight();
       LatencyHistogram service = sample.times(Timing.SERVICE);
       LatencyHistogram response = sample.times(Timing.RESPONSE);
@@ -156,28 +152,23 @@ final class LoadMain {
       }
       counts.put("blockedNs", inFlight.blockedNs());
       counts.put("recordsGivenUp", inFlight.givenUp());
+      Readings readings =
+          sample
+              .readings()
+              .put(Metric.STARTED_AT_MS, startedAtMs)
+              .put(Metric.ACTIVE_NS, load.windowNs())
+              .put(Metric.COMMITS, inFlight.acknowledgedInTime());
+      String remark = request.assignment.remark();
       return new LoadResult(
-          null,
-          startedAtMs,
-          load.windowNs(),
+          new TrialResult(
+              null, readings, service.latency(), remark, sample.hosts(), sample.breakdown()),
           load.loop().offered(),
-          inFlight.acknowledgedInTime(),
-          sample.work().commits(),
-          service.latency(),
           response.latency(),
-          counted.writes(),
-          counted.syncs(),
-          counted.writtenBytes(),
-          sample.deviceFlushes().isPresent() ? sample.deviceFlushes().getAsLong() : null,
           sample.perSecond().stream()
               .limit(TimeUnit.NANOSECONDS.toSeconds(load.windowNs()))
               .toList(),
           counts,
-          new LoadEvidence(seen.use(), calls, slow),
-          sample.warmth(),
-          remark,
-          sample.hosts(),
-          sample.breakdown());
+          new LoadEvidence(seen.use(), calls, slow));
     }
 
     /**

@@ -6,45 +6,44 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.ackmark.bench.machine.limit.LogUse;
-import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.measure.RateDrops;
+import org.ackmark.bench.measure.TrialResult;
+import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Floors;
+import org.ackmark.bench.session.ObservationFactory;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Conditions;
-import org.ackmark.results.Cost;
 import org.ackmark.results.Limit;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.Readings;
 import org.ackmark.results.summary.HostBottleneck;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * Converts the result of a load test at one target rate to an {@link Observation}, the form in
- * which measurements are saved. The limit on records in flight is saved as the number of writers.
- * Immutable.
+ * What a load test at one target rate adds to its {@link Observation}. The limit on records in
+ * flight is saved as the number of writers. Immutable.
  *
- * @param subject the log under test, with its effective options
+ * @param log the log under test, with its effective options
  * @param capacityPerSecond the maximum throughput of the log; 0 if it was not measured
  * @param number the position of this measurement in the run, counted from 0; also saved as the
  *     number of its measurement block
- * @param lostCpuPercent share of the CPU time lost to steal or a quota; null if not known
  */
 record LoadMetrics(
     LoadPlan plan,
-    LogSpec subject,
+    LogSpec log,
     long ratePerSecond,
     long capacityPerSecond,
     int number,
     Instant startedAt,
-    LoadResult result,
-    Double lostCpuPercent)
-    implements BlockRecord.Measured {
+    LoadResult load)
+    implements ObservationFactory.Attempt {
   static final String BENCHMARK = "load";
   static final String CAPACITY = "capacityPerSecond";
 
@@ -63,7 +62,7 @@ record LoadMetrics(
           Limit.Cause.SENDER);
 
   /** No compiler explains a rate that is missed by this factor. */
-  private static final int OVERLOAD_FACTOR = 3;
+  static final int OVERLOAD_FACTOR = 3;
 
   static String fileName(LoadPlan plan, LogSpec subject, long ratePerSecond, int number) {
     return String.join(
@@ -82,94 +81,107 @@ record LoadMetrics(
   }
 
   @Override
-  public Observation observation(Floors before, Floors after) {
-    Long beforeNs = before.referenceP50Ns();
-    Long afterNs = after == null ? null : after.referenceP50Ns();
-    boolean diskCounts = afterNs != null && subject.syncs();
-    Conditions conditions =
-        new Conditions(diskCounts ? beforeNs : null, diskCounts ? afterNs : null, lostCpuPercent);
+  public TrialResult result() {
+    return load.trial();
+  }
+
+  @Override
+  public ObservationBuilder begin() {
     ObservationBuilder builder =
-        Observation.of(point(plan, subject, ratePerSecond), number, 0).knobs(subject.knobs());
+        Observation.of(point(plan, log, ratePerSecond), number, 0).knobs(log.knobs());
     add(builder, CAPACITY, capacityPerSecond == 0 ? null : capacityPerSecond);
-    if (failure() != null) {
-      return builder.time(startedAt, 0).failed(failure());
-    }
+    return builder.time(startedAt, 0);
+  }
+
+  @Override
+  public void describe(ObservationBuilder builder, Readings readings, Floors before, Floors after) {
+    Long afterNs = after == null || !log.syncs() ? null : after.referenceP50Ns();
+    Long beforeNs = afterNs == null ? null : before.referenceP50Ns();
     builder
-        .time(Instant.ofEpochMilli(result.startedAtMs()), result.windowNs())
-        .cost(cost())
-        .latency(result.service())
-        .probe(beforeNs, afterNs)
-        .conditions(conditions)
-        .hosts(result.hosts())
-        .breakdown(result.breakdown())
-        .histogram(fileName(plan, subject, ratePerSecond, number));
+        .conditions(new Conditions(beforeNs, afterNs, readings.get(Metric.LOST_CPU_PERCENT)))
+        .histogram(fileName(plan, log, ratePerSecond, number));
+    readings.put(Metric.ALLOCATED_BYTES_PER_COMMIT, null); // watching the machine allocates too
+    if (log.replication().isPresent()) { // the sum of all replicas does not say whether one is busy
+      readings.put(Metric.CPU_NS_PER_COMMIT, null);
+    }
+  }
+
+  @Override
+  public double maxCompilerCores() {
+    return WarmUpStats.MAX_COMPILER_CORES;
+  }
+
+  @Override
+  public void explain(ObservationBuilder builder, Floors before) {
     addResponse(builder);
-    result.counts().forEach((name, count) -> add(builder, name, count));
-    RateDrops.deepest(result.perSecond())
+    load.counts().forEach((name, count) -> add(builder, name, count));
+    RateDrops.deepest(load.perSecond())
         .ifPresent(drop ->
             builder
                 .metric("plateau1PerSecond", drop.before())
                 .metric("plateau2PerSecond", drop.after())
                 .metric("plateauChangeAtSeconds", drop.index()));
-    RateVerdict verdict =
-        new RateVerdict(ratePerSecond, result.offered(), result.acknowledgedInTime());
-    result.warmth().addTo(builder);
-    boolean overloaded = OVERLOAD_FACTOR * result.acknowledgedInTime() < result.offered();
+    boolean missed = verdict().missed();
+    WarmUpStats warmth = result().warmth().orElseThrow();
+    boolean overloaded = OVERLOAD_FACTOR * load.acknowledgedInTime() < load.offered();
     builder.limit(
-        result
-            .warmth()
-            .limit(cost())
+        warmth
+            .limit(builder.ok().cost(), maxCompilerCores())
             .filter(_ -> !overloaded)
-            .orElseGet(() -> result.warmth().withColdCache(limit(verdict.missed(), beforeNs))));
+            .orElseGet(() -> warmth.withColdCache(limit(missed, before.referenceP50Ns()))));
     Limit.Cause cause = builder.ok().limit().cause();
     HostBottleneck.of(builder.ok())
-        .filter(_ -> verdict.missed() || !OF_SLOW_COMMITS.contains(cause))
+        .filter(_ -> missed || !OF_SLOW_COMMITS.contains(cause))
         .filter(limit ->
             limit.host() != null ? cause != Limit.Cause.NONE : cause == Limit.Cause.UNKNOWN)
         .ifPresent(builder::limit);
-    long writeBackNs = result.counts().getOrDefault(WRITE_BACK, 0L);
-    if (!verdict.missed() && writeBackNs > result.windowNs() + WRITE_BACK_SLACK_NS) {
-      String times =
-          "the device needed %s to write the records sent in %s"
-              .formatted(Quantities.time(writeBackNs), Quantities.exactTime(result.windowNs()));
-      return builder
-          .limit(new Limit(Limit.Cause.BANDWIDTH, "The log never syncs, and " + times + ".", null))
-          .missed("missed its rate, because the records accumulated in the page cache: " + times);
-    }
-    Optional<String> remark = Optional.ofNullable(result.remark());
-    return verdict.missed()
-        ? builder.missed(verdict.reason() + remark.map(text -> "; " + text).orElse(""))
-        : remark
-            .or(() -> result.warmth().doubt(cost()))
-            .map(builder::disturbed)
-            .orElseGet(builder::ok);
+    slowWriteBack()
+        .filter(_ -> !missed)
+        .map(times ->
+            new Limit(Limit.Cause.BANDWIDTH, "The log never syncs, and " + times + ".", null))
+        .ifPresent(builder::limit);
+  }
+
+  @Override
+  public Optional<String> missed() {
+    return verdict().missed()
+        ? Optional.of(verdict().reason())
+        : slowWriteBack()
+            .map("missed its rate, because the records accumulated in the page cache: "::concat);
+  }
+
+  private RateVerdict verdict() {
+    return new RateVerdict(ratePerSecond, load.offered(), load.acknowledgedInTime());
+  }
+
+  private Optional<String> slowWriteBack() {
+    long windowNs = result().readings().count(Metric.ACTIVE_NS);
+    return Optional.ofNullable(load.counts().get(WRITE_BACK))
+        .filter(ns -> ns > windowNs + WRITE_BACK_SLACK_NS)
+        .map(ns ->
+            "the device needed %s to write the records sent in %s"
+                .formatted(Quantities.time(ns), Quantities.exactTime(windowNs)));
   }
 
   private Limit limit(boolean missed, Long smallSyncNs) {
-    LoadEvidence evidence = result.evidence();
+    LoadEvidence evidence = load.evidence();
     WatchedDisk.Calls calls = evidence.calls();
     double seconds = evidence.machine().elapsedNs() / 1e9;
-    boolean seenWhole = subject.replication().isEmpty() && subject.provider().isEmpty();
-    LogUse log =
+    boolean seenWhole = log.replication().isEmpty() && log.provider().isEmpty();
+    LogUse use =
         new LogUse(
             calls.syncs() / seconds,
-            seenWhole ? result.writtenBytes() / seconds : 0,
+            seenWhole ? result().readings().count(Metric.WRITTEN_BYTES) / seconds : 0,
             calls.totalNs() / 1e9 / seconds,
             calls.medianSyncNs(),
             calls.maxNs(),
             smallSyncNs,
-            subject.level() == Level.SYNCED,
-            subject.fileMethod().equals(Optional.of(FileMethod.MAPPED)),
+            log.level() == Level.SYNCED,
+            log.fileMethod().equals(Optional.of(FileMethod.MAPPED)),
             seenWhole);
     return missed
-        ? evidence.ofMissedRate(log, result.counts().getOrDefault("blockedSends", 0L) > 0)
-        : evidence.ofResponse(log, result.response(), plan.slo());
-  }
-
-  private String failure() {
-    return result.failure() == null && result.acknowledgedInTime() == 0
-        ? "nothing was acknowledged during the measurement"
-        : result.failure();
+        ? evidence.ofMissedRate(use, load.counts().getOrDefault("blockedSends", 0L) > 0)
+        : evidence.ofResponse(use, load.response(), plan.slo());
   }
 
   /** Returns the point of a log at a rate; 0 if no rate was tried. */
@@ -191,52 +203,16 @@ record LoadMetrics(
         Parameters.of(params));
   }
 
-  /** Counts writes, syncs and bytes per acknowledged record; the rate is that of the window. */
-  private Cost cost() {
-    double all = result.acknowledged();
-    Double flushes =
-        result.deviceFlushes() == null || result.syncs() == 0
-            ? null
-            : (double) result.deviceFlushes() / result.syncs();
-    Cost cost =
-        subject.knownCost(
-            new Cost(
-                result.acknowledgedInTime(),
-                result.achievedPerSecond(),
-                result.writes() / all,
-                result.syncs() / all,
-                result.writtenBytes() / all,
-                flushes,
-                null,
-                null),
-            result.remark() == null,
-            result.deviceFlushes() == null ? null : result.deviceFlushes() / all);
-    return subject.replication().isPresent() || plan.scenario().running().isPresent()
-        ? cost
-        : withUsage(cost);
-  }
-
-  /** Adds the kernel's counts. What a log never syncs is mostly still in the page cache. */
-  private Cost withUsage(Cost cost) {
-    MachineUse machine = result.evidence().machine();
-    double secondsEach = machine.elapsedNs() / 1e9 / result.acknowledged();
-    double bytesPerSecond = subject.syncs() ? machine.deviceBytesPerSecond() : 0;
-    double cpus = machine.usedCpus() == null ? 0 : machine.usedCpus();
-    return cost.withUsage(
-        bytesPerSecond == 0 ? null : bytesPerSecond * secondsEach,
-        cpus == 0 ? null : cpus * 1e9 * secondsEach);
-  }
-
   private void addResponse(ObservationBuilder builder) {
-    add(builder, "responseP50Ns", result.response().p50Ns());
-    add(builder, "responseP90Ns", result.response().p90Ns());
-    add(builder, "responseP95Ns", result.response().p95Ns());
-    add(builder, "responseP99Ns", result.response().p99Ns());
-    add(builder, "responseP999Ns", result.response().p999Ns());
-    add(builder, "responseMaxNs", result.response().maxNs());
-    add(builder, "recordsBehind", result.offered() - result.acknowledgedInTime());
-    builder.metric("offeredPerSecond", result.offered() * 1e9 / result.windowNs());
-    builder.metric("achievedPerSecond", result.achievedPerSecond());
+    add(builder, "responseP50Ns", load.response().p50Ns());
+    add(builder, "responseP90Ns", load.response().p90Ns());
+    add(builder, "responseP95Ns", load.response().p95Ns());
+    add(builder, "responseP99Ns", load.response().p99Ns());
+    add(builder, "responseP999Ns", load.response().p999Ns());
+    add(builder, "responseMaxNs", load.response().maxNs());
+    add(builder, "recordsBehind", load.offered() - load.acknowledgedInTime());
+    builder.metric("offeredPerSecond", result().readings().perSecond(load.offered()));
+    builder.metric("achievedPerSecond", load.achievedPerSecond());
   }
 
   private static void add(ObservationBuilder builder, String name, Long value) {

@@ -177,8 +177,7 @@ public final class RateObserver implements AutoCloseable {
             capacityPerSecond,
             number,
             startedAt,
-            ended.result(),
-            ended.lostCpuPercent());
+            ended.result());
     record.add(metrics);
     Floors after = recording.probe(probe, number + 1);
     record.end(after);

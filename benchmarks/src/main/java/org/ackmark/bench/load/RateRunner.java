@@ -10,14 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.measure.Watchdog;
 import org.ackmark.bench.measure.Worker;
 import org.ackmark.bench.process.DirectoryTrees;
-import org.ackmark.bench.replicas.HostMeter;
 import org.ackmark.bench.replicas.Replicas;
 import org.ackmark.bench.scenario.Scenario;
+import org.ackmark.bench.session.ObservationFactory;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
@@ -47,11 +48,8 @@ final class RateRunner implements AutoCloseable {
     this.recording = recording;
   }
 
-  /**
-   * The result of a load, and the log with the options that took effect. The lost share of the CPU
-   * time is null if not known.
-   */
-  record Ended(LoadResult result, LogSpec log, Double lostCpuPercent) {}
+  /** The result of a load, and the log with the options that took effect. */
+  record Ended(LoadResult result, LogSpec log) {}
 
   /**
    * Runs one load; a rate of 0 stands for as many as the bound allows, and writes no histograms.
@@ -100,13 +98,10 @@ final class RateRunner implements AutoCloseable {
                     scenario.bursts()),
                 windowNs,
                 Math.min(expectedBytes, MAX_PREPARED_BYTES)));
-    Double lostPercent =
-        result.failure() == null ? result.evidence().machine().lostCpuPercent() : null;
+    TrialResult trial =
+        ObservationFactory.examined(result.trial(), log, folder, recording.results());
     recording.settle(List.of(folder));
-    return new Ended(
-        result.with(HostMeter.withLinks(result.hosts(), recording.results())),
-        prepared,
-        lostPercent);
+    return new Ended(result.with(trial), prepared);
   }
 
   private LoadResult call(LogSpec log, LoadMain.Request request)

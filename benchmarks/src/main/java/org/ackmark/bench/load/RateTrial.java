@@ -3,9 +3,11 @@ package org.ackmark.bench.load;
 import java.util.List;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.session.UsualConditions;
+import org.ackmark.results.CpuLoss;
 import org.ackmark.results.HostUse;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Limit;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
@@ -54,7 +56,18 @@ public record RateTrial(Observation observation, boolean disturbed) {
 
   /** Returns a copy that is marked if its conditions were unusual for the run. */
   RateTrial marked(UsualConditions usual) {
-    return new RateTrial(usual.marked(observation), usual.reason(observation) != null);
+    return new RateTrial(
+        usual.marked(observation), usual.reason(observation) != null && !beyondAnyCpu());
+  }
+
+  /**
+   * Returns whether other processes took the CPU, but far too little to explain the missed rate.
+   */
+  private boolean beyondAnyCpu() {
+    double leftShare = 1 - Metric.CPU_COMPETITION_PERCENT.of(observation).orElse(0) / 100;
+    return CpuLoss.competition(observation).isPresent()
+        && LoadMetrics.OVERLOAD_FACTOR * count("achievedPerSecond")
+            < leftShare * count("offeredPerSecond");
   }
 
   /** Returns whether the rate was kept, and the objective met if {@code slo} is not null. */

@@ -1,7 +1,6 @@
 package org.ackmark.bench.machine;
 
 import java.util.OptionalLong;
-import org.ackmark.results.Cost;
 
 /**
  * The number of bytes written to a block device, and the CPU time used. An instance holds either
@@ -24,11 +23,6 @@ public record Usage(OptionalLong deviceBytes, OptionalLong cpuNs) {
 
   public Usage plus(Usage other) {
     return new Usage(sum(deviceBytes, other.deviceBytes, 1), sum(cpuNs, other.cpuNs, 1));
-  }
-
-  /** Returns the cost with this usage, divided by the commits that caused it. */
-  public Cost addTo(Cost cost, long commits) {
-    return cost.withUsage(deviceBytesPer(commits), cpuNsPer(commits));
   }
 
   /**

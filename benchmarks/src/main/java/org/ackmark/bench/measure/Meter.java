@@ -23,6 +23,8 @@ import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.results.Breakdown;
+import org.ackmark.results.Metric;
+import org.ackmark.results.Readings;
 import org.ackmark.wal.WalCounters;
 
 /**
@@ -53,7 +55,7 @@ final class Meter {
     this.sharesDisk = sharesDisk;
     this.target = loaded.target();
     this.group = loaded.group();
-    this.syncs = loaded.syncs().filter(_ -> !sharesDisk);
+    this.syncs = loaded.syncs();
     this.loneSyncedShare = loaded.loneSyncedShare();
     this.log = target.assignment().log();
     this.directory = MeasuredDirectory.of(Path.of(log.directory()));
@@ -65,7 +67,7 @@ final class Meter {
     Iteration next = new Iteration();
     boolean client = log.replication() != null && log.replication().protocol() == Protocol.ETCD;
     next.fault = fault;
-    next.readBytes = sharesDisk ? Optional.empty() : next.readBytes;
+
     next.series = new TimeSeries(group, log.runDirectory() != null, durationNs, fault);
     next.watch = new IterationWatch(target, group, usage, limit, next.series);
     next.client = client ? ClientShare.fromNow(UsageCounter.of(directory).withoutDevice()) : null;
@@ -76,10 +78,7 @@ final class Meter {
       next.competition = Optional.of(CpuCompetition.fromNow(log.hosts() != null));
     }
     next.cpuBefore = lostCpu.read();
-    next.throttledBeforeNs = lostCpu.withheldNs();
-    next.countersBefore = target.counters();
-    next.requestsBefore = target.requests();
-    next.wireBytesBefore = target.wireBytes();
+    next.atBegin = iterationCounters();
     iteration = next;
   }
 
@@ -90,9 +89,7 @@ final class Meter {
       return false;
     }
     group.writers().forEach(Writer::begin);
-    now.flushesBefore = flushes();
-    syncs.ifPresent(disk -> now.syncs -= disk.read());
-    now.addReadBytes(-1);
+    now.atResume = workCounters();
     usage.resume();
     now.compilerBefore = compilerTime();
     if (now.hosts != null) {
@@ -122,19 +119,14 @@ final class Meter {
     }
     Optional<CompilerTime> compiler = compilerTime();
     usage.pause();
-    now.addReadBytes(1);
+
     now.compiler =
         now.compiler.flatMap(
             sum -> compiler.flatMap(after -> now.compilerBefore.map(after::since)).map(sum::plus));
     WorkInterval work = WorkInterval.of(group.writers(), stoppedNs);
     now.work = now.work.plus(syncedAtNs.isPresent() ? work.until(syncedAtNs.getAsLong()) : work);
-    syncs.ifPresent(disk -> now.syncs += disk.read());
-    OptionalLong flushes = flushes();
-    now.flushes =
-        flushes.isPresent() && now.flushesBefore.isPresent() && now.flushes.isPresent()
-            ? OptionalLong.of(
-                now.flushes.getAsLong() + flushes.getAsLong() - now.flushesBefore.getAsLong())
-            : OptionalLong.empty();
+    Readings counted = workCounters().since(now.atResume);
+    now.counted = now.counted == null ? counted : now.counted.plus(counted);
   }
 
   WorkInterval work() {
@@ -151,49 +143,65 @@ final class Meter {
     Iteration ended = iteration;
     iteration = null;
     long allocatedByWatch = ended.watch.stop();
-    WalCounters after = target.counters();
-    Double lostCpuPercent = lostCpu.percentSince(ended.cpuBefore);
-    Double competitionPercent = ended.competition.flatMap(CpuCompetition::percent).orElse(null);
-    long throttledNs = lostCpu.withheldNs() - ended.throttledBeforeNs;
-    Double compilerCores =
-        ended
-            .compiler
-            .map(used -> (double) used.runningNs() / Math.max(1, ended.work.activeNs()))
-            .orElse(null);
+    Readings readings =
+        iterationCounters()
+            .since(ended.atBegin)
+            .put(Metric.LOST_CPU_PERCENT, lostCpu.percentSince(ended.cpuBefore))
+            .put(
+                Metric.CPU_COMPETITION_PERCENT,
+                ended.competition.flatMap(CpuCompetition::percent).orElse(null));
+    if (ended.counted != null) {
+      ended.counted.values().forEach(readings::put);
+    }
+    double workedNs = Math.max(1, ended.work.activeNs());
+    ended.compiler.ifPresent(
+        time -> readings.put(Metric.COMPILER_CORES, time.runningNs() / workedNs));
     long writeBackStartNs = System.nanoTime();
     Usage used = usage.finish();
     // A log that nobody syncs is in the long run no faster than the device takes its pages.
     long minNs = target.spec().syncsOnlyOnRequest() ? System.nanoTime() - writeBackStartNs : 0;
+    WorkInterval work = ended.work.until(ended.work.startNs() + minNs);
+    long agoMs = (System.nanoTime() - work.startNs()) / 1_000_000;
+    readings
+        .put(Metric.STARTED_AT_MS, System.currentTimeMillis() - agoMs)
+        .put(Metric.ACTIVE_NS, work.activeNs())
+        .put(Metric.COMMITS, work.commits())
+        .put(Metric.OPERATIONS, work.operations())
+        .put(Metric.ENDED_AT_BYTES, ended.watch.sawEnd() ? 1 : 0)
+        .put(Metric.LONE_SYNCED_SHARE, loneSyncedShare)
+        .put(Metric.ALLOCATED_BYTES, Math.max(0, ended.allocatedBytes - allocatedByWatch))
+        .put(Metric.DEVICE_BYTES_PER_COMMIT, used.deviceBytesPer(work.commits()))
+        .put(Metric.CPU_NS_PER_COMMIT, used.cpuNsPer(work.commits()))
+        .put(Metric.CLIENT_CPU_PERCENT, ended.client == null ? null : ended.client.percent())
+        .put(Metric.WARM_UP_NS, warmUp.warmUpNs())
+        .put(Metric.WARM_UP_COMMITS, warmUp.warmUpCommits())
+        .put(Metric.WARM_UP_CUT_SHORT, warmUp.cutShort() ? 1 : 0);
+    addReplicas(readings, forecast, outage);
     return new Sample(
-        ended.work.until(ended.work.startNs() + minNs),
-        after == null || ended.countersBefore == null ? null : after.since(ended.countersBefore),
-        target.requests() - ended.requestsBefore,
-        target.wireBytes() - ended.wireBytesBefore,
-        ended.flushes,
-        syncs.isPresent() ? OptionalLong.of(ended.syncs) : OptionalLong.empty(),
-        loneSyncedShare,
-        used,
-        Math.max(0, ended.allocatedBytes - allocatedByWatch),
-        ended.watch.sawEnd(),
+        work,
+        readings.withRatios(),
         ended.series.finish(),
         ended.series.perSecond(),
-        new WarmUpStats(
-            compilerCores,
-            warmUp.warmUpNs(),
-            warmUp.warmUpCommits(),
-            warmUp.cutShort(),
-            ended
-                .readBytes
-                .map(bytes -> bytes * 1e9 / Math.max(1, ended.work.activeNs()))
-                .orElse(null)),
-        lostCpuPercent,
-        competitionPercent,
-        throttledNs,
-        forecast,
-        outage,
-        ended.client == null ? null : ended.client.percent(),
         ended.hosts == null ? List.of() : ended.hosts.finish(ended.work.activeNs(), forecast),
         breakdown);
+  }
+
+  private static void addReplicas(Readings readings, Forecast forecast, Outage outage) {
+    // Traffic that nobody counts reads as 0, and a replica that restarts counts from 0 again.
+    for (Metric traffic : List.of(Metric.REQUESTS, Metric.WIRE_BYTES)) {
+      readings.put(traffic, readings.count(traffic) > 0 ? readings.get(traffic) : null);
+    }
+    if (forecast != null) {
+      readings
+          .put(Metric.PREDICTED_P50_NS, forecast.p50Ns())
+          .put(Metric.PREDICTED_P99_NS, forecast.p99Ns())
+          .put(Metric.NETWORK_P50_NS, forecast.networkP50Ns())
+          .put(Metric.SYNC_P50_NS, forecast.syncP50Ns());
+    }
+    if (outage != null) {
+      outage.faultAtNs().ifPresent(ns -> readings.put(Metric.FAULT_AT_NS, ns));
+      outage.backAtNs().ifPresent(ns -> readings.put(Metric.BACK_AT_NS, ns));
+    }
   }
 
   /** Ends an iteration that has failed, if there is one. */
@@ -203,9 +211,30 @@ final class Meter {
     }
   }
 
-  /** The log counts the syncs of all hosts, and the kernel only the flushes of this one. */
-  private OptionalLong flushes() {
-    return log.hosts() == null && !sharesDisk ? directory.syncFlushes() : OptionalLong.empty();
+  /** Reads the counters whose growth counts from the start of an iteration to its end. */
+  private Readings iterationCounters() {
+    Readings now = new Readings().put(Metric.THROTTLED_NS, lostCpu.withheldNs());
+    WalCounters own = target.counters();
+    if (own != null) {
+      now.put(Metric.WRITES, own.writes())
+          .put(Metric.SYNCS, own.syncs())
+          .put(Metric.WRITTEN_BYTES, own.writtenBytes());
+    }
+    return now.put(Metric.REQUESTS, target.requests()).put(Metric.WIRE_BYTES, target.wireBytes());
+  }
+
+  /** Reads the counters whose growth counts only while the writers work. */
+  private Readings workCounters() {
+    Readings now = new Readings();
+    if (!sharesDisk) {
+      syncs.ifPresent(disk -> now.put(Metric.DEVICE_SYNCS, disk.read()));
+      now.put(Metric.READ_BYTES, ProcessIo.readBytes().orElse(null));
+      // The log counts the syncs of all hosts, and the kernel only the flushes of this one.
+      if (log.hosts() == null) {
+        directory.syncFlushes().ifPresent(count -> now.put(Metric.DEVICE_FLUSHES, count));
+      }
+    }
+    return now;
   }
 
   /** A replica that restarts compiles its code again, which is part of the fault. */
@@ -225,21 +254,13 @@ final class Meter {
     HostMeter hosts; // null on one machine
     Optional<LostCpu.Reading> cpuBefore;
     Optional<CpuCompetition> competition = Optional.empty();
-    long throttledBeforeNs;
-    WalCounters countersBefore; // null if a replica did not report them
-    long requestsBefore;
-    long wireBytesBefore;
-    OptionalLong flushesBefore;
+    Readings atBegin;
+    Readings atResume;
+    Readings counted; // null until the first pause
     Optional<CompilerTime> compilerBefore;
     long allocatedBytes;
-    long syncs;
-    OptionalLong flushes = OptionalLong.of(0);
+
     Optional<CompilerTime> compiler = Optional.of(CompilerTime.NONE);
     WorkInterval work = WorkInterval.NONE;
-    Optional<Long> readBytes = Optional.of(0L);
-
-    void addReadBytes(int sign) {
-      readBytes = readBytes.flatMap(sum -> ProcessIo.readBytes().map(now -> sum + sign * now));
-    }
   }
 }

@@ -3,8 +3,9 @@ package org.ackmark.bench.measure;
 import java.util.Optional;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Limit;
-import org.ackmark.results.ObservationBuilder;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.Readings;
 
 /**
  * Statistics that show whether a benchmark was fully warmed up, meaning that its code was
@@ -44,18 +45,18 @@ public record WarmUpStats(
   /** 256 pages a second; loading a class now and then stays below it. */
   private static final double MIN_COLD_BYTES_PER_SECOND = 1 << 20;
 
-  /** Stores the evidence as metrics of an observation. */
-  public void addTo(ObservationBuilder observation) {
-    if (compilerCores != null) {
-      observation.metric("compilerCores", compilerCores);
+  /** Returns the evidence in these readings; empty for a single shot, or an older build. */
+  public static Optional<WarmUpStats> of(Readings readings) {
+    if (!readings.has(Metric.WARM_UP_NS)) {
+      return Optional.empty();
     }
-    if (readBytesPerSecond != null) {
-      observation.metric("readBytesPerSecond", readBytesPerSecond);
-    }
-    observation
-        .metric("warmUpNs", (double) warmUpNs)
-        .metric("warmUpCommits", (double) warmUpCommits)
-        .metric("warmUpCutShort", cutShort ? 1 : 0);
+    return Optional.of(
+        new WarmUpStats(
+            readings.get(Metric.COMPILER_CORES),
+            readings.count(Metric.WARM_UP_NS),
+            readings.count(Metric.WARM_UP_COMMITS),
+            readings.count(Metric.WARM_UP_CUT_SHORT) == 1,
+            readings.get(Metric.READ_BYTES_PER_SECOND)));
   }
 
   /** Returns whether the compiler rested, and had seen enough commits to be done. */
@@ -73,11 +74,6 @@ public record WarmUpStats(
   }
 
   /** Returns why a window with this cost did not measure compiled code; empty if it did. */
-  public Optional<String> doubt(Cost cost) {
-    return doubt(cost, MAX_COMPILER_CORES);
-  }
-
-  /** Like {@link #doubt(Cost)}, with another limit for the compilers. */
   public Optional<String> doubt(Cost cost, double maxCores) {
     if (compilerCores == null) {
       return Optional.of("a replica did not report whether its JIT compiler was active");
@@ -110,11 +106,6 @@ public record WarmUpStats(
   }
 
   /** Returns the compiler as the bottleneck, if there is a {@link #doubt} that points to it. */
-  public Optional<Limit> limit(Cost cost) {
-    return limit(cost, MAX_COMPILER_CORES);
-  }
-
-  /** Like {@link #limit(Cost)}, with another limit for the compilers. */
   public Optional<Limit> limit(Cost cost, double maxCores) {
     String advice =
         cutShort

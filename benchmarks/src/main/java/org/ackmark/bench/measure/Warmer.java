@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
+import org.ackmark.results.Metric;
 
 /**
  * Opens the log under test and runs it until its code is JIT-compiled. Not thread-safe; single use.
@@ -116,7 +117,7 @@ final class Warmer {
   /** Counts a metered iteration as part of the warm-up. */
   void add(Sample iteration) {
     spentNs += iteration.work().activeNs();
-    cutShort |= rules.compatible() && iteration.endedAtBytes();
+    cutShort |= rules.compatible() && iteration.readings().count(Metric.ENDED_AT_BYTES) == 1;
   }
 
   private LoadedLog open(Assignment which) throws IOException, InterruptedException {

@@ -3,18 +3,19 @@ package org.ackmark.bench.run;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.LostCpu;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.WriteCaps;
 import org.ackmark.bench.machine.limit.LogUse;
 import org.ackmark.bench.machine.limit.MachineUse;
+import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Limit;
+import org.ackmark.results.Metric;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 
@@ -45,16 +46,16 @@ record ClosedLoopBottleneck(
    *     or not only for this disk
    * @param smallSyncNs probed time of a small write and its sync; null if not known
    */
-  Limit of(LogSpec log, Cost cost, ForkResult result, Double syncNs, Long smallSyncNs) {
+  Limit of(LogSpec log, Cost cost, TrialResult result, Double syncNs, Long smallSyncNs) {
     double syncs = perSecond(cost, cost.syncsPerCommit());
     double busyShare = syncNs == null ? 0 : Math.min(1, syncs * syncNs / 1e9);
     double logBytes = perSecond(cost, cost.bytesPerCommit());
     MachineUse machine =
         new MachineUse(
-                result.count(ForkMetric.ACTIVE_NS),
+                result.readings().count(Metric.ACTIVE_NS),
                 Map.of(),
-                result.count(ForkMetric.THROTTLED_NS),
-                result.metrics().get(ForkMetric.LOST_CPU_PERCENT),
+                result.readings().count(Metric.THROTTLED_NS),
+                result.readings().get(Metric.LOST_CPU_PERCENT),
                 null,
                 cpus,
                 cpuQuota,
@@ -77,7 +78,8 @@ record ClosedLoopBottleneck(
     return log.replication()
         .filter(_ -> seen.cause() == Limit.Cause.UNKNOWN)
         .filter(on -> result.hosts().isEmpty() || on.link().emulated() || on.zoning().isPresent())
-        .flatMap(on -> ReplicaBottleneck.of(on, result.metrics(), smallSyncNs, remoteHosts))
+        .flatMap(
+            on -> ReplicaBottleneck.of(on, result.readings().values(), smallSyncNs, remoteHosts))
         .orElse(seen);
   }
 

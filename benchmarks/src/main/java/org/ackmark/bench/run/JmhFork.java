@@ -3,14 +3,13 @@ package org.ackmark.bench.run;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.jmh.LogBenchmark;
 import org.ackmark.bench.jmh.LoopBenchmark;
 import org.ackmark.bench.jmh.MeterProfiler;
@@ -19,14 +18,22 @@ import org.ackmark.bench.jmh.ReopenBenchmark;
 import org.ackmark.bench.jmh.SnapshotBenchmark;
 import org.ackmark.bench.jmh.StoreBenchmark;
 import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.Watchdog;
 import org.ackmark.bench.process.JvmAssignment;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.subject.Logs;
+import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Metric;
+import org.ackmark.results.Readings;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.jmh.JmhResults;
+import org.ackmark.results.latency.HistogramFiles;
+import org.ackmark.results.latency.LatencyInterval;
+import org.ackmark.results.latency.Timing;
 
 /**
  * Runs JMH once, with one warm-up iteration and one measured iteration, in either a newly forked
@@ -51,7 +58,7 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
    */
   record Iterations(long warmUpNs, long measuredNs, int arms) {}
 
-  ForkResult run(Point point, Assignment assignment, TrialRules rules, Iterations iterations)
+  TrialResult run(Point point, Assignment assignment, TrialRules rules, Iterations iterations)
       throws IOException, InterruptedException {
     List<String> arguments = new ArrayList<>(host.jvmArguments());
     arguments.add(JvmAssignment.argument(assignment));
@@ -66,8 +73,8 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
     String failure =
         host.worker().call(request, iterations.arms * beforeNs + iterations.measuredNs).failure();
     return failure == null
-        ? result(assignment.remark())
-        : ForkResult.failed(Watchdog.verdict(assignment.log()).orElse(failure));
+        ? result(assignment)
+        : TrialResult.failed(Watchdog.verdict(assignment.log()).orElse(failure));
   }
 
   private List<String> words(Point point, Assignment assignment, Iterations iterations) {
@@ -94,20 +101,36 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
     return us <= Integer.MAX_VALUE ? us + "us" : us / 1_000 + "ms";
   }
 
-  private ForkResult result(String remark) throws IOException {
+  private TrialResult result(Assignment assignment) throws IOException {
     List<ObjectNode> results = JmhResults.read(resultFile);
     if (results.isEmpty()) {
-      return ForkResult.failed("JMH gave no result");
+      return TrialResult.failed("JMH gave no result");
     }
-    Map<ForkMetric, Double> metrics = new EnumMap<>(ForkMetric.class);
+    Readings readings = new Readings();
     for (var entry : results.getFirst().path("secondaryMetrics").properties()) {
       JsonNode score = entry.getValue().path("score");
-      ForkMetric.labelled(entry.getKey())
+      Metric.labelled(entry.getKey())
           .filter(_ -> score.isNumber())
-          .ifPresent(metric -> metrics.put(metric, score.doubleValue()));
+          .ifPresent(metric -> readings.put(metric, score.doubleValue()));
     }
-    double score = results.getFirst().at("/primaryMetric/score").asDouble();
-    return new ForkResult(metrics, score, null, remark);
+    readings.put(Metric.SCORE, results.getFirst().at("/primaryMetric/score").asDouble());
+    Assignment.Details details = assignment.takeDetails();
+    return new TrialResult(
+        null,
+        readings,
+        latency(assignment.log()),
+        assignment.remark(),
+        details.hosts(),
+        details.breakdown());
+  }
+
+  /** JMH carries only some percentiles, so all are read from the histograms, if there are any. */
+  private static Latency latency(MeasuredLog log) {
+    Path file =
+        log.runDirectory() == null ? null : Path.of(log.runDirectory(), log.histogram() + ".hlog");
+    return file != null && Files.exists(file)
+        ? LatencyInterval.merged(HistogramFiles.readLog(file), Timing.SERVICE).latency()
+        : Latency.none();
   }
 
   /**

@@ -1,7 +1,6 @@
 package org.ackmark.bench.run;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,34 +10,27 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.jmh.TimeSliceCoordinator;
-import org.ackmark.bench.machine.probe.DirectTrial;
 import org.ackmark.bench.machine.probe.Floor;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.Trial;
+import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
-import org.ackmark.bench.replicas.HostMeter;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.Floors;
+import org.ackmark.bench.session.ObservationFactory;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
-import org.ackmark.results.Conditions;
-import org.ackmark.results.Latency;
-import org.ackmark.results.latency.HistogramFiles;
 import org.ackmark.results.latency.LatencyHistogram;
-import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Quantile;
-import org.ackmark.results.latency.Timing;
-import org.ackmark.results.verdict.DurableSyncs;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.io.FileMethod;
@@ -59,8 +51,6 @@ record ObservationRunner(
     JmhParts parts,
     Profile profile,
     DiskPulse pulse) {
-  private static final String CACHED =
-      "the file system accepted O_DIRECT but used the page cache, so these are buffered writes";
 
   /** A commit may take this much longer than the probed sync. */
   private static final double SYNC_TIME_MARGIN = 1.3;
@@ -108,7 +98,7 @@ record ObservationRunner(
   }
 
   /** Runs a point as it will be measured, but for longer, and stores nothing. */
-  ForkResult unrecorded(PlannedObservation subject) throws IOException, InterruptedException {
+  TrialResult unrecorded(PlannedObservation subject) throws IOException, InterruptedException {
     Point point = subject.point();
     Preparation files = prepare(subject, new Floors(List.of()));
     WarmUp warmUp = arms.reuse().warmUp(point, profile.limits(), true);
@@ -222,32 +212,22 @@ record ObservationRunner(
         arms.compatible() ? warmUp.expectedNs(subject.log(), true) : warmUp.lastIterationNs();
     Assignment assignment =
         assignment(subject, files, table, host.isFresh(), iterationNs, recording.results().path());
-    ForkResult result =
+    TrialResult result =
         new JmhFork(host, resultFile, outputFile, files.logBytes)
             .run(
                 subject.point(),
                 assignment,
                 rules(subject, warmUp),
                 new JmhFork.Iterations(warmUpNs, iterationNs, takers));
-    Assignment.Details details = assignment.takeDetails();
-    result = result.with(HostMeter.withLinks(details.hosts(), recording.results()));
-    result = details.breakdown().problem().map(result::disturbedBy).orElse(result);
+    result = ObservationFactory.examined(result, files.log, files.folder, recording.results());
     if (profile.showsResults()) {
       result = result.markedIfShort(profile.limits().timeNs());
     }
-    if (!DurableSyncs.of(recording.results().findings()).passed()) {
-      result = result.withoutDeviceSyncs(); // missing syncs might be the directory's fault
-    }
-    boolean direct = subject.log().fileMethod().map(FileMethod::direct).orElse(false);
-    if (direct && DirectTrial.isCached(files.folder)) {
-      result = result.disturbedBy(CACHED);
-    }
-    Latency latency = Latency.none();
+
     if (result.failure() == null) {
       ScoreCorrection.apply(
           resultFile, result, table != null || subject.log().syncsOnlyOnRequest());
       parts.done(resultFile, subject.fileName());
-      latency = latency(subject);
     }
     return new ObservationAttempt(
         subject,
@@ -255,9 +235,8 @@ record ObservationRunner(
         files.startedAt,
         null,
         result,
-        latency,
-        details.breakdown(),
-        new Conditions(null, null, result.metrics().get(ForkMetric.LOST_CPU_PERCENT)),
+        null,
+        null,
         ClosedLoopBottleneck.in(files.folder, Optional.ofNullable(replicaHosts)));
   }
 
@@ -282,13 +261,6 @@ record ObservationRunner(
     Quantile shown =
         point.writers() == 1 && point.benchmark().usesStore() ? Quantile.P50 : Quantile.P99;
     return Math.ceilDiv(shown.minCount(), Math.ceilDiv(2 * profile.blocks(), 3));
-  }
-
-  private Latency latency(PlannedObservation subject) {
-    Path file = recording.results().file(subject.fileName() + ".hlog");
-    return Files.exists(file)
-        ? LatencyInterval.merged(HistogramFiles.readLog(file), Timing.SERVICE).latency()
-        : Latency.none();
   }
 
   private Assignment assignment(

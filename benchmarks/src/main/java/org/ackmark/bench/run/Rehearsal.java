@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.session.Recording;
@@ -81,7 +82,7 @@ final class Rehearsal {
       PlannedObservation subject =
           new PlannedObservation(0, 0, points.get(i % points.size()), null);
       recording.console().overwrite("warming up: " + subject.title());
-      ForkResult result = runner.unrecorded(subject);
+      TrialResult result = runner.unrecorded(subject);
       recording.throwIfStopped();
       if (result.failure() != null) {
         failed.add(subject.point());

@@ -2,11 +2,11 @@ package org.ackmark.bench.run;
 
 import java.util.Map;
 import java.util.Optional;
-import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Limit.Cause;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Zoning;
 import org.ackmark.wal.Level;
@@ -32,8 +32,8 @@ final class ReplicaBottleneck {
    * @param remoteHosts whether the hosts, if there are any, are beyond loopback
    */
   static Optional<Limit> of(
-      Replication on, Map<ForkMetric, Double> metrics, Long smallSyncNs, boolean remoteHosts) {
-    Double p50Ns = metrics.get(ForkMetric.P50_NS);
+      Replication on, Map<Metric, Double> metrics, Long smallSyncNs, boolean remoteHosts) {
+    Double p50Ns = metrics.get(Metric.P50_NS);
     if (p50Ns == null) {
       return Optional.empty();
     }
@@ -45,7 +45,7 @@ final class ReplicaBottleneck {
     double networkNs = networkNs(on, metrics, remoteHosts);
     // Replicas in one process are not probed. Their syncs queue at one device.
     double queuedNs = smallSyncNs == null ? 0 : (double) smallSyncNs * on.quorum().n();
-    double syncNs = synced ? metrics.getOrDefault(ForkMetric.SYNC_P50_NS, queuedNs) : 0;
+    double syncNs = synced ? metrics.getOrDefault(Metric.SYNC_P50_NS, queuedNs) : 0;
     if (Math.max(networkNs, syncNs) >= MIN_SHARE * p50Ns) {
       return Optional.of(
           networkNs > syncNs
@@ -60,8 +60,8 @@ final class ReplicaBottleneck {
    * the nodes, which are slow while their code is not compiled, so just the emulated part counts.
    */
   private static double networkNs(
-      Replication on, Map<ForkMetric, Double> metrics, boolean remoteHosts) {
-    double probedNs = metrics.getOrDefault(ForkMetric.NETWORK_P50_NS, 0.0);
+      Replication on, Map<Metric, Double> metrics, boolean remoteHosts) {
+    double probedNs = metrics.getOrDefault(Metric.NETWORK_P50_NS, 0.0);
     if ((on.placement() == Placement.HOSTS && remoteHosts)
         || on.link().bandwidthBytesPerSecond() > 0) {
       return probedNs;
@@ -74,11 +74,11 @@ final class ReplicaBottleneck {
    * The probe sends all records in flight, so on a full link it would take their transfer for
    * latency.
    */
-  private static Optional<Limit> fullLink(Replication on, Map<ForkMetric, Double> metrics) {
-    double seconds = metrics.getOrDefault(ForkMetric.ACTIVE_NS, 0.0) / 1e9;
+  private static Optional<Limit> fullLink(Replication on, Map<Metric, Double> metrics) {
+    double seconds = metrics.getOrDefault(Metric.ACTIVE_NS, 0.0) / 1e9;
     double bytes =
-        metrics.getOrDefault(ForkMetric.WIRE_BYTES_PER_COMMIT, 0.0)
-            * metrics.getOrDefault(ForkMetric.COMMITS, 0.0);
+        metrics.getOrDefault(Metric.WIRE_BYTES_PER_COMMIT, 0.0)
+            * metrics.getOrDefault(Metric.COMMITS, 0.0);
     long capacity = on.link().bandwidthBytesPerSecond();
     double each = bytes / seconds / (on.quorum().n() - 1);
     return capacity > 0 && each >= FULL_SHARE * capacity

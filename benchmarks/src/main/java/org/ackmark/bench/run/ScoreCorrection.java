@@ -7,7 +7,8 @@ import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.ackmark.bench.jmh.ForkMetric;
+import org.ackmark.bench.measure.TrialResult;
+import org.ackmark.results.Metric;
 import org.ackmark.results.jmh.JmhResults;
 
 /**
@@ -25,12 +26,12 @@ final class ScoreCorrection {
    * Corrects the one result in JMH's file if the writers were idle, or also waited for turns or a
    * last sync.
    */
-  static void apply(Path file, ForkResult result, boolean alsoWaited) throws IOException {
-    double operations = result.count(ForkMetric.COMMITS) + result.count(ForkMetric.OPERATIONS);
-    double activeNs = result.count(ForkMetric.ACTIVE_NS);
-    boolean rested = alsoWaited || result.count(ForkMetric.ENDED_AT_BYTES) == 1;
-    if (rested && activeNs > 0 && result.score() > 0) {
-      double factor = operations * 1e9 / activeNs / result.score();
+  static void apply(Path file, TrialResult result, boolean alsoWaited) throws IOException {
+    double operations = result.readings().operations();
+    double activeNs = result.readings().count(Metric.ACTIVE_NS);
+    boolean rested = alsoWaited || result.readings().count(Metric.ENDED_AT_BYTES) == 1;
+    if (rested && activeNs > 0 && result.readings().get(Metric.SCORE) > 0) {
+      double factor = operations * 1e9 / activeNs / result.readings().get(Metric.SCORE);
       ArrayNode all = JSON.createArrayNode();
       for (ObjectNode one : JmhResults.read(file)) {
         all.add(corrected(one, factor));
@@ -45,9 +46,9 @@ final class ScoreCorrection {
       metric.replace(field, times(metric.get(field), factor));
     }
     ObjectNode secondary = (ObjectNode) result.get("secondaryMetrics");
-    ObjectNode correction = secondary.withObject(ForkMetric.SCORE_CORRECTION.label());
-    correction.setAll((ObjectNode) secondary.get(ForkMetric.ACTIVE_NS.label()).deepCopy());
-    correction.put("score", factor).put("scoreUnit", ForkMetric.SCORE_CORRECTION.unit());
+    ObjectNode correction = secondary.withObject(Metric.SCORE_CORRECTION.label());
+    correction.setAll((ObjectNode) secondary.get(Metric.ACTIVE_NS.label()).deepCopy());
+    correction.put("score", factor).put("scoreUnit", Metric.SCORE_CORRECTION.unit());
     correction.putObject("scorePercentiles").put("50.0", factor);
     correction.putArray("rawData").addArray().add(factor);
     return result;

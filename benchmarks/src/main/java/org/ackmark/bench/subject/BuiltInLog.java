@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.results.Cost;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.LossBound;
@@ -84,11 +83,6 @@ record BuiltInLog(String name, WalOptions settings, Optional<Replication> replic
         Json.MAPPER.convertValue(settings, new TypeReference<TreeMap<String, Object>>() {});
     all.replace("groupDelayNs", WalOptions.AUTO_DELAY, "auto");
     return Parameters.of(all).without(NOT_KNOBS);
-  }
-
-  @Override
-  public Cost knownCost(Cost cost, boolean counted, Double flushesPerCommit) {
-    return counted ? cost : Cost.counted(cost.commits(), cost.commitsPerSecond(), null);
   }
 
   /** Only the settings of the interval affect the loss: other logs sync each commit, or never. */

@@ -8,7 +8,6 @@ import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.replicas.etcd.EtcdProgram;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.results.Cost;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.answer.ThirdPartyComparison;
 import org.ackmark.results.crash.CrashedLog;
@@ -99,13 +98,6 @@ record EngineLog(Replication group) implements LogSpec {
 
   private boolean isEtcd() {
     return group.protocol() == Protocol.ETCD;
-  }
-
-  /** An engine counts its syncs, but not its writes. */
-  @Override
-  public Cost knownCost(Cost cost, boolean counted, Double flushesPerCommit) {
-    return Cost.counted(
-        cost.commits(), cost.commitsPerSecond(), counted ? cost.syncsPerCommit() : null);
   }
 
   @Override

@@ -5,9 +5,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Parameters;
+import org.ackmark.results.Readings;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.LossBound;
@@ -155,12 +156,17 @@ public sealed interface LogSpec permits BuiltInLog, PluginLog, EngineLog {
   }
 
   /**
-   * Returns the cost without the values that this log does not count.
-   *
-   * @param counted whether the log's counters could be read
-   * @param flushesPerCommit flushes that reached the device; null if not known
+   * Removes the costs that this log does not count. Only built-in logs count their writes. If a
+   * third-party log does not count its syncs either, the device's flushes replace them.
    */
-  Cost knownCost(Cost cost, boolean counted, Double flushesPerCommit);
+  default void keepCounted(Readings readings) {
+    if (options().isEmpty()) {
+      readings.put(Metric.WRITES_PER_COMMIT, null).put(Metric.BYTES_PER_COMMIT, null);
+    }
+    if (provider().isPresent() && readings.count(Metric.SYNCS) == 0) {
+      readings.put(Metric.SYNCS_PER_COMMIT, readings.get(Metric.DEVICE_FLUSHES_PER_COMMIT));
+    }
+  }
 
   /**
    * Returns how crash results name one replica's log; empty for an engine, which is never crashed.

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.results.Cost;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.answer.StoreRace;
 import org.ackmark.results.answer.ThirdPartyComparison;
@@ -93,16 +92,6 @@ record PluginLog(LogProvider plugin, Optional<String> missing) implements LogSpe
           stated.put(StoreRace.DIFFERENCES, store.differences());
         });
     return Parameters.of(stated);
-  }
-
-  /** Writes are never counted. If syncs are not either, the device's flushes replace them. */
-  @Override
-  public Cost knownCost(Cost cost, boolean counted, Double flushesPerCommit) {
-    Double syncs = counted ? cost.syncsPerCommit() : null;
-    return Cost.counted(
-        cost.commits(),
-        cost.commitsPerSecond(),
-        syncs == null || syncs == 0 ? flushesPerCommit : syncs);
   }
 
   @Override

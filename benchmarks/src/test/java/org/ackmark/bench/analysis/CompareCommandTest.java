@@ -331,7 +331,8 @@ class CompareCommandTest {
       for (int block = 0; block < 6; block++) {
         log.append(observed(null, block, 1e5 + ago.toDays()));
         ObservationBuilder second = Observation.of(sync, block, 1).time(now, 1_000_000_000L);
-        Cost cost = new Cost(5000L, 5000.0 + ago.toDays(), 1.0, 1.0, 1100.0, null, null, null);
+        Cost cost =
+            new Cost(5000L, 5000.0 + ago.toDays(), 1.0, 1.0, 1100.0, null, null, null, null, null);
         log.append(valid ? second.cost(cost).ok() : second.failed("why"));
       }
     }
@@ -356,7 +357,7 @@ class CompareCommandTest {
   }
 
   private Observation observed(String arm, int block, double rate) {
-    Cost cost = new Cost(Math.round(rate), rate, 1.0, 0.02, 1100.0, null, null, null);
+    Cost cost = new Cost(Math.round(rate), rate, 1.0, 0.02, 1100.0, null, null, null, null, null);
     return Observation.of(GROUP, block, 0).arm(arm).time(now, 1_000_000_000L).cost(cost).ok();
   }
 }

@@ -225,7 +225,7 @@ class HistoryCommandTest {
                 directory.id(), 1, "0.1.0", "nightly", profile, 1, List.of("run"), null, startedAt)
             .ended(RunStatus.COMPLETE, null, startedAt.plusSeconds(60)));
     directory.write(environment());
-    Cost cost = new Cost(Math.round(rate), rate, null, null, null, null, null, null);
+    Cost cost = new Cost(Math.round(rate), rate, null, null, null, null, null, null, null, null);
     try (ObservationLog log = directory.observationLog()) {
       log.append(Observation.of(GROUP, 0, 0).time(startedAt, 1_000_000_000).cost(cost).ok());
     }

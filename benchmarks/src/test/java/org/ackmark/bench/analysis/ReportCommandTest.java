@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.command.ExitCode;
-import org.ackmark.results.Cost;
+import org.ackmark.bench.measure.SampleCosts;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
@@ -102,7 +102,7 @@ class ReportCommandTest {
       log.append(
           Observation.of(point, 0, 0)
               .time(START, 1_000_000_000)
-              .cost(Cost.of(900, 1_000_000_000, 900, 900, 900 * 288))
+              .cost(SampleCosts.of(900, 1_000_000_000, 900, 900, 900 * 288))
               .ok());
     }
     return directory.path();

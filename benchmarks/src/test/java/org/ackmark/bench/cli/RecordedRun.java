@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import org.ackmark.results.Cost;
+import org.ackmark.bench.measure.SampleCosts;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
@@ -68,7 +68,7 @@ public final class RecordedRun {
     return Observation.of(GROUP, block, 0)
         .arm(arm)
         .time(START, 2_000_000_000L)
-        .cost(Cost.of(commits, 2_000_000_000L, 2_000, 1_000, 90_000_000))
+        .cost(SampleCosts.of(commits, 2_000_000_000L, 2_000, 1_000, 90_000_000))
         .latency(new Latency(1_000_000L, 2_000_000L, 3_000_000L, 9_000_000L, null));
   }
 

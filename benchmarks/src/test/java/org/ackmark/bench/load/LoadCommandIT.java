@@ -37,10 +37,11 @@ class LoadCommandIT {
       String status = tree.at("/observations/0/status").asText();
       // After so short a warm-up, a window that takes some CPU time counts as cold.
       boolean cold = tree.at("/observations/0/limit/cause").asText().equals("compiler");
+      boolean starved = tree.at("/observations/0/metrics/cpuCompetitionPercent").asDouble() > 15;
       ExitCode expected = // a busy machine may miss even this rate
           status.equals("missed")
               ? ExitCode.FAILED
-              : cold ? ExitCode.INCONCLUSIVE : ExitCode.NOT_MET;
+              : cold || starved ? ExitCode.INCONCLUSIVE : ExitCode.NOT_MET;
       assertEquals(expected.code(), invocation.code(), invocation.err());
       assertEquals("complete", tree.get("status").textValue());
       assertEquals("max<1us", tree.get("variants").get(0).get("slo").textValue());

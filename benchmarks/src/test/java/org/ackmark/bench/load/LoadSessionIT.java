@@ -182,7 +182,7 @@ class LoadSessionIT {
           failed(MeasuredLog.of(plan.subjects().getFirst(), file, 1000, null, null, "broken"));
       assertTrue(result.failure().contains("file"), result.failure());
       LoadMetrics metrics =
-          new LoadMetrics(plan, plan.subjects().getFirst(), 500, 0, 0, Instant.now(), result, null);
+          new LoadMetrics(plan, plan.subjects().getFirst(), 500, 0, 0, Instant.now(), result);
       Observation observation = metrics.observation(new Floors(List.of()), null);
       assertEquals(Status.FAILED, observation.status());
       assertEquals(result.failure(), observation.reason());

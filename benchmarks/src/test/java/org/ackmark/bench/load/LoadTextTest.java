@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.limit.Samples;
+import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.bench.objective.Slo;
@@ -25,8 +26,10 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Breakdown;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Limit;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Readings;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 import org.ackmark.results.ThreadKind;
@@ -39,6 +42,7 @@ class LoadTextTest {
   private static final Latency RESPONSE =
       new Latency(612_000L, 1_410_000L, 4_100_000L, 9_000_000L, null);
 
+  private final Readings further = new Readings();
   private WarmUpStats warmth = new WarmUpStats(0.0, 0, 100_000, false, null);
   private Map<String, Long> counts =
       Map.of(
@@ -82,30 +86,31 @@ class LoadTextTest {
   }
 
   private RateTrial trial(long rate, long acknowledged, Latency response, List<Double> perSecond) {
+    Readings readings =
+        new Readings()
+            .put(Metric.STARTED_AT_MS, 1_700_000_000_000L)
+            .put(Metric.ACTIVE_NS, 5_000_000_000L)
+            .put(Metric.COMMITS, 5 * rate)
+            .put(Metric.WRITES, 1000)
+            .put(Metric.SYNCS, 500)
+            .put(Metric.WRITTEN_BYTES, 10_000_000)
+            .put(Metric.DEVICE_FLUSHES, 500)
+            .put(Metric.COMPILER_CORES, warmth.compilerCores())
+            .put(Metric.WARM_UP_NS, warmth.warmUpNs())
+            .put(Metric.WARM_UP_COMMITS, warmth.warmUpCommits())
+            .withRatios()
+            .put(Metric.COMMITS, acknowledged);
+    further.values().forEach(readings::put);
     LoadResult result =
         new LoadResult(
-            null,
-            1_700_000_000_000L,
-            5_000_000_000L,
-            5 * rate,
-            acknowledged,
+            new TrialResult(null, readings, response, null, List.of(), Breakdown.NONE),
             5 * rate,
             response,
-            response,
-            1000,
-            500,
-            10_000_000,
-            500L,
             perSecond,
             counts,
-            evidence(response),
-            warmth,
-            null,
-            List.of(),
-            Breakdown.NONE);
+            evidence(response));
     LogSpec group = plan.subjects().getFirst();
-    LoadMetrics metrics =
-        new LoadMetrics(plan, group, rate, 0, 0, Instant.ofEpochMilli(0), result, null);
+    LoadMetrics metrics = new LoadMetrics(plan, group, rate, 0, 0, Instant.ofEpochMilli(0), result);
     return new RateTrial(metrics.observation(new Floors(List.of()), null), false);
   }
 

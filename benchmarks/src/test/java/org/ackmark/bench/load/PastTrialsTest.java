@@ -60,7 +60,7 @@ class PastTrialsTest {
   private PastTrials past(LogSpec subject) {
     LoadMetrics metrics =
         new LoadMetrics(
-            plan, subject, RATE, CAPACITY, 0, Instant.EPOCH, LoadResult.failed("stopped"), null);
+            plan, subject, RATE, CAPACITY, 0, Instant.EPOCH, LoadResult.failed("stopped"));
     Observation observation = metrics.observation(new Floors(List.of()), null);
     return new PastTrials(plan, List.of(observation));
   }

@@ -34,7 +34,7 @@ class VariantOutcomeTest {
     return new RateTrial(
         Observation.of(point, 0, 0)
             .time(Instant.EPOCH, 1)
-            .cost(new Cost(rate, (double) rate, null, null, null, null, null, null))
+            .cost(new Cost(rate, (double) rate, null, null, null, null, null, null, null, null))
             .metric("responseMaxNs", 1e6 * maxMs)
             .limit(new Limit(cause, "Evidence.", null))
             .hosts(List.of(hosts))

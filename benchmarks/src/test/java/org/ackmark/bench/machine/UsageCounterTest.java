@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
-import org.ackmark.results.Cost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,10 +39,13 @@ class UsageCounterTest {
 
   @Test
   void shouldNotReportZeroForACounterThatStoodStillOrWentBack() {
-    Cost cost = Cost.of(10, 1_000, 10, 10, 10_000);
-    assertEquals(cost, usage(4096, 50).since(usage(4096, 50)).addTo(cost, 10));
+    Usage still = usage(4096, 50).since(usage(4096, 50));
+    assertNull(still.deviceBytesPer(10));
+    assertNull(still.cpuNsPer(10));
     assertNull(usage(512, 60).since(usage(4096, 50)).plus(usage(8192, 0)).deviceBytesPer(10));
-    assertEquals(cost.withUsage(400.0, 2.0), usage(4096, 70).since(usage(96, 50)).addTo(cost, 10));
+    Usage grown = usage(4096, 70).since(usage(96, 50));
+    assertEquals(400.0, grown.deviceBytesPer(10));
+    assertEquals(2.0, grown.cpuNsPer(10));
   }
 
   @Test

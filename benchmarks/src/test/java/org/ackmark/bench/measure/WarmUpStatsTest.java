@@ -9,8 +9,10 @@ import org.ackmark.results.Limit;
 import org.junit.jupiter.api.Test;
 
 class WarmUpStatsTest {
-  private static final Cost BUSY = Cost.counted(8_000L, 8_000.0, 1.0).withUsage(null, 100_000.0);
-  private static final Cost WAITING = Cost.counted(100L, 100.0, 1.0).withUsage(null, 100_000.0);
+  private static final Cost BUSY =
+      SampleCosts.withUsage(Cost.counted(8_000L, 8_000.0, 1.0), null, 100_000.0);
+  private static final Cost WAITING =
+      SampleCosts.withUsage(Cost.counted(100L, 100.0, 1.0), null, 100_000.0);
 
   @Test
   void shouldNotDropAClosedLoopsWindowForALittleCompiling() {
@@ -24,16 +26,26 @@ class WarmUpStatsTest {
 
   @Test
   void shouldNameTheCompilerAboveFivePercentOfACore() {
-    assertEquals(Optional.empty(), new WarmUpStats(0.05, 1, 50_000, false, null).doubt(BUSY));
+    assertEquals(
+        Optional.empty(),
+        new WarmUpStats(0.05, 1, 50_000, false, null).doubt(BUSY, WarmUpStats.MAX_COMPILER_CORES));
     assertEquals(
         Limit.Cause.COMPILER,
-        new WarmUpStats(0.051, 1, 50_000, false, null).limit(BUSY).orElseThrow().cause());
+        new WarmUpStats(0.051, 1, 50_000, false, null)
+            .limit(BUSY, WarmUpStats.MAX_COMPILER_CORES)
+            .orElseThrow()
+            .cause());
   }
 
   @Test
   void shouldNotPassUncompiledCodeUnlessTheLogMostlyWaits() {
-    assertTrue(new WarmUpStats(0.0, 1, 500, false, null).doubt(BUSY).isPresent());
-    assertEquals(Optional.empty(), new WarmUpStats(0.0, 1, 500, false, null).doubt(WAITING));
+    assertTrue(
+        new WarmUpStats(0.0, 1, 500, false, null)
+            .doubt(BUSY, WarmUpStats.MAX_COMPILER_CORES)
+            .isPresent());
+    assertEquals(
+        Optional.empty(),
+        new WarmUpStats(0.0, 1, 500, false, null).doubt(WAITING, WarmUpStats.MAX_COMPILER_CORES));
   }
 
   @Test
@@ -50,7 +62,7 @@ class WarmUpStatsTest {
   @Test
   void shouldNeitherPassNorBlameACompilerThatWasNotSeen() {
     WarmUpStats unknown = new WarmUpStats(null, 1, 50_000, false, null);
-    assertTrue(unknown.doubt(BUSY).isPresent());
-    assertEquals(Optional.empty(), unknown.limit(BUSY));
+    assertTrue(unknown.doubt(BUSY, WarmUpStats.MAX_COMPILER_CORES).isPresent());
+    assertEquals(Optional.empty(), unknown.limit(BUSY, WarmUpStats.MAX_COMPILER_CORES));
   }
 }

@@ -23,7 +23,7 @@ import org.ackmark.bench.cli.Program;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.replicas.TwoNodes;
 import org.ackmark.bench.run.DiskFolder;
-import org.ackmark.results.Cost;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Status;
 import org.ackmark.results.files.RunDirectory;
@@ -71,7 +71,7 @@ class LostReplicaIT {
     Observation enoughLeft = observation(2);
     assertEquals(Status.DISTURBED, enoughLeft.status(), enoughLeft::toString);
     assertTrue(enoughLeft.cost().commits() > 0, enoughLeft::toString);
-    double wireBytes = enoughLeft.metrics().get(Cost.WIRE_BYTES_PER_COMMIT);
+    double wireBytes = enoughLeft.metrics().get(Metric.WIRE_BYTES_PER_COMMIT.label());
     assertTrue(wireBytes > 1024, "each record has reached a follower: " + wireBytes);
     String lost = "the process of node cyrene at ";
     assertTrue(enoughLeft.reason().startsWith(lost), enoughLeft.reason());

@@ -7,15 +7,16 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.machine.WriteCaps;
+import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.results.Breakdown;
-import org.ackmark.results.Conditions;
 import org.ackmark.results.Latency;
+import org.ackmark.results.Metric;
+import org.ackmark.results.Readings;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.table.ResultTable;
@@ -70,23 +71,23 @@ class BlockRecordTest {
     boolean disturbed =
         subject.fileName().startsWith("group_commit_platform-1_") && subject.block() == 0;
     boolean syncs = subject.log().syncs();
-    Map<ForkMetric, Double> metrics =
+    Map<Metric, Double> metrics =
         Map.of(
-            ForkMetric.STARTED_AT_MS, 1e12,
-            ForkMetric.ACTIVE_NS, 1e9,
-            ForkMetric.COMMITS, 5_000.0,
-            ForkMetric.WRITES, 5_000.0,
-            ForkMetric.SYNCS, syncs ? 5_000.0 : 0,
-            ForkMetric.WRITTEN_BYTES, 5e6);
+            Metric.STARTED_AT_MS, 1e12,
+            Metric.ACTIVE_NS, 1e9,
+            Metric.COMMITS, 5_000.0,
+            Metric.WRITES, 5_000.0,
+            Metric.SYNCS, syncs ? 5_000.0 : 0,
+            Metric.WRITTEN_BYTES, 5e6);
     return new ObservationAttempt(
             subject,
             subject.log(),
             Instant.EPOCH,
             null,
-            new ForkResult(metrics, 1, null, null),
-            Latency.none(),
-            Breakdown.NONE,
-            Conditions.unknown(),
+            new TrialResult(
+                null, new Readings(metrics), Latency.none(), null, List.of(), Breakdown.NONE),
+            null,
+            null,
             new ClosedLoopBottleneck(2, null, new WriteCaps(null, null), false, false))
         .between(
             syncs ? Long.valueOf(disturbed ? 10 * USUAL_NS : USUAL_NS) : null,

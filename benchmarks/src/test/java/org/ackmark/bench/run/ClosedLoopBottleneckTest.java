@@ -5,12 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.load.LoadSubjects;
 import org.ackmark.bench.machine.WriteCaps;
+import org.ackmark.bench.measure.SampleCosts;
+import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.Breakdown;
 import org.ackmark.results.Cost;
+import org.ackmark.results.Latency;
 import org.ackmark.results.Limit.Cause;
+import org.ackmark.results.Metric;
+import org.ackmark.results.Readings;
 import org.junit.jupiter.api.Test;
 
 class ClosedLoopBottleneckTest {
@@ -20,9 +25,11 @@ class ClosedLoopBottleneckTest {
 
   /** 5,000 commits a second, each with its own sync and a third of a processor in all. */
   private static final Cost LONE =
-      Cost.of(5_000, SECOND_NS, 5_000, 5_000, 5_320_000)
-          .with(1.0, null, null)
-          .withUsage(5_120.0, 66_000.0);
+      SampleCosts.withUsage(
+          SampleCosts.with(
+              SampleCosts.of(5_000, SECOND_NS, 5_000, 5_000, 5_320_000), 1.0, null, null),
+          5_120.0,
+          66_000.0);
 
   private static Cause cause(ClosedLoopBottleneck limit, String variant, Cost cost, Double syncNs) {
     return cause(limit, variant, cost, syncNs, 0, 0);
@@ -38,15 +45,23 @@ class ClosedLoopBottleneckTest {
     LogSpec log =
         LoadSubjects.named(List.of(variant), List.of(), List.of(), List.of(), Optional.empty())
             .getFirst();
-    Map<ForkMetric, Double> metrics =
+    Map<Metric, Double> metrics =
         Map.of(
-            ForkMetric.ACTIVE_NS,
+            Metric.ACTIVE_NS,
             1e9,
-            ForkMetric.LOST_CPU_PERCENT,
+            Metric.LOST_CPU_PERCENT,
             lostPercent,
-            ForkMetric.THROTTLED_NS,
+            Metric.THROTTLED_NS,
             throttledNs);
-    return limit.of(log, cost, new ForkResult(metrics, 1, null, null), syncNs, 50_000L).cause();
+    return limit
+        .of(
+            log,
+            cost,
+            new TrialResult(
+                null, new Readings(metrics), Latency.none(), null, List.of(), Breakdown.NONE),
+            syncNs,
+            50_000L)
+        .cause();
   }
 
   @Test
@@ -57,7 +72,9 @@ class ClosedLoopBottleneckTest {
 
   @Test
   void shouldNameTheProcessorOfALogThatNeverSyncs() {
-    Cost cost = Cost.of(500_000, SECOND_NS, 500_000, 0, 532_000_000).withUsage(null, 2_000.0);
+    Cost cost =
+        SampleCosts.withUsage(
+            SampleCosts.of(500_000, SECOND_NS, 500_000, 0, 532_000_000), null, 2_000.0);
     assertEquals(Cause.PROCESSOR, cause(FREE, "buffered", cost, null));
     assertEquals(Cause.UNKNOWN, cause(FREE, "group", cost, null), "its syncs were not seen");
   }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.ackmark.bench.measure.SampleCosts;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Observation;
@@ -57,7 +58,7 @@ class FinalistsTest {
   }
 
   private static Observation measured(PlannedObservation subject) {
-    Cost cost = Cost.of(RATES.get(name(subject)), 1_000_000_000, 1, 1, 1);
+    Cost cost = SampleCosts.of(RATES.get(name(subject)), 1_000_000_000, 1, 1, 1);
     return subject.observation(subject.log()).time(Instant.EPOCH, 1).cost(cost).ok();
   }
 

@@ -9,10 +9,10 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.UsageCounter;
 import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.Worker;
@@ -23,6 +23,7 @@ import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.results.Metric;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;
@@ -51,9 +52,9 @@ class JmhForkIT {
 
   @Test
   void syncThatDoesNotSyncOncePerCommit() throws Exception {
-    ForkResult result = run(point(Variant.SYNC, Benchmark.COMMIT, ThreadKind.PLATFORM, 1), LIMITS);
-    long commits = result.count(ForkMetric.COMMITS);
-    long syncs = result.count(ForkMetric.SYNCS);
+    TrialResult result = run(point(Variant.SYNC, Benchmark.COMMIT, ThreadKind.PLATFORM, 1), LIMITS);
+    long commits = result.readings().count(Metric.COMMITS);
+    long syncs = result.readings().count(Metric.SYNCS);
     assertTrue(commits > 0, result::toString);
     assertTrue(syncs >= commits, result::toString);
     // a mark that recycles segments takes a sync of its own
@@ -62,11 +63,11 @@ class JmhForkIT {
 
   @Test
   void closingOfTheLogThatIsChargedToItsCommits() throws Exception {
-    ForkResult result =
+    TrialResult result =
         run(point(Variant.BUFFERED, Benchmark.COMMIT, ThreadKind.PLATFORM, 1), TINY);
-    assertEquals(0, result.count(ForkMetric.SYNCS), result::toString);
+    assertEquals(0, result.readings().count(Metric.SYNCS), result::toString);
     // It never syncs, yet its records reach the device. Other processes can only add to that.
-    Double deviceBytes = result.metrics().get(ForkMetric.DEVICE_BYTES_PER_COMMIT);
+    Double deviceBytes = result.readings().get(Metric.DEVICE_BYTES_PER_COMMIT);
     try (DiskFolder folder = new DiskFolder()) {
       if (UsageCounter.of(MeasuredDirectory.of(folder.path())).deviceBytes().isPresent()) {
         assertTrue(deviceBytes != null && deviceBytes >= 1024, result::toString);
@@ -92,16 +93,16 @@ class JmhForkIT {
 
   @Test
   void groupThatDoesNotShareItsSyncs() throws Exception {
-    ForkResult result = run(point(Variant.GROUP, Benchmark.COMMIT, ThreadKind.CALLBACKS, 8), LONG);
-    assertTrue(result.metrics().get(ForkMetric.SYNCS_PER_COMMIT) < 0.9, result::toString);
-    assertTrue(result.count(ForkMetric.COMMITS) >= 8, result::toString);
+    TrialResult result = run(point(Variant.GROUP, Benchmark.COMMIT, ThreadKind.CALLBACKS, 8), LONG);
+    assertTrue(result.readings().get(Metric.SYNCS_PER_COMMIT) < 0.9, result::toString);
+    assertTrue(result.readings().count(Metric.COMMITS) >= 8, result::toString);
   }
 
   @Test
   void eventLoopThatLosesWritersOrSharesNoSyncs() throws Exception {
-    ForkResult result =
+    TrialResult result =
         run(point(Variant.GROUP, Benchmark.COMMIT, ThreadKind.EVENT_LOOP, 8), LIMITS);
-    double syncsPerCommit = result.metrics().get(ForkMetric.SYNCS_PER_COMMIT);
+    double syncsPerCommit = result.readings().get(Metric.SYNCS_PER_COMMIT);
     assertTrue(syncsPerCommit >= 1 / 8.0 && syncsPerCommit < 0.9, result::toString);
   }
 
@@ -109,16 +110,17 @@ class JmhForkIT {
   void iterationThatRunsOnBeyondItsBytesOrScoreThatCountsTheRest() throws Exception {
     try (DiskFolder folder = new DiskFolder()) {
       Path json = folder.path().resolve("jmh.json");
-      ForkResult result =
+      TrialResult result =
           run(
               folder,
               json,
               point(Variant.BUFFERED, Benchmark.COMMIT, ThreadKind.PLATFORM, 2),
               TINY);
-      assertEquals(1, result.count(ForkMetric.ENDED_AT_BYTES), result::toString);
+      assertEquals(1, result.readings().count(Metric.ENDED_AT_BYTES), result::toString);
       ScoreCorrection.apply(json, result, false);
       JsonNode one = new JsonMapper().readTree(json.toFile()).get(0);
-      double rate = result.count(ForkMetric.COMMITS) * 1e9 / result.count(ForkMetric.ACTIVE_NS);
+      double rate =
+          result.readings().count(Metric.COMMITS) * 1e9 / result.readings().count(Metric.ACTIVE_NS);
       assertEquals(rate, one.at("/primaryMetric/score").doubleValue(), rate / 1e6);
       assertTrue(one.at("/secondaryMetrics/scoreCorrection/score").doubleValue() > 0);
     }
@@ -126,31 +128,31 @@ class JmhForkIT {
 
   @Test
   void virtualThreadsOnTheStoreThatPutNothing() throws Exception {
-    ForkResult result =
+    TrialResult result =
         run(point(Variant.MEMORY, Benchmark.STORE_PUT, ThreadKind.VIRTUAL, 4), LIMITS);
-    assertTrue(result.count(ForkMetric.COMMITS) > 0, result::toString);
+    assertTrue(result.readings().count(Metric.COMMITS) > 0, result::toString);
   }
 
   @Test
   void windowWithoutASnapshotThatCountsAsOneWithSnapshots() throws Exception {
     Point point = point(Variant.GROUP, Benchmark.STORE_PUT, ThreadKind.PLATFORM, 1);
-    ForkResult result = run(point.with(Parameter.SNAPSHOTS, 1), LIMITS);
+    TrialResult result = run(point.with(Parameter.SNAPSHOTS, 1), LIMITS);
     assertTrue(String.valueOf(result.remark()).startsWith("no snapshot"), result::toString);
   }
 
   @Test
   void scansThatReadNothing() throws Exception {
-    ForkResult result =
+    TrialResult result =
         run(point(Variant.MEMORY, Benchmark.STORE_SCAN, ThreadKind.PLATFORM, 1), LIMITS);
-    assertTrue(result.count(ForkMetric.OPERATIONS) > 0, result::toString);
+    assertTrue(result.readings().count(Metric.OPERATIONS) > 0, result::toString);
   }
 
   @Test
   void reopenedStoreThatTakesLessMemoryThanItsValuesOrFarMore() throws Exception {
     Point point = point(Variant.GROUP, Benchmark.STORE_REOPEN, ThreadKind.PLATFORM, 1);
-    ForkResult result = run(point.with(Parameter.KEYS, 30_000), LIMITS);
+    TrialResult result = run(point.with(Parameter.KEYS, 30_000), LIMITS);
     double buffersBytes = 9 << 20;
-    double ratio = (result.count(ForkMetric.MEMORY_BYTES) - buffersBytes) / (30_000 * 1024);
+    double ratio = (result.readings().count(Metric.MEMORY_BYTES) - buffersBytes) / (30_000 * 1024);
     assertTrue(ratio > 0.95 && ratio < 1.6, result::toString);
   }
 
@@ -159,36 +161,36 @@ class JmhForkIT {
   void replicasThatDoNotSync() throws Exception {
     Point one = replicated("log-1-1-1-synced", Benchmark.COMMIT, ThreadKind.CALLBACKS);
     Point three = replicated("log-3-1-3-synced", Benchmark.COMMIT, ThreadKind.CALLBACKS);
-    double bytesOfOne = run(one, LONG).metrics().get(ForkMetric.BYTES_PER_COMMIT);
-    ForkResult ofThree = run(three, LONG);
-    assertEquals(3, ofThree.metrics().get(ForkMetric.BYTES_PER_COMMIT) / bytesOfOne, 0.3);
-    assertTrue(ofThree.count(ForkMetric.SYNCS) > 0, ofThree::toString);
+    double bytesOfOne = run(one, LONG).readings().get(Metric.BYTES_PER_COMMIT);
+    TrialResult ofThree = run(three, LONG);
+    assertEquals(3, ofThree.readings().get(Metric.BYTES_PER_COMMIT) / bytesOfOne, 0.3);
+    assertTrue(ofThree.readings().count(Metric.SYNCS) > 0, ofThree::toString);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"log-3-2-2-synced", "abd-3-2-2-synced", "lww-3-1-1-written"})
   void replicatedStoreThatPutsNothing(String replication) throws Exception {
     Point point = replicated(replication, Benchmark.STORE_PUT, ThreadKind.VIRTUAL);
-    ForkResult result = run(point, LIMITS);
-    assertTrue(result.count(ForkMetric.COMMITS) > 0, result::toString);
+    TrialResult result = run(point, LIMITS);
+    assertTrue(result.readings().count(Metric.COMMITS) > 0, result::toString);
   }
 
   /** A majority of three has synced what is acknowledged, and all of them sync in the end. */
   @Test
   void ratisThatAcknowledgesWhatItHasNotSynced() throws Exception {
     Point point = ofRatis("ratis-3-2-2-synced-forced", Benchmark.STORE_PUT, 1);
-    ForkResult result = run(point, LIMITS);
-    assertTrue(result.count(ForkMetric.COMMITS) > 0, result::toString);
-    assertTrue(result.metrics().get(ForkMetric.SYNCS_PER_COMMIT) >= 2, result::toString);
+    TrialResult result = run(point, LIMITS);
+    assertTrue(result.readings().count(Metric.COMMITS) > 0, result::toString);
+    assertTrue(result.readings().get(Metric.SYNCS_PER_COMMIT) >= 2, result::toString);
   }
 
   /** The negative control of the count of syncs. */
   @Test
   void ratisInMemoryThatCountsSyncs() throws Exception {
-    ForkResult result = run(ofRatis("ratis-3-2-2-received", Benchmark.STORE_MIX, 4), LONG);
-    assertTrue(result.count(ForkMetric.COMMITS) > 0, result::toString);
-    assertTrue(result.count(ForkMetric.OPERATIONS) > 0, result::toString);
-    assertEquals(0, result.count(ForkMetric.SYNCS), result::toString);
+    TrialResult result = run(ofRatis("ratis-3-2-2-received", Benchmark.STORE_MIX, 4), LONG);
+    assertTrue(result.readings().count(Metric.COMMITS) > 0, result::toString);
+    assertTrue(result.readings().count(Metric.OPERATIONS) > 0, result::toString);
+    assertEquals(0, result.readings().count(Metric.SYNCS), result::toString);
   }
 
   private static Point ofRatis(String replication, Benchmark benchmark, int writers) {
@@ -202,17 +204,18 @@ class JmhForkIT {
   @Test
   void replicatedStoreThatGetsNothing() throws Exception {
     Point point = replicated("abd-3-2-2-synced", Benchmark.STORE_GET, ThreadKind.PLATFORM);
-    ForkResult result = run(point, LIMITS);
-    assertTrue(result.count(ForkMetric.OPERATIONS) > 0, result::toString);
+    TrialResult result = run(point, LIMITS);
+    assertTrue(result.readings().count(Metric.OPERATIONS) > 0, result::toString);
   }
 
   /** All three replicas are reachable, and none is slow. */
   @ParameterizedTest
   @CsvSource({"abd-3-2-2-synced, 3", "abd-3-2-2-synced-hedged-10s, 2"})
   void hedgingThatChangesNothingOnTheNetwork(String replication, double asked) throws Exception {
-    ForkResult result = run(replicated(replication, Benchmark.STORE_GET, ThreadKind.VIRTUAL), LONG);
-    assertTrue(result.count(ForkMetric.OPERATIONS) > 0, result::toString);
-    assertEquals(asked, result.metrics().get(ForkMetric.REQUESTS_PER_OPERATION), 0.45);
+    TrialResult result =
+        run(replicated(replication, Benchmark.STORE_GET, ThreadKind.VIRTUAL), LONG);
+    assertTrue(result.readings().count(Metric.OPERATIONS) > 0, result::toString);
+    assertEquals(asked, result.readings().get(Metric.REQUESTS_PER_OPERATION), 0.45);
   }
 
   private static Point replicated(String replication, Benchmark benchmark, ThreadKind kind) {
@@ -222,9 +225,9 @@ class JmhForkIT {
 
   @Test
   void recoveryThatFindsNoRecord() throws Exception {
-    ForkResult result =
+    TrialResult result =
         run(point(Variant.GROUP, Benchmark.RECOVERY, ThreadKind.PLATFORM, 1), LIMITS);
-    assertTrue(result.score() > 0, result::toString);
+    assertTrue(result.readings().get(Metric.SCORE) > 0, result::toString);
   }
 
   private static Point point(Variant variant, Benchmark benchmark, ThreadKind kind, int writers) {
@@ -239,13 +242,13 @@ class JmhForkIT {
         .with(Parameter.LOG_BYTES, 1 << 20);
   }
 
-  private static ForkResult run(Point point, Limits limits) throws Exception {
+  private static TrialResult run(Point point, Limits limits) throws Exception {
     try (DiskFolder folder = new DiskFolder()) {
       return run(folder, folder.path().resolve("jmh.json"), point, limits);
     }
   }
 
-  private static ForkResult run(DiskFolder folder, Path json, Point point, Limits limits)
+  private static TrialResult run(DiskFolder folder, Path json, Point point, Limits limits)
       throws Exception {
     Path data = Files.createDirectory(folder.path().resolve("data"));
     Assignment assignment =
@@ -262,7 +265,7 @@ class JmhForkIT {
             null);
     WarmUp warmUp = limits.warmUp();
     Path output = folder.path().resolve("jmh.txt");
-    ForkResult result =
+    TrialResult result =
         new JmhFork(HOST, json, output, limits.bytes())
             .run(
                 point,

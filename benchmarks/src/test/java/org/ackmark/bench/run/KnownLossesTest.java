@@ -16,10 +16,10 @@ import java.util.OptionalLong;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.measure.SampleCosts;
 import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
@@ -150,7 +150,7 @@ class KnownLossesTest {
             0)
         .arm(arm)
         .time(NOW, 1_000)
-        .cost(Cost.of(5, 1_000, 5, 0, 5_000))
+        .cost(SampleCosts.of(5, 1_000, 5, 0, 5_000))
         .ok();
   }
 

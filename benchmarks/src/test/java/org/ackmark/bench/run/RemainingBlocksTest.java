@@ -6,9 +6,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.ackmark.bench.measure.SampleCosts;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
-import org.ackmark.results.Cost;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Status;
 import org.ackmark.results.answer.Finalists;
@@ -66,7 +66,8 @@ class RemainingBlocksTest {
 
   private static List<Observation> observed(List<PlannedObservation> subjects) {
     return subjects.stream()
-        .map(s -> s.observation(s.log()).time(Instant.EPOCH, 1).cost(Cost.of(1, 1, 1, 1, 1)).ok())
+        .map(s ->
+            s.observation(s.log()).time(Instant.EPOCH, 1).cost(SampleCosts.of(1, 1, 1, 1, 1)).ok())
         .toList();
   }
 

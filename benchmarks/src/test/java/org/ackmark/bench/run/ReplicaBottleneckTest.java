@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.ReplicaTerms.Failures;
 import org.ackmark.bench.objective.ZoneTerms;
@@ -17,12 +16,13 @@ import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.replicas.spec.Zones;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Limit.Cause;
+import org.ackmark.results.Metric;
 import org.ackmark.wal.Level;
 import org.junit.jupiter.api.Test;
 
 class ReplicaBottleneckTest {
-  private static final Map<ForkMetric, Double> SLOW_PROBE =
-      Map.of(ForkMetric.P50_NS, 1.7e6, ForkMetric.NETWORK_P50_NS, 1.2e6);
+  private static final Map<Metric, Double> SLOW_PROBE =
+      Map.of(Metric.P50_NS, 1.7e6, Metric.NETWORK_P50_NS, 1.2e6);
   private static final ReplicaTerms THREE = ReplicaTerms.parse("3", Failures.ALL, Placement.HOSTS);
 
   private static Optional<Cause> cause(ReplicaTerms terms, boolean remoteHosts) {

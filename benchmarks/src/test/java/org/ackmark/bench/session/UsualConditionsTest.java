@@ -11,11 +11,13 @@ import java.util.SplittableRandom;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ackmark.bench.measure.SampleCosts;
 import org.ackmark.results.Conditions;
 import org.ackmark.results.Cost;
 import org.ackmark.results.CpuLoss;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Limit;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Parameters;
@@ -149,7 +151,11 @@ class UsualConditionsTest {
             observation(
                 "variant-" + i % VARIANTS,
                 quiet,
-                Cost.of(1, 1_000, 1, 1, 1_024).with(flushesPerSync.applyAsDouble(i), null, null)))
+                SampleCosts.with(
+                    SampleCosts.of(1, 1_000, 1, 1, 1_024),
+                    flushesPerSync.applyAsDouble(i),
+                    null,
+                    null)))
         .toList();
   }
 
@@ -197,19 +203,20 @@ class UsualConditionsTest {
     Observation throttled =
         window("sync")
             .conditions(new Conditions(null, null, 30.0))
-            .metric(CpuLoss.THROTTLED_CORES, 0.3)
+            .metric(Metric.THROTTLED_CORES, 0.3)
             .ok();
     assertTrue(UsualConditions.of(run(_ -> QUIET_NS)).reason(throttled).startsWith("a CPU quota"));
   }
 
   @Test
   void shouldMarkCompetitionThatLastsTheWholeRunUnlessArmsShareIt() {
-    ObservationBuilder starved = window("memory").metric(CpuLoss.COMPETITION_PERCENT, 75);
+    ObservationBuilder starved = window("memory").metric(Metric.CPU_COMPETITION_PERCENT, 75);
     assertEquals(OBSERVATIONS, marked(Collections.nCopies(OBSERVATIONS, starved.ok())).size());
     assertEquals(Limit.Cause.PROCESSOR, CpuLoss.limit(starved.ok()).orElseThrow().cause());
     assertEquals(List.of(), marked(List.of(starved.arm("candidate").ok())));
     assertEquals(
-        List.of(), marked(List.of(window("memory").metric(CpuLoss.COMPETITION_PERCENT, 5).ok())));
+        List.of(),
+        marked(List.of(window("memory").metric(Metric.CPU_COMPETITION_PERCENT, 5).ok())));
   }
 
   @Test
@@ -217,11 +224,11 @@ class UsualConditionsTest {
     List<Observation> run = new ArrayList<>(flushing(_ -> 1));
     Parameters three =
         Parameters.of(new Replication("log", 3, 2, 2, "SYNCED", "processes").parameters());
-    Cost cost = Cost.of(1, 1_000, 1, 1, 1_024);
-    run.add(window("sync").cost(cost.with(2.0, null, null)).ok());
-    run.add(window("sync", three).cost(cost.with(1.0, null, null)).ok());
+    Cost cost = SampleCosts.of(1, 1_000, 1, 1, 1_024);
+    run.add(window("sync").cost(SampleCosts.with(cost, 2.0, null, null)).ok());
+    run.add(window("sync", three).cost(SampleCosts.with(cost, 1.0, null, null)).ok());
     assertEquals(List.of(), marked(run));
-    run.add(window("sync").cost(cost.with(1.0, null, null)).ok());
+    run.add(window("sync").cost(SampleCosts.with(cost, 1.0, null, null)).ok());
     assertEquals(List.of(OBSERVATIONS), marked(run));
   }
 
@@ -267,7 +274,7 @@ class UsualConditionsTest {
   }
 
   private static Observation observation(Conditions conditions) {
-    return observation("group", conditions, Cost.of(1, 1_000, 1, 1, 1_024));
+    return observation("group", conditions, SampleCosts.of(1, 1_000, 1, 1, 1_024));
   }
 
   private static Observation observation(String variant, Conditions conditions, Cost cost) {
@@ -283,6 +290,6 @@ class UsualConditionsTest {
         new Point("commit", variant, Guarantee.POWER_LOSS, 1, ThreadKind.PLATFORM, 1024, params);
     return Observation.of(point, 0, 0)
         .time(Instant.EPOCH, 1_000_000_000)
-        .cost(Cost.of(1, 1_000, 1, 1, 1_024));
+        .cost(SampleCosts.of(1, 1_000, 1, 1, 1_024));
   }
 }

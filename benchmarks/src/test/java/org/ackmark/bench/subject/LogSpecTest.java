@@ -7,8 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.util.Optional;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.run.BrokenProvider;
-import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Metric;
+import org.ackmark.results.Readings;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.LossBound;
@@ -72,10 +73,20 @@ class LogSpecTest {
 
   @Test
   void shouldUseDeviceFlushesIfAForeignLogCountsNoSyncs() {
-    Cost uncounted = Cost.of(100, 1_000, 0, 0, 0);
-    assertEquals(0.5, FOREIGN.knownCost(uncounted, true, 0.5).syncsPerCommit());
-    assertEquals(0, FOREIGN.knownCost(uncounted, true, 0.0).syncsPerCommit());
-    assertNull(FOREIGN.knownCost(uncounted, true, null).syncsPerCommit());
-    assertEquals(0.1, FOREIGN.knownCost(Cost.of(100, 1_000, 0, 10, 0), true, 0.5).syncsPerCommit());
+    assertEquals(0.5, syncsPerCommit(0, 50));
+    assertEquals(0, syncsPerCommit(0, 0));
+    assertNull(syncsPerCommit(0, null));
+    assertEquals(0.1, syncsPerCommit(10, 50));
+  }
+
+  private static Double syncsPerCommit(int syncs, Integer flushes) {
+    Readings readings =
+        new Readings()
+            .put(Metric.COMMITS, 100)
+            .put(Metric.SYNCS, syncs)
+            .put(Metric.DEVICE_FLUSHES, flushes)
+            .withRatios();
+    FOREIGN.keepCounted(readings);
+    return readings.get(Metric.SYNCS_PER_COMMIT);
   }
 }

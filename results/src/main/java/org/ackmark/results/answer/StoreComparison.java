@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
@@ -22,7 +23,7 @@ import org.ackmark.results.text.TableStyle;
  */
 public final class StoreComparison {
   /** The name of the metric for the share of the CPU time that a separate client took. */
-  public static final String CLIENT_CPU_PERCENT = "clientCpuPercent";
+  public static final String CLIENT_CPU_PERCENT = Metric.CLIENT_CPU_PERCENT.label();
 
   public static final String TITLE = "Put throughput compared with other replicated stores";
 

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.results.BackgroundPlace;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
@@ -32,7 +33,7 @@ public final class StoreRace {
   /** The names of the metrics of {@code store-reopen}. */
   public static final String REOPEN_NS = "reopenNs";
 
-  public static final String MEMORY_BYTES = "memoryBytes";
+  public static final String MEMORY_BYTES = Metric.MEMORY_BYTES.label();
 
   /** The name of the knob in which a provider says how its store differs from Ackmark's. */
   public static final String DIFFERENCES = "differences";

@@ -1,20 +1,18 @@
 package org.ackmark.results.export;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import org.ackmark.results.Cost;
-import org.ackmark.results.Latency;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
-import org.ackmark.results.answer.StoreRace;
 
 /**
- * A metric that can be exported to other benchmark tools, with its unit and whether higher is
- * better. Maximum latency is not exported, because it grows with the length of a run.
+ * The name and unit under which other benchmark tools get a metric. {@link Metric} says which are
+ * exported.
  *
  * @param field its name in the results
  * @param counted what is counted, in lowercase with dashes, such as {@code syncs}, {@code p99-ns}
@@ -29,44 +27,27 @@ record ExportMetric(String field, String counted, String per) {
   static final ExportMetric COMMITS_PER_SECOND = named("commitsPerSecond");
   static final ExportMetric P50_NS = named("p50Ns");
   static final ExportMetric P99_NS = named("p99Ns");
-  static final ExportMetric EFFICIENCY = named("efficiency");
 
-  private static final Map<ExportMetric, Function<Cost, Double>> COSTS = new LinkedHashMap<>();
-  private static final Map<ExportMetric, Function<Latency, Long>> TIMES = new LinkedHashMap<>();
-
-  static {
-    COSTS.put(COMMITS_PER_SECOND, Cost::commitsPerSecond);
-    TIMES.put(P50_NS, Latency::p50Ns);
-    TIMES.put(P99_NS, Latency::p99Ns);
-    TIMES.put(named("p999Ns"), Latency::p999Ns);
-    COSTS.put(named("syncsPerCommit"), Cost::syncsPerCommit);
-    COSTS.put(named("writesPerCommit"), Cost::writesPerCommit);
-    COSTS.put(named("bytesPerCommit"), Cost::bytesPerCommit);
-    COSTS.put(named("deviceFlushesPerSync"), Cost::deviceFlushesPerSync);
-    COSTS.put(EFFICIENCY, Cost::efficiency);
-    COSTS.put(named("allocatedBytesPerCommit"), Cost::allocatedBytesPerCommit);
-    COSTS.put(named("deviceBytesPerCommit"), Cost::deviceBytesPerCommit);
-    COSTS.put(named("cpuNsPerCommit"), Cost::cpuNsPerCommit);
-  }
-
-  /** Returns a further metric of an observation; empty unless it is a rate, a time or a cost. */
+  /** Returns a metric if it is exported. Of those outside the catalogue, rates and times are. */
   static Optional<ExportMetric> ofMetric(String name) {
-    return name.endsWith(PER_SECOND)
-            || name.endsWith(NS)
-            || name.equals(Cost.WIRE_BYTES_PER_COMMIT)
-            || name.equals(StoreRace.MEMORY_BYTES)
-        ? Optional.of(named(name))
-        : Optional.empty();
+    boolean exported =
+        Metric.labelled(name)
+            .map(it -> it.is(Metric.Use.EXPORTED))
+            .orElse(name.endsWith(PER_SECOND) || name.endsWith(NS));
+    return exported ? Optional.of(named(name)) : Optional.empty();
   }
 
-  /** Returns all metrics of an observation, in a fixed order. */
+  /** Returns all metrics of an observation: its costs, its latencies, and the others by name. */
   static Map<ExportMetric, Double> of(Observation observation) {
     Map<ExportMetric, Double> metrics = new LinkedHashMap<>();
-    COSTS.forEach((metric, cost) -> put(metrics, metric, cost.apply(observation.cost())));
-    TIMES.forEach((metric, time) -> put(metrics, metric, time.apply(observation.latency())));
+    Metric.all(Metric.Use.EXPORTED).stream()
+        .filter(it -> !it.further())
+        .sorted(Comparator.comparing(it -> it.label().endsWith(NS)))
+        .forEach(
+            it -> it.of(observation).ifPresent(value -> metrics.put(named(it.label()), value)));
     observation
         .metrics()
-        .forEach((name, value) -> ofMetric(name).ifPresent(f -> put(metrics, f, value)));
+        .forEach((name, value) -> ofMetric(name).ifPresent(it -> metrics.put(it, value)));
     return metrics;
   }
 
@@ -86,7 +67,7 @@ record ExportMetric(String field, String counted, String per) {
   }
 
   boolean higherIsBetter() {
-    return rate() || equals(EFFICIENCY);
+    return Metric.labelled(field).map(Metric::higherIsBetter).orElse(rate());
   }
 
   /** Returns its name in lowercase with dashes, such as {@code syncs-per-commit}. */
@@ -114,11 +95,5 @@ record ExportMetric(String field, String counted, String per) {
 
   private static String dashed(String camelCase) {
     return camelCase.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
-  }
-
-  private static void put(Map<ExportMetric, Double> metrics, ExportMetric metric, Number value) {
-    if (value != null) {
-      metrics.put(metric, value.doubleValue());
-    }
   }
 }

@@ -13,6 +13,7 @@ import org.ackmark.results.Cost;
 import org.ackmark.results.HostUse;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Limit;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quartiles;
@@ -172,19 +173,9 @@ public record Summary(
   }
 
   private static Cost cost(List<Observation> used) {
-    List<Cost> costs = used.stream().map(Observation::cost).toList();
-    Double perSecond = median(costs, Cost::commitsPerSecond);
-    return new Cost(
-        perSecond == null ? null : (Long) costs.stream().mapToLong(Cost::commits).sum(),
-        perSecond,
-        median(costs, Cost::writesPerCommit),
-        median(costs, Cost::syncsPerCommit),
-        median(costs, Cost::bytesPerCommit),
-        median(costs, Cost::deviceFlushesPerSync),
-        median(costs, Cost::efficiency),
-        median(costs, Cost::allocatedBytesPerCommit),
-        median(costs, Cost::deviceBytesPerCommit),
-        median(costs, Cost::cpuNsPerCommit));
+    boolean counted = median(used, Metric.COMMITS_PER_SECOND) != null;
+    Long commits = counted ? used.stream().mapToLong(it -> it.cost().commits()).sum() : null;
+    return Cost.of(commits, metric -> median(used, metric));
   }
 
   private static Latency latency(List<Observation> used) {
@@ -230,6 +221,10 @@ public record Summary(
       return null;
     }
     return Quartiles.of(present.stream().mapToDouble(Double::doubleValue).toArray()).median();
+  }
+
+  private static Double median(List<Observation> used, Metric metric) {
+    return median(used, it -> metric.of(it).stream().boxed().findAny().orElse(null));
   }
 
   /** Returns the median of a field, rounded to a whole number. */

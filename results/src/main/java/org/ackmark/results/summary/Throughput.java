@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.ackmark.results.Cost;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.stats.PairedRatio;
 
@@ -15,11 +16,8 @@ import org.ackmark.results.stats.PairedRatio;
 public final class Throughput {
   public static final String COMMITS = "commits/s";
 
-  public static final String GETS = "gets/s";
-
-  public static final String SCANS = "scans/s";
-  public static final String SCANS_PER_SECOND = "scansPerSecond";
-  private static final String GETS_PER_SECOND = "getsPerSecond";
+  public static final String GETS = Metric.GETS_PER_SECOND.unit();
+  public static final String SCANS = Metric.SCANS_PER_SECOND.unit();
 
   private Throughput() {}
 
@@ -35,7 +33,8 @@ public final class Throughput {
 
   private static Double of(Cost cost, Map<String, Double> metrics) {
     return cost.commitsPerSecond() == null
-        ? metrics.getOrDefault(GETS_PER_SECOND, metrics.get(SCANS_PER_SECOND))
+        ? metrics.getOrDefault(
+            Metric.GETS_PER_SECOND.label(), metrics.get(Metric.SCANS_PER_SECOND.label()))
         : cost.commitsPerSecond();
   }
 
@@ -63,6 +62,6 @@ public final class Throughput {
     if (!ofReads(summary)) {
       return COMMITS;
     }
-    return summary.metrics().containsKey(SCANS_PER_SECOND) ? SCANS : GETS;
+    return summary.metrics().containsKey(Metric.SCANS_PER_SECOND.label()) ? SCANS : GETS;
   }
 }

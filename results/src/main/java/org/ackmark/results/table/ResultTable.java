@@ -109,11 +109,11 @@ public record ResultTable(List<Tradeoffs> tradeoffs, boolean isBrief) {
       String missing =
           rows.stream()
               .map(Tradeoff::summary)
-              .filter(row -> row.measured() && metric.value().apply(row) == null)
-              .map(row -> " n/a: " + metric.whyNot().apply(row) + ".")
+              .filter(row -> row.measured() && metric.value(row) == null)
+              .map(row -> " n/a: " + metric.whyNot(row) + ".")
               .distinct()
               .collect(Collectors.joining());
-      terms.put(metric.name(), metric.meaning() + missing);
+      terms.put(metric.name(), metric.metric().heading().meaning() + missing);
     }
     return terms;
   }

@@ -85,7 +85,7 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
 
   /** Returns every metric of the rows. */
   public List<MetricColumn> metrics() {
-    return MetricColumn.ofPage(summaries());
+    return MetricColumn.of(summaries());
   }
 
   /** Without any test, one column with the guarantee says more than three empty ones. */
@@ -143,11 +143,11 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
         row ->
             row.loses().broken()
                 ? STRUCK_OUT
-                : Optional.ofNullable(metric.value().apply(row.summary()))
+                : Optional.ofNullable(metric.value(row.summary()))
                     .map(value ->
                         puts && value.doubleValue() >= 1e6
                             ? Quantities.ratio(value.doubleValue() / 1e6) + "M"
-                            : metric.words().apply(value))
+                            : metric.metric().words(value))
                     .orElse(Quantities.NONE));
   }
 

@@ -1,8 +1,10 @@
 package org.ackmark.results.verdict;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
@@ -15,11 +17,6 @@ import org.ackmark.results.Replication;
  * Pure.
  */
 public final class CountedSyncs {
-  /** The metric with the disk's syncs for each commit. It is an upper bound. */
-  public static final String PER_COMMIT = "deviceSyncsPerCommit";
-
-  /** The metric with the share of single commits during which the disk completed a sync. */
-  public static final String LONE_SHARE = "loneCommitsSyncedShare";
 
   /** The metric with a driver's concurrency, which its point does not state. */
   public static final String MAX_IN_FLIGHT = "maxInFlight";
@@ -36,7 +33,7 @@ public final class CountedSyncs {
   /** Returns whether each commit of a point needs a sync on the measured disk. */
   public static boolean applyTo(Point point) {
     return point.guarantee() == Guarantee.POWER_LOSS
-        && point.benchmark().equals("commit")
+        && List.of("commit", "load").contains(point.benchmark())
         && Replication.of(point).isEmpty();
   }
 
@@ -49,11 +46,16 @@ public final class CountedSyncs {
                 Needed.class,
                 _ ->
                     Gap.unless(
-                        observation.metrics().containsKey(PER_COMMIT),
+                        Metric.DEVICE_SYNCS_PER_COMMIT.of(observation).isPresent(),
                         "the run has no count of the disk's syncs",
                         "measure in a directory that ackmark doctor calls fit, or add a power loss"
                             + " test with --crashes"),
                 "the kernel counted enough syncs for all commits"));
+  }
+
+  /** Returns the first contradiction among these observations. */
+  public static Optional<String> violation(List<Observation> observations) {
+    return observations.stream().flatMap(it -> violation(it).stream()).findFirst();
   }
 
   /** Returns how the counts contradict the guarantee; empty if they don't, or there are none. */
@@ -61,8 +63,8 @@ public final class CountedSyncs {
     if (!applyTo(observation.point())) {
       return Optional.empty();
     }
-    Double perCommit = observation.metrics().get(PER_COMMIT);
-    Double loneShare = observation.metrics().get(LONE_SHARE);
+    Double perCommit = observation.metrics().get(Metric.DEVICE_SYNCS_PER_COMMIT.label());
+    Double loneShare = observation.metrics().get(Metric.LONE_SYNCED_SHARE.label());
     int inFlight =
         observation
             .metrics()

@@ -13,6 +13,7 @@ import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Run;
@@ -28,7 +29,6 @@ import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.tradeoff.LossEvidence;
 import org.ackmark.results.tradeoff.PooledTails;
-import org.ackmark.results.verdict.CountedSyncs;
 import org.junit.jupiter.api.Test;
 
 class AnswersTest {
@@ -65,7 +65,7 @@ class AnswersTest {
     assertTrue(text().contains("group: 100,000"));
     observations.add(
         Samples.observation(Samples.point("group", Guarantee.POWER_LOSS, 1), 0)
-            .metric(CountedSyncs.PER_COMMIT, 0)
+            .metric(Metric.DEVICE_SYNCS_PER_COMMIT, 0)
             .failed("no syncs"));
     assertEquals("\nNo answer: the guarantee of group does not hold.\n\n", text());
   }

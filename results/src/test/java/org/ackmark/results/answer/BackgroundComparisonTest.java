@@ -12,7 +12,7 @@ import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.BackgroundUse;
 import org.ackmark.results.BackgroundUse.Disks;
 import org.ackmark.results.Breakdown;
-import org.ackmark.results.Cost;
+import org.ackmark.results.Costs;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
@@ -64,7 +64,7 @@ class BackgroundComparisonTest {
       observations.add(
           Observation.of(point, observations.size(), 0)
               .time(Instant.EPOCH, MS)
-              .cost(Cost.of(1000, MS, 1, 1, 1))
+              .cost(Costs.of(1000, MS, 1, 1, 1))
               .latency(new Latency(1L, p99Ns, maxNs, maxNs, null))
               .breakdown(new Breakdown(use, new Breakdown.Timeline(MS, List.of(1L, maxNs)), null))
               .ok());

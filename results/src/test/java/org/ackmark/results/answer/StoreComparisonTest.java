@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.ackmark.results.Cost;
+import org.ackmark.results.Costs;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
@@ -27,7 +28,7 @@ class StoreComparisonTest {
 
   private static ObservationBuilder puts(String protocol, String level, int block, long rate) {
     return Samples.observation(point(protocol, level), block)
-        .cost(Cost.counted(rate, (double) rate, 0.25).withUsage(null, 200_000.0));
+        .cost(Costs.withUsage(Cost.counted(rate, (double) rate, 0.25), null, 200_000.0));
   }
 
   @Test

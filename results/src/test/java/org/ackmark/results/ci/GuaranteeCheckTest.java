@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Parameters;
@@ -124,7 +125,7 @@ class GuaranteeCheckTest {
         Samples.observation(Samples.point("driver", Guarantee.POWER_LOSS, 1), 0)
             .cost(Samples.cost(40_000, 1))
             .metric(CountedSyncs.MAX_IN_FLIGHT, inFlight)
-            .metric(CountedSyncs.PER_COMMIT, 0.125)
+            .metric(Metric.DEVICE_SYNCS_PER_COMMIT, 0.125)
             .ok();
     assertEquals(passed, check(driver).orElseThrow().passed());
   }
@@ -163,8 +164,8 @@ class GuaranteeCheckTest {
 
   private static Observation counted(int writers, double syncsPerCommit, double loneShare) {
     return journal(Guarantee.POWER_LOSS, writers)
-        .metric(CountedSyncs.PER_COMMIT, syncsPerCommit)
-        .metric(CountedSyncs.LONE_SHARE, loneShare)
+        .metric(Metric.DEVICE_SYNCS_PER_COMMIT, syncsPerCommit)
+        .metric(Metric.LONE_SYNCED_SHARE, loneShare)
         .ok();
   }
 

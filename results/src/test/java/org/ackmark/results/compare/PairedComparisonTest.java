@@ -111,12 +111,19 @@ class PairedComparisonTest {
 
   private static Comparison coldIn(int blocks) {
     StoredRun run = Runs.paired(6, 12, 0.005, base(), candidate(1));
-    String why = "the JIT compiler used 9 % of a core in the window";
+
     return compared(
         with(
             run,
             run.observations().stream()
-                .map(o -> o.block() < blocks ? o.disturbed(why) : o)
+                .map(o ->
+                    o.block() < blocks
+                        ? Observation.of(o.point(), o.block(), o.position())
+                            .arm(o.arm())
+                            .time(o.startedAt(), o.durationNs())
+                            .cost(o.cost())
+                            .cold("in any words")
+                        : o)
                 .toList()));
   }
 

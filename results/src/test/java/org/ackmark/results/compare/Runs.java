@@ -65,7 +65,8 @@ public final class Runs {
   }
 
   public static Observation ok(Point point, String arm, int block, double rate) {
-    Cost cost = new Cost(Math.round(2 * rate), rate, 1.0, 0.02, 300.0, null, null, null);
+    Cost cost =
+        new Cost(Math.round(2 * rate), rate, 1.0, 0.02, 300.0, null, null, null, null, null);
     long p50Ns = Math.round(64e9 / rate);
     return Samples.observation(point, block)
         .arm(arm)

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.ackmark.results.Costs;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Samples;
 import org.ackmark.results.environment.Cpu;
@@ -49,7 +50,7 @@ class BenchfmtExporterTest {
   void shouldNotLeaveOutWhatTheKernelCounted() {
     Observation counted =
         Samples.observation(ExportSamples.GROUP, 0)
-            .cost(Samples.cost(40_000, 1).withUsage(5_120.0, 9_500.0))
+            .cost(Costs.withUsage(Samples.cost(40_000, 1), 5_120.0, 9_500.0))
             .ok();
     Result result = read(ExportSamples.run("r", 0, List.of(counted))).results.getFirst();
     assertEquals(5_120.0, result.values().get("device-B/op"));

@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.Map;
-import org.ackmark.results.Cost;
+import org.ackmark.results.Costs;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Samples;
 import org.junit.jupiter.api.Test;
@@ -15,8 +16,8 @@ class ExportMetricTest {
   void shouldExportWhatACommitTakesOfProcessorsAndNetwork() {
     Observation observation =
         Samples.observation(Samples.point("group", Guarantee.POWER_LOSS, 64), 0)
-            .cost(Cost.of(200, 1_000_000_000, 200, 200, 200).withUsage(null, 25_000.0))
-            .metric(Cost.WIRE_BYTES_PER_COMMIT, 2_100)
+            .cost(Costs.withUsage(Costs.of(200, 1_000_000_000, 200, 200, 200), null, 25_000.0))
+            .metric(Metric.WIRE_BYTES_PER_COMMIT, 2_100)
             .ok();
     Map<ExportMetric, Double> exported = ExportMetric.of(observation);
     ExportMetric wire = new ExportMetric("wireBytesPerCommit", "wire-bytes", "op");

@@ -82,7 +82,8 @@ public final class RunsOnDisk {
   }
 
   private static Observation ok(Point point, int block, double rate) {
-    Cost cost = new Cost(Math.round(2 * rate), rate, 1.0, 0.02, 300.0, null, null, null);
+    Cost cost =
+        new Cost(Math.round(2 * rate), rate, 1.0, 0.02, 300.0, null, null, null, null, null);
     return Samples.observation(point, block)
         .cost(cost)
         .latency(Samples.latency(Math.round(64e9 / rate)))

@@ -56,7 +56,9 @@ public final class DiskRun {
       long commits = Math.round(2 * perSecond[block]);
       observations.add(
           Samples.observation(Samples.point(variant, guarantee, writers), block)
-              .cost(new Cost(commits, perSecond[block], 1.0, 1.0, 288.0, null, null, null))
+              .cost(
+                  new Cost(
+                      commits, perSecond[block], 1.0, 1.0, 288.0, null, null, null, null, null))
               .ok());
     }
     return this;

@@ -159,7 +159,7 @@ public final class RunWithHoles {
     double perSecond = rate * (0.9 + 0.2 * random.nextDouble());
     long p50Ns = 1 + (long) (1e9 / perSecond);
     builder
-        .cost(new Cost(100L, perSecond, 1.0, syncs, 300.0, null, null, null))
+        .cost(new Cost(100L, perSecond, 1.0, syncs, 300.0, null, null, null, null, null))
         .latency(
             new Latency(p50Ns, fewCommits ? null : p50Ns * 2, null, p50Ns * 9, "too few commits"))
         .metric("responseP50Ns", (double) p50Ns);

@@ -206,7 +206,9 @@ public final class SampleRun {
                     288.0,
                     syncs > 0 ? 1.02 : null,
                     guarantee == Guarantee.POWER_LOSS ? 0.91 : null,
-                    12.0))
+                    12.0,
+                    null,
+                    null))
             .latency(new Latency(p50, p50 * 3, p50 * 11, p50 * 40, null))
             .probe(360_000L, 365_000L)
             .knobs(Parameters.of(Map.of("groupDelayNs", 0, "segmentBytes", 1 << 24)))

@@ -3,6 +3,7 @@ package org.ackmark.results.report;
 import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.results.Cost;
+import org.ackmark.results.Costs;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Observation;
@@ -30,9 +31,9 @@ final class WidestRun {
 
   private static Observation row(
       String variant, Guarantee guarantee, int block, double deviceBytes) {
-    Cost cost = new Cost(9L, 5_057_773.0, 1.0, 0.0004, 1_064.0, 1.0, 0.026, 1.0);
+    Cost cost = new Cost(9L, 5_057_773.0, 1.0, 0.0004, 1_064.0, 1.0, 0.026, 1.0, null, null);
     return Samples.observation(Samples.point(variant, guarantee, 256), block)
-        .cost(cost.withUsage(deviceBytes, 12_400.0))
+        .cost(Costs.withUsage(cost, deviceBytes, 12_400.0))
         .latency(Samples.latency(12_400_000))
         .limit(new Limit(Limit.Cause.OPERATION_CAP, "It did 1,000 writes/s.", null))
         .ok();

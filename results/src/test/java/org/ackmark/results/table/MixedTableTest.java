@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.ackmark.results.Conditions;
-import org.ackmark.results.Cost;
 import org.ackmark.results.Fault;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Parameters;
@@ -172,7 +172,7 @@ class MixedTableTest {
         verbose(
             row("group", "log", "SYNCED", Map.of())
                 .metric("predictedP50Ns", 422_000)
-                .metric(Cost.WIRE_BYTES_PER_COMMIT, 600)
+                .metric(Metric.WIRE_BYTES_PER_COMMIT, 600)
                 .metric("requestsPerOperation", 2.01));
     assertTrue(Stream.of("422 µs", "600 B", "2.01").allMatch(counted::contains), counted);
     assertFalse(verbose(row("group", "log", "SYNCED", Map.of())).contains("predicted"));

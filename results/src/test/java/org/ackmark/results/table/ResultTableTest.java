@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.ackmark.results.Cost;
+import org.ackmark.results.Costs;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
@@ -94,7 +95,7 @@ public class ResultTableTest {
     for (Limit limit : List.of(paused, sync, sync)) {
       blocks.add(
           Samples.observation(point("sync", Guarantee.POWER_LOSS, 1), blocks.size())
-              .cost(Cost.of(200, 1_000_000_000, 200, 200, 200 * 1_064))
+              .cost(Costs.of(200, 1_000_000_000, 200, 200, 200 * 1_064))
               .limit(limit)
               .ok());
     }
@@ -109,7 +110,9 @@ public class ResultTableTest {
   private static String briefTable(double deviceBytes) {
     Observation lone =
         Samples.observation(point("mmap-group", Guarantee.POWER_LOSS, 1), 0)
-            .cost(Cost.of(600, 1_000_000_000, 600, 600, 600 * 1_064).withUsage(deviceBytes, 9e4))
+            .cost(
+                Costs.withUsage(
+                    Costs.of(600, 1_000_000_000, 600, 600, 600 * 1_064), deviceBytes, 9e4))
             .ok();
     return ResultTable.of(List.of(lone)).brief().render(TableStyle.plain());
   }
@@ -275,7 +278,7 @@ public class ResultTableTest {
     return List.of(
         Samples.observation(point, 0)
             .arm("candidate")
-            .cost(new Cost(5L, 1_234_567.0, 1.0, 1.0, 1.0, 1.0, 1.0, 1.0))
+            .cost(new Cost(5L, 1_234_567.0, 1.0, 1.0, 1.0, 1.0, 1.0, 1.0, null, null))
             .latency(
                 new Latency(123_400_000L, null, null, 999_000_000L, "500 values; p99 needs 1,000"))
             .ok());
@@ -294,7 +297,7 @@ public class ResultTableTest {
       double syncs,
       Double efficiency) {
     return Samples.observation(point(variant, guarantee, writers), 0)
-        .cost(Samples.cost(rate, syncs).with(null, efficiency, null))
+        .cost(Costs.with(Samples.cost(rate, syncs), null, efficiency, null))
         .latency(Samples.latency(p50Ns))
         .ok();
   }
@@ -302,7 +305,7 @@ public class ResultTableTest {
   private static Observation slow(
       String variant, int writers, long rate, long p50Ns, double efficiency) {
     return Samples.observation(point(variant, Guarantee.POWER_LOSS, writers), 0)
-        .cost(Samples.cost(rate, 1).with(null, efficiency, null))
+        .cost(Costs.with(Samples.cost(rate, 1), null, efficiency, null))
         .latency(new Latency(p50Ns, p50Ns * 2, null, p50Ns * 9, "5,420 values; p99.9 needs 10,000"))
         .ok();
   }

@@ -13,6 +13,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Metric;
 import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
@@ -29,7 +30,6 @@ import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.crash.Spread;
 import org.ackmark.results.crash.StoreLoss;
 import org.ackmark.results.crash.StoreLoss.Failure;
-import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.results.verdict.DurableSyncs;
 import org.junit.jupiter.api.Test;
 
@@ -154,6 +154,7 @@ class LossEvidenceTest {
 
     assertEquals("none, unbounded, all", cells(droppedOn.apply(null), group));
     assertEquals("none, none, all", cells(droppedOn.apply("follower"), group));
-    assertEquals("none, BROKEN, all", cells(ALONE, group.metric(CountedSyncs.PER_COMMIT, 0)));
+    assertEquals(
+        "none, BROKEN, all", cells(ALONE, group.metric(Metric.DEVICE_SYNCS_PER_COMMIT, 0)));
   }
 }

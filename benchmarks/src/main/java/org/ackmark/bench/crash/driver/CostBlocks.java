@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Checks;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Point;
@@ -87,7 +88,9 @@ public record CostBlocks(Driver driver, Optional<Driver> against, int blocks, lo
             Observation.of(point, block, position)
                 .arm(arm == null ? null : arm.name())
                 .metric(CountedSyncs.MAX_IN_FLIGHT, commits.maxInFlight());
-        trial.syncsPerCommit().ifPresent(it -> observation.metric(CountedSyncs.PER_COMMIT, it));
+        trial
+            .syncsPerCommit()
+            .ifPresent(it -> observation.metric(Metric.DEVICE_SYNCS_PER_COMMIT, it));
         measured.accept(commits.observation(observation));
         if (!isBase(arm)) {
           sum = sum == null ? commits : sum.plus(commits);

@@ -1,13 +1,17 @@
-package org.ackmark.bench.run;
+package org.ackmark.bench.measure;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import java.util.Map;
-import org.ackmark.bench.jmh.ForkMetric;
+import org.ackmark.results.Breakdown;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Metric;
+import org.ackmark.results.Readings;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ForkResultTest {
+class TrialResultTest {
   @ParameterizedTest
   @CsvSource({
     "1, 89, 1000, true",
@@ -17,12 +21,15 @@ class ForkResultTest {
   })
   void shouldMarkOnlyAWindowThatTheBytesCutToABurst(
       double endedAtBytes, double activeMs, long plannedMs, boolean marked) {
-    ForkResult result =
-        new ForkResult(
-            Map.of(ForkMetric.ENDED_AT_BYTES, endedAtBytes, ForkMetric.ACTIVE_NS, activeMs * 1e6),
-            1,
+    TrialResult result =
+        new TrialResult(
             null,
-            null);
+            new Readings(
+                Map.of(Metric.ENDED_AT_BYTES, endedAtBytes, Metric.ACTIVE_NS, activeMs * 1e6)),
+            Latency.none(),
+            null,
+            List.of(),
+            Breakdown.NONE);
     assertEquals(
         marked
             ? "the measurement reached its byte limit after only 89.0 ms; raise observation.bytes"

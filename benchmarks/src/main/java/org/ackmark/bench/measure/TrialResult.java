@@ -1,0 +1,55 @@
+package org.ackmark.bench.measure;
+
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.results.Breakdown;
+import org.ackmark.results.HostUse;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Metric;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Readings;
+
+/**
+ * What a measuring JVM reports of one trial, through JMH or as JSON.
+ *
+ * @param failure the reason why the trial failed; null if it succeeded
+ * @param latency the times from submission to acknowledgement
+ * @param remark a problem that disturbed the measurement; null if there was none
+ * @param hosts what each host did; empty on one machine
+ */
+public record TrialResult(
+    String failure,
+    Readings readings,
+    Latency latency,
+    String remark,
+    List<HostUse> hosts,
+    Breakdown breakdown) {
+  /** A shorter window sees a burst, not the device. */
+  private static final long MIN_WINDOW_NS = 200_000_000;
+
+  public static TrialResult failed(String why) {
+    return new TrialResult(why, new Readings(), Latency.none(), null, List.of(), Breakdown.NONE);
+  }
+
+  /** Returns a copy with this warning about a disturbance, unless it already has one. */
+  public TrialResult disturbedBy(String what) {
+    return new TrialResult(
+        failure, readings, latency, remark == null ? what : remark, hosts, breakdown);
+  }
+
+  /** Returns a copy that is disturbed if the byte limit left little of the planned window. */
+  public TrialResult markedIfShort(long plannedNs) {
+    long activeNs = readings.count(Metric.ACTIVE_NS);
+    return readings.count(Metric.ENDED_AT_BYTES) == 1
+            && activeNs < Math.min(MIN_WINDOW_NS, plannedNs / 2)
+        ? disturbedBy(
+            "the measurement reached its byte limit after only %s; raise observation.bytes"
+                .formatted(Quantities.time(activeNs)))
+        : this;
+  }
+
+  /** Returns the evidence about the JIT compiler; empty for a single shot, or an older build. */
+  public Optional<WarmUpStats> warmth() {
+    return WarmUpStats.of(readings);
+  }
+}

@@ -1,0 +1,137 @@
+package org.ackmark.bench.session;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.bench.machine.probe.DirectTrial;
+import org.ackmark.bench.measure.TrialResult;
+import org.ackmark.bench.measure.WarmUpStats;
+import org.ackmark.bench.replicas.HostMeter;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.HostUse;
+import org.ackmark.results.Metric;
+import org.ackmark.results.Observation;
+import org.ackmark.results.ObservationBuilder;
+import org.ackmark.results.Readings;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.verdict.CountedSyncs;
+import org.ackmark.results.verdict.DurableSyncs;
+import org.ackmark.wal.io.FileMethod;
+
+/**
+ * Turns the result of a trial into an observation, and applies the checks that decide its status.
+ * Every command that records trials uses it, so a check that is added here reaches them all. What
+ * shows only beside other observations is left to {@link UsualConditions}.
+ */
+public final class ObservationFactory {
+  private static final String CACHED =
+      "the file system accepted O_DIRECT but used the page cache, so these are buffered writes";
+
+  private ObservationFactory() {}
+
+  /** A trial that has ended, with what differs between a closed and an open loop. */
+  public interface Attempt extends BlockRecord.Measured {
+    /** Returns the log under test, with its effective options. */
+    LogSpec log();
+
+    TrialResult result();
+
+    /** Starts the observation with its point, its place in the run and its start. */
+    ObservationBuilder begin();
+
+    /** Adds the conditions and the files of a trial that has not failed, and derives readings. */
+    void describe(ObservationBuilder observation, Readings readings, Floors before, Floors after);
+
+    /** Returns how many cores the JIT compilers may use without disturbing this loop. */
+    double maxCompilerCores();
+
+    /** Adds the bottleneck and the loop's own metrics to an observation whose speed counts. */
+    void explain(ObservationBuilder observation, Floors before);
+
+    /** Returns how the load fell short of its rate; empty if it did not, or had none. */
+    default Optional<String> missed() {
+      return Optional.empty();
+    }
+
+    /** Returns how the device changed during the block; empty if that does not matter. */
+    default Optional<String> drift(Long beforeNs, Long afterNs) {
+      return Optional.empty();
+    }
+
+    @Override
+    default Observation observation(Floors before, Floors after) {
+      return of(this, before, after);
+    }
+  }
+
+  /** Adds what the run knows of its hosts and its directory. Call it before the disk settles. */
+  public static TrialResult examined(TrialResult result, LogSpec log, Path folder, RunDirectory run)
+      throws IOException {
+    if (result.failure() != null) {
+      return result;
+    }
+    Readings readings = new Readings(result.readings().values());
+    if (!DurableSyncs.of(run.findings()).passed()) { // missing syncs might be the directory's fault
+      readings
+          .put(Metric.DEVICE_SYNCS, null)
+          .put(Metric.DEVICE_SYNCS_PER_COMMIT, null)
+          .put(Metric.LONE_SYNCED_SHARE, null);
+    }
+    List<HostUse> hosts = HostMeter.withLinks(result.hosts(), run);
+    boolean direct = log.fileMethod().filter(FileMethod::direct).isPresent();
+    String remark =
+        HostUse.problems(hosts)
+            .or(() -> Optional.ofNullable(result.remark()))
+            .or(result.breakdown()::problem)
+            .orElse(direct && DirectTrial.isCached(folder) ? CACHED : null);
+    return new TrialResult(null, readings, result.latency(), remark, hosts, result.breakdown());
+  }
+
+  private static Observation of(Attempt attempt, Floors before, Floors after) {
+    ObservationBuilder builder = attempt.begin();
+    TrialResult result = attempt.result();
+    if (result.failure() != null) {
+      return builder.failed(result.failure());
+    }
+    Readings readings = result.readings().withRatios();
+    if (readings.has(Metric.ACTIVE_NS)) { // a single shot has only JMH's score
+      if (readings.operations() == 0) {
+        return builder.failed("nothing was acknowledged during the measurement");
+      }
+      builder.time(
+          Instant.ofEpochMilli(readings.count(Metric.STARTED_AT_MS)),
+          readings.count(Metric.ACTIVE_NS));
+    }
+    Long beforeNs = before.referenceP50Ns();
+    Long afterNs = after == null ? null : after.referenceP50Ns();
+    builder
+        .probe(beforeNs, afterNs)
+        .latency(result.latency())
+        .hosts(result.hosts())
+        .breakdown(result.breakdown());
+    attempt.describe(builder, readings, before, after);
+    attempt.log().keepCounted(readings);
+    Optional<String> violation = CountedSyncs.violation(builder.readings(readings).ok());
+    if (violation.isPresent()) {
+      return builder.failed(violation.get()); // nobody may use the speed of such a log
+    }
+    attempt.explain(builder, before);
+    Optional<String> remark = Optional.ofNullable(result.remark());
+    return attempt
+        .missed()
+        .map(how -> builder.missed(how + remark.map(text -> "; " + text).orElse("")))
+        .or(() -> remark.or(() -> attempt.drift(beforeNs, afterNs)).map(builder::disturbed))
+        .or(() -> result.warmth().flatMap(it -> unfinished(it, attempt, builder)))
+        .orElseGet(builder::ok);
+  }
+
+  /** Marks an observation whose code was not, or not provably, compiled. */
+  private static Optional<Observation> unfinished(
+      WarmUpStats warmth, Attempt attempt, ObservationBuilder builder) {
+    return warmth
+        .doubt(builder.ok().cost(), attempt.maxCompilerCores())
+        .map(why -> warmth.compilerCores() == null ? builder.disturbed(why) : builder.cold(why));
+  }
+}
