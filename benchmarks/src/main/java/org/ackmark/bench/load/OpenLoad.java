@@ -34,9 +34,6 @@ final class OpenLoad implements Load {
       long ratePerSecond,
       long seed,
       Bursts bursts) {
-    Offer(ThreadKind threads, int bound, Arrival arrival, long ratePerSecond, long seed) {
-      this(threads, bound, arrival, ratePerSecond, seed, null);
-    }
 
     Load.Kind by(Ticker ticker, boolean puts) {
       Offer small =

@@ -2,6 +2,7 @@ package org.ackmark.bench.measure;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,6 +35,7 @@ import org.ackmark.wal.WalOptions;
  * @param turns the socket of the coordinator that lets several benchmark JVMs take turns; null if
  *     this JVM runs alone
  */
+@RecordBuilder
 public record Assignment(
     String label,
     @JsonUnwrapped MeasuredLog log,
@@ -44,37 +46,22 @@ public record Assignment(
     long logBytes,
     long warmUpBytes,
     long bytes,
-    String turns) {
+    String turns)
+    implements AssignmentBuilder.With {
   private static final JsonMapper JSON = new JsonMapper();
+  private static final String HOSTS = "hosts.json";
+  private static final String BREAKDOWN = "breakdown.json";
+  private static final String REMARK = "remark.txt";
 
   /** Returns an assignment of commits without a byte limit. */
   public static Assignment ofCommits(MeasuredLog log, int writers) {
-    return unlimited(log, writers, 0);
+    return new Assignment(
+        log.spec().name(), log, writers, 0, 0, 0, 0, Long.MAX_VALUE, Long.MAX_VALUE, null);
   }
 
   /** Like {@link #ofCommits}, for puts into a store on that log. */
   public static Assignment ofPuts(MeasuredLog log, int writers) {
-    return unlimited(log, writers, StoreKeys.ofLoad(log.recordBytes()).count());
-  }
-
-  private static Assignment unlimited(MeasuredLog log, int writers, int keys) {
-    return new Assignment(
-        log.spec().name(), log, writers, 0, keys, 0, 0, Long.MAX_VALUE, Long.MAX_VALUE, null);
-  }
-
-  /** Returns a copy with another limit for the warm-up. */
-  public Assignment withWarmUpBytes(long value) {
-    return new Assignment(
-        label,
-        log,
-        writers,
-        backgroundBytesPerSecond,
-        keys,
-        getPercent,
-        logBytes,
-        value,
-        bytes,
-        turns);
+    return ofCommits(log, writers).withKeys(StoreKeys.ofLoad(log.recordBytes()).count());
   }
 
   /** Returns the assignment for the parameters of JMH's own command line. */
@@ -94,17 +81,13 @@ public record Assignment(
                     new IllegalArgumentException(
                         "variant=" + variant + ", must be one of " + Variant.labels())));
     Replication replicated = Replication.labelled(replication).orElse(null);
-    return new Assignment(
-        variant,
-        new MeasuredLog(options, null, directory, recordBytes, replicated, null, null, null),
-        writers,
-        0,
-        keys,
-        getPercent,
-        logBytes,
-        Long.MAX_VALUE,
-        Long.MAX_VALUE,
-        null);
+    MeasuredLog log =
+        new MeasuredLog(options, null, directory, recordBytes, replicated, null, null, null);
+    return ofCommits(log, writers)
+        .withLabel(variant)
+        .withKeys(keys)
+        .withGetPercent(getPercent)
+        .withLogBytes(logBytes);
   }
 
   /**
@@ -113,7 +96,7 @@ public record Assignment(
    */
   public void leaveRemark(String sentence) {
     try {
-      Files.writeString(remarkFile(), sentence);
+      Files.writeString(file(REMARK), sentence);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -121,7 +104,7 @@ public record Assignment(
 
   /** Returns the warning that the benchmark JVM saved; null if there is none. */
   public String remark() throws IOException {
-    return Files.exists(remarkFile()) ? Files.readString(remarkFile()) : null;
+    return Files.exists(file(REMARK)) ? Files.readString(file(REMARK)) : null;
   }
 
   /** What a benchmark JVM has measured beside numbers. */
@@ -131,10 +114,10 @@ public record Assignment(
   public void leave(Details details) {
     try {
       if (!details.hosts.isEmpty()) { // the released form
-        Files.write(hostsFile(), JSON.writeValueAsBytes(details.hosts));
+        Files.write(file(HOSTS), JSON.writeValueAsBytes(details.hosts));
       }
       if (!details.breakdown.equals(Breakdown.NONE)) {
-        Files.write(breakdownFile(), JSON.writeValueAsBytes(details.breakdown));
+        Files.write(file(BREAKDOWN), JSON.writeValueAsBytes(details.breakdown));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -144,8 +127,8 @@ public record Assignment(
   /** Returns the details that the benchmark JVM saved, and removes them. */
   public Details takeDetails() throws IOException {
     return new Details(
-        take(hostsFile(), HostUse[].class).map(List::of).orElse(List.of()),
-        take(breakdownFile(), Breakdown.class).orElse(Breakdown.NONE));
+        take(file(HOSTS), HostUse[].class).map(List::of).orElse(List.of()),
+        take(file(BREAKDOWN), Breakdown.class).orElse(Breakdown.NONE));
   }
 
   private static <T> Optional<T> take(Path file, Class<T> type) throws IOException {
@@ -157,15 +140,7 @@ public record Assignment(
     return Optional.of(value);
   }
 
-  private Path hostsFile() {
-    return Path.of(log.directory()).resolve("hosts.json");
-  }
-
-  private Path breakdownFile() {
-    return Path.of(log.directory()).resolve("breakdown.json");
-  }
-
-  private Path remarkFile() {
-    return Path.of(log.directory()).resolve("remark.txt");
+  private Path file(String name) {
+    return Path.of(log.directory(), name);
   }
 }

@@ -58,21 +58,22 @@ final class AsyncPutLoad implements Load {
     try {
       Bytes key = keys.key(writer.choose(keys.count()));
       Bytes value = writer.value();
+      int size = writer.lastSize();
       long startNs = System.nanoTime();
       store
           .putAsync(key, value)
-          .whenComplete((_, failure) -> inTurn(() -> completed(startNs, failure)));
+          .whenComplete((_, failure) -> inTurn(() -> completed(size, startNs, failure)));
     } catch (RuntimeException | Error e) {
       fail(e);
     }
   }
 
-  private void completed(long startNs, Throwable failure) {
+  private void completed(int size, long startNs, Throwable failure) {
     if (failure != null) {
       fail(failure);
       return;
     }
-    writer.committed(0, startNs, System.nanoTime());
+    writer.committed(size, startNs, System.nanoTime());
     if (group.isOpen()) {
       put();
     } else {

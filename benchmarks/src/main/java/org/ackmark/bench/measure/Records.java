@@ -49,6 +49,6 @@ public final class Records {
 
   /** Returns a new value, as a program would allocate one for each put. */
   Bytes nextValue() {
-    return Handicap.GIVEN.carried(repeated == null ? Bytes.of(bySize[0].next()) : repeatedValue);
+    return repeated == null ? Bytes.of(next()) : Handicap.GIVEN.carried(repeatedValue);
   }
 }

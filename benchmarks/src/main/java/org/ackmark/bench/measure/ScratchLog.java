@@ -63,19 +63,11 @@ record ScratchLog(Assignment assignment) implements AutoCloseable {
             null,
             null);
     long bytes = cleaned ? Long.MAX_VALUE : replicas * GROWING_BYTES;
-    return Optional.of(
-        new ScratchLog(
-            new Assignment(
-                real.label(),
-                small,
-                real.writers(),
-                0,
-                Math.min(real.keys(), MAX_KEYS),
-                real.getPercent(),
-                0,
-                bytes,
-                0,
-                null)));
+    Assignment scratch =
+        Assignment.ofCommits(small, real.writers())
+            .withKeys(Math.min(real.keys(), MAX_KEYS))
+            .withGetPercent(real.getPercent());
+    return Optional.of(new ScratchLog(scratch.withWarmUpBytes(bytes).withBytes(0)));
   }
 
   private static WalOptions small(WalOptions real) {

@@ -3,6 +3,7 @@ package org.ackmark.bench.measure;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.latency.Quantile;
@@ -44,30 +45,22 @@ public record TrialRules(
     scenario = scenario == null ? Scenario.PLAIN : scenario; // older builds send none
   }
 
-  /** Creates the rules of a plain load. */
-  public TrialRules(
-      WarmUp warmUp, boolean cleans, long minOperations, boolean compatible, long stuckAfterNs) {
-    this(warmUp, cleans, minOperations, compatible, stuckAfterNs, Scenario.PLAIN, 0, null, false);
-  }
-
   /** Returns a copy for a scenario; {@code folder} is null unless its background I/O runs. */
   public TrialRules with(Scenario other, long itsSeed, Path folder) {
-    return with()
-        .scenario(other)
-        .seed(itsSeed)
-        .backgroundFolder(folder == null ? null : folder.toString())
-        .build();
+    return withScenario(other)
+        .withSeed(itsSeed)
+        .withBackgroundFolder(Objects.toString(folder, null));
   }
 
   /** Returns the rules for windows of exactly the requested length. */
   public static TrialRules of(WarmUp warmUp, boolean cleans) {
-    return new TrialRules(warmUp, cleans, 0, false, Watchdog.timeoutNs());
+    return new TrialRules(
+        warmUp, cleans, 0, false, Watchdog.timeoutNs(), Scenario.PLAIN, 0, null, false);
   }
 
   /** Returns the rules for a comparison with an older build that lacks {@code TrialRules}. */
   public static TrialRules compatibleFor(LogSpec log) {
-    return new TrialRules(
-        WarmUp.NONE, log.recycles() && log.syncs(), 0, true, Watchdog.timeoutNs());
+    return of(WarmUp.NONE, log.recycles() && log.syncs()).withCompatible(true);
   }
 
   /** Returns a copy whose windows are extended until they have a 99th percentile. */
@@ -77,6 +70,6 @@ public record TrialRules(
 
   /** Returns a copy for a rehearsed trial, whose window is extended to this many operations. */
   public TrialRules rehearsedWith(long operations) {
-    return with().minOperations(operations).rehearsed(true).build();
+    return withMinOperations(operations).withRehearsed(true);
   }
 }

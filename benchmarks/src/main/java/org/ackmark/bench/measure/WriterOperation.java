@@ -52,7 +52,7 @@ public interface WriterOperation {
       Bytes value = writer.value();
       long start = System.nanoTime();
       store.put(key, value);
-      writer.committed(0, start, System.nanoTime());
+      writer.committed(writer.lastSize(), start, System.nanoTime());
     };
   }
 

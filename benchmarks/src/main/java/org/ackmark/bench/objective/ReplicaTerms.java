@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.bench.replicas.spec.Layout;
 import org.ackmark.bench.replicas.spec.Link;
@@ -34,11 +35,19 @@ public record ReplicaTerms(
       Pattern.compile("([0-9]{1,4})(?:/([0-9]{1,4})/([0-9]{1,4}))?");
 
   public enum Failures {
-    ONE,
+    ONE("one machine", "one fails"),
     /** All replicas of one zone fail, and the others must still meet the objective. */
-    ZONE,
+    ZONE("each machine in one zone", "one zone fails"),
     /** All replicas fail, as when a data centre loses its power. */
-    ALL
+    ALL("all %s machines", "all fail");
+
+    private final String machines;
+    private final String clause;
+
+    Failures(String machines, String clause) {
+      this.machines = machines;
+      this.clause = clause;
+    }
   }
 
   /**
@@ -120,11 +129,7 @@ public record ReplicaTerms(
 
   /** Returns a replication for each acknowledgement level, the cheapest first. */
   public List<Replication> replications() {
-    List<Replication> all = new ArrayList<>();
-    for (Level level : Level.values()) {
-      all.add(replication(level));
-    }
-    return all;
+    return Stream.of(Level.values()).map(this::replication).toList();
   }
 
   public Replication replication(Level level) {
@@ -155,12 +160,7 @@ public record ReplicaTerms(
 
   /** Describes the crash as a clause, to follow "when". */
   String happens(CrashKind crash) {
-    String whose =
-        switch (failures) {
-          case ONE -> "one machine";
-          case ZONE -> "each machine in one zone";
-          case ALL -> "all " + n + " machines";
-        };
+    String whose = failures.machines.formatted(n);
     return switch (crash) {
       case PROCESS -> "the process on " + whose + " is killed";
       case KERNEL -> "the kernel of " + whose + " dies";
@@ -202,14 +202,9 @@ public record ReplicaTerms(
 
   /** Describes the replicas, to follow "on". */
   String inWords() {
-    String failing =
-        switch (failures) {
-          case ONE -> "one fails";
-          case ZONE -> "one zone fails";
-          case ALL -> "all fail";
-        };
+
     return "%s replicas%s, of which %s"
-        .formatted(this, zones.map(where -> " in " + where.inWords()).orElse(""), failing);
+        .formatted(this, zones.map(where -> " in " + where.inWords()).orElse(""), failures.clause);
   }
 
   @Override

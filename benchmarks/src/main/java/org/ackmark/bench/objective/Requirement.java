@@ -102,6 +102,11 @@ public record Requirement(
         .collect(Collectors.joining(" and "));
   }
 
+  /** Returns the limits on the response time; none if only a rate is required. */
+  public Stream<Slo.Term> terms() {
+    return slo.stream().flatMap(bounds -> bounds.terms().stream());
+  }
+
   /** Returns whether a log with these options is guaranteed to lose no more than is tolerated. */
   public boolean isPromisedBy(WalOptions options) {
     return LogSpec.of(options).mayLose(crash.crashClass()).within(maxLoss);

@@ -2,6 +2,8 @@ package org.ackmark.bench.run;
 
 import java.io.IOException;
 import java.util.List;
+import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.simulated.PowerCuts;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.session.Experiment;
 import org.ackmark.bench.session.ExperimentEnd;
@@ -61,7 +63,10 @@ final class CostAndLoss implements Experiment {
   public ExperimentEnd measure(Recording recording) throws IOException, InterruptedException {
     ExperimentEnd end = costs.measure(recording);
     try {
-      PowerCuts.simulate(plan, recording);
+      if (plan.profile().powerCutsNs() > 0) {
+        StateBudget each = StateBudget.ofTime(plan.profile().powerCutsNs());
+        PowerCuts.simulate(plan.bareLogsToCut(), each, recording);
+      }
       ReplicaPowerCuts.of(plan).simulate(recording);
       return end;
     } catch (IOException e) { // the measurements still stand, beside untested losses

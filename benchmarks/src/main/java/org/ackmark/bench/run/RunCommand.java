@@ -18,6 +18,7 @@ import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.command.ReplicationOptions;
 import org.ackmark.bench.command.TunedOption;
+import org.ackmark.bench.crash.simulated.PowerCuts;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.load.LoadSession;

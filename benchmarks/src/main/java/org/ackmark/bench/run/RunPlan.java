@@ -251,7 +251,7 @@ record RunPlan(
 
   /** Returns the time for all simulated power cuts, if no earlier run has simulated them. */
   private long powerCutsNs() {
-    int variants = PowerCuts.logsOf(this).size();
+    int variants = bareLogsToCut().size();
     return variants == 0
         ? 0
         : POWER_CUT_CONTROL_NS + variants * (profile.powerCutsNs() + POWER_CUT_OVERRUN_NS);
@@ -335,5 +335,15 @@ record RunPlan(
             ? "there is no third-party log '%s': no provider is on the class path".formatted(name)
             : "there is no third-party log '%s'; %s"
                 .formatted(name, NearestName.hint(name, known)));
+  }
+
+  /** Leaves out logs that are only measured under a store: {@link ReplicaPowerCuts} tests those. */
+  List<LogSpec> bareLogsToCut() {
+    return profile.points().stream()
+        .filter(point -> !point.benchmark().usesStore())
+        .map(point -> point.log())
+        .filter(powerCutVariants()::contains)
+        .distinct()
+        .toList();
   }
 }

@@ -9,8 +9,8 @@ import org.ackmark.wal.spi.CountingLog;
 import org.ackmark.wal.spi.ForeignLog;
 
 /**
- * An open log of a {@link ContextProvider}. These calls are measured, so they allocate nothing. As
- * thread-safe as the log.
+ * An open log of a {@link ContextProvider}. Appending and waiting are measured, so they allocate
+ * nothing. As thread-safe as the log.
  */
 sealed class ContextLog implements ForeignLog {
   /** The JDK's own threads, such as those of asynchronous channels, refuse a context loader. */
@@ -83,12 +83,7 @@ sealed class ContextLog implements ForeignLog {
 
   @Override
   public long syncs() {
-    ClassLoader before = enter(loader);
-    try {
-      return log.syncs();
-    } finally {
-      enter(before);
-    }
+    return ContextProvider.with(loader, log::syncs);
   }
 
   @Override

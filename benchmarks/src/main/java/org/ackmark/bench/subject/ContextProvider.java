@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.ackmark.bench.process.PluginLoader;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
@@ -18,7 +17,11 @@ import org.ackmark.wal.spi.StoreProvider;
  * a log starts inherit it.
  */
 record ContextProvider(LogProvider provider, PluginLoader loader) implements LogProvider {
-  static <T> T with(ClassLoader loader, Supplier<T> call) {
+  interface Call<T, E extends Exception> {
+    T get() throws E;
+  }
+
+  static <T, E extends Exception> T with(ClassLoader loader, Call<T, E> call) throws E {
     ClassLoader before = ContextLog.enter(loader);
     try {
       return call.get();
@@ -39,12 +42,7 @@ record ContextProvider(LogProvider provider, PluginLoader loader) implements Log
 
   @Override
   public ForeignLog open(Path directory) throws IOException {
-    ClassLoader before = ContextLog.enter(loader);
-    try {
-      return ContextLog.of(provider.open(directory), loader);
-    } finally {
-      ContextLog.enter(before);
-    }
+    return ContextLog.of(with(loader, () -> provider.open(directory)), loader);
   }
 
   @Override
@@ -85,12 +83,7 @@ record ContextProvider(LogProvider provider, PluginLoader loader) implements Log
   private record Store(StoreProvider store, PluginLoader loader) implements StoreProvider {
     @Override
     public ForeignStore open(Path directory) throws IOException {
-      ClassLoader before = ContextLog.enter(loader);
-      try {
-        return store.open(directory);
-      } finally {
-        ContextLog.enter(before);
-      }
+      return with(loader, () -> store.open(directory));
     }
 
     @Override

@@ -100,10 +100,6 @@ record Candidates(
     return space.facts().syncNs();
   }
 
-  Optional<Recovery> recovery() {
-    return space.facts().recovery();
-  }
-
   /** Returns the setting whose knobs are swept first. */
   Candidate likeliest() {
     return tried.stream().min(Comparator.comparingInt(Candidates::rank)).orElseThrow();

@@ -1,5 +1,6 @@
 package org.ackmark.bench.tune;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.EnumSet;
 import java.util.Optional;
 import org.ackmark.bench.load.RateTrial;
@@ -24,6 +25,7 @@ import org.ackmark.results.latency.LatencyHistogram;
  * @param histogram the histogram of all response times, which callers must not modify; null if it
  *     was not loaded
  */
+@RecordBuilder
 record LoadTestResult(
     int number,
     long ratePerSecond,
@@ -31,7 +33,8 @@ record LoadTestResult(
     String problem,
     boolean disturbed,
     Interference interference,
-    LatencyHistogram histogram) {
+    LatencyHistogram histogram)
+    implements LoadTestResultBuilder.With {
   /** The response time of a failed load; longer than any recorded time. */
   static final long FAILED_NS = 1_000_000_000_000_000L;
 
@@ -80,12 +83,6 @@ record LoadTestResult(
     return number < 0;
   }
 
-  /** Returns a copy that is marked as disturbed or undisturbed. */
-  LoadTestResult disturbed(boolean wasDisturbed) {
-    return new LoadTestResult(
-        number, ratePerSecond, response, problem, wasDisturbed, interference, histogram);
-  }
-
   /**
    * Returns the load re-evaluated against looser bounds, which may allow a stall at the end of its
    * window.
@@ -93,8 +90,7 @@ record LoadTestResult(
   LoadTestResult under(Slo looser) {
     return !failed()
             && isAllowedStall((double) ns(Slo.Statistic.MAX), response, Optional.of(looser))
-        ? new LoadTestResult(
-            number, ratePerSecond, response, null, disturbed, interference, histogram)
+        ? withProblem(null)
         : this;
   }
 

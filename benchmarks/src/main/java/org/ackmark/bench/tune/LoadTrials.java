@@ -72,7 +72,7 @@ final class LoadTrials implements SettingTrials {
     List<Observation> observations = observer.observations();
     UsualConditions usual = UsualConditions.of(observations);
     return loads.stream()
-        .map(each -> each.disturbed(usual.reason(observations.get(each.number())) != null))
+        .map(each -> each.withDisturbed(usual.reason(observations.get(each.number())) != null))
         .toList();
   }
 }

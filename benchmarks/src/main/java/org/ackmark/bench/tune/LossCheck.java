@@ -1,92 +1,87 @@
 package org.ackmark.bench.tune;
 
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.StateBudget;
-import org.ackmark.bench.crash.lab.TestedLog;
-import org.ackmark.bench.crash.simulated.SimulatedLab;
-import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.crash.simulated.PowerCuts;
+import org.ackmark.bench.crash.simulated.StoreCrashLab;
+import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.bench.session.Recording;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.answer.CrashEvidence;
 import org.ackmark.results.crash.CrashArchive;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashResult;
-import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.LogInRun;
 import org.ackmark.results.crash.Losses;
+import org.ackmark.results.crash.ReplicaLosses;
+import org.ackmark.results.crash.StoreLoss;
 
 /**
  * Checks that log configurations meet their durability guarantees. For each configuration, it uses
- * the latest saved crash test result, or simulates crashes if there is no such result. Not
- * thread-safe.
+ * the latest saved crash test result, or simulates crashes if there is no such result. A store is
+ * always crashed. Not thread-safe.
  */
 final class LossCheck {
   /** The time for simulating each setting that no earlier run has crashed. */
   static final long SIMULATED_NS = 4_000_000_000L;
 
-  private static final String FAILED = "failed";
-
   private final Recording recording;
-  private Losses known = Losses.unknown();
+  private final boolean store;
+  private CrashTests known = CrashTests.NONE;
 
-  LossCheck(Recording recording) {
+  LossCheck(Recording recording, boolean store) {
     this.recording = recording;
+    this.store = store;
   }
 
-  /** Returns the known losses of the checked settings, by their labels. */
-  Losses known() {
+  /** Returns the tests of the checked settings. */
+  CrashTests known() {
     return known;
   }
 
   /** Returns the settings that break their guarantee, each with what it lost. Blocks meanwhile. */
   Map<Candidate, String> broken(List<Candidate> candidates, CrashClass crash)
       throws IOException, InterruptedException {
-    String fileSystem = recording.environment().targets().getFirst().fileSystem();
-    List<LogInRun> logs =
-        candidates.stream()
-            .map(each ->
-                new LogInRun(each.log().name(), each.log().crashedLog().orElseThrow(), fileSystem))
-            .toList();
-    CrashArchive archive = CrashArchive.under(List.of(Checkout.runs(), Checkout.recorded()));
-    List<CrashResult> results = new ArrayList<>(archive.of(logs));
-    Losses recorded = new Losses(results);
-    Set<CrashedLog> seen = new HashSet<>();
-    List<Candidate> unknown =
-        candidates.stream()
-            .filter(each -> !each.isForeign()) // these open their files themselves
-            .filter(each -> recorded.broken(each.log().name()).isEmpty())
-            .filter(each -> !CrashEvidence.exists(recorded, each.log().name(), crash))
-            .filter(each ->
-                seen.add(
-                    each.log().crashedLog().orElseThrow())) // a delay does not change what is lost
-            .toList();
-    if (!unknown.isEmpty()) {
-      results.addAll(0, new CrashArchive(List.of(simulated(unknown)), List.of()).of(logs));
-    }
-    CrashResult.write(recording.results(), results); // so that the run can be read without others
-    known = new Losses(results);
+    List<LogSpec> logs = candidates.stream().map(Candidate::log).toList();
+    // A third-party log opens its files itself, so it can't be simulated.
+    List<LogSpec> builtIn = logs.stream().filter(log -> log.provider().isEmpty()).toList();
+    known = store ? ofStores(builtIn) : ofLogs(logs, builtIn, crash);
     Map<Candidate, String> broken = new HashMap<>();
-    candidates.forEach(
-        each -> known.broken(each.log().name()).ifPresent(row -> broken.put(each, row.reason())));
+    candidates.forEach(each -> known.broken(each).ifPresent(how -> broken.put(each, how)));
     return broken;
   }
 
-  private CrashResult simulated(List<Candidate> candidates)
+  private CrashTests ofLogs(List<LogSpec> logs, List<LogSpec> builtIn, CrashClass crash)
       throws IOException, InterruptedException {
-    Path failed = recording.results().file(FAILED);
-    CrashNotes findings =
-        new CrashNotes(recording.console()::overwrite, recording.console()::overwrite);
-    new SimulatedLab(recording.run().seed(), new StateBudget(Long.MAX_VALUE, SIMULATED_NS), failed)
-        .run(candidates.stream().map(each -> TestedLog.of(each.options())).toList(), findings);
-    recording.throwIfStopped();
-    return findings.result(recording.run(), recording.environment().kernel(), Instant.now());
+    Losses earlier = recorded(builtIn);
+    List<LogSpec> unknown =
+        builtIn.stream()
+            .filter(log -> earlier.broken(log.name()).isEmpty())
+            .filter(log -> !CrashEvidence.exists(earlier, log.name(), crash))
+            .toList();
+    PowerCuts.simulate(unknown, new StateBudget(Long.MAX_VALUE, SIMULATED_NS), recording);
+    Losses all = recorded(logs);
+    CrashResult.write(recording.results(), all.results()); // so that the run can be read alone
+    return new CrashTests(all, null);
+  }
+
+  private CrashTests ofStores(List<LogSpec> logs) throws IOException, InterruptedException {
+    recording.console().overwrite("simulating crashes of stores");
+    List<StoreLoss> stores = new StoreCrashLab(recording.run().seed()).measure(logs);
+    new ReplicaLosses(List.of(), stores).write(recording.results());
+    return new CrashTests(recorded(logs), stores);
+  }
+
+  private Losses recorded(List<LogSpec> logs) {
+    String fileSystem = recording.environment().targets().getFirst().fileSystem();
+    List<LogInRun> named =
+        logs.stream()
+            .map(log -> new LogInRun(log.name(), log.crashedLog().orElseThrow(), fileSystem))
+            .toList();
+    CrashArchive archive = KnownLosses.stored().archive();
+    return new Losses(archive.with(KnownLosses.own(recording.results())).of(named));
   }
 }

@@ -26,11 +26,6 @@ record Recovery(long withinNs, double bytesPerSecond, int recordBytes, boolean c
   private static final long MAX_RECORDS = 500_000;
   private static final int BESIDE_RECORD_BYTES = 48;
 
-  /** Creates a recovery from a cold page cache. */
-  Recovery(long withinNs, double bytesPerSecond, int recordBytes) {
-    this(withinNs, bytesPerSecond, recordBytes, true);
-  }
-
   /** Writes a log to an empty directory, drops it from the page cache, and replays it. Blocks. */
   static Recovery measured(Path folder, long withinNs, int payloadBytes)
       throws IOException, InterruptedException {

@@ -141,11 +141,7 @@ record SearchSpace(Requirement requirement, Candidates.Facts facts, List<Candida
 
   /** Returns the tightest bound on a response time; the largest value if there is none. */
   private long limitNs() {
-    return requirement.slo().stream()
-        .flatMap(slo -> slo.terms().stream())
-        .mapToLong(Slo.Term::limitNs)
-        .min()
-        .orElse(Long.MAX_VALUE);
+    return requirement.terms().mapToLong(Slo.Term::limitNs).min().orElse(Long.MAX_VALUE);
   }
 
   /** Returns why a knob can't matter here; empty if it can. */

@@ -34,10 +34,7 @@ record SyncFloor(double syncNs, boolean serial) {
 
   /** Returns a bound that no setting can meet; empty if only loads can tell. */
   Optional<Slo.Term> ruledOut(Requirement asked) {
-    return asked.slo().stream()
-        .flatMap(slo -> slo.terms().stream())
-        .filter(term -> leastNs(term, asked) > MARGIN * term.limitNs())
-        .findFirst();
+    return asked.terms().filter(term -> leastNs(term, asked) > MARGIN * term.limitNs()).findFirst();
   }
 
   private double leastNs(Slo.Term term, Requirement asked) {

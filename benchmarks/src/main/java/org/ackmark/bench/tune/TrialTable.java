@@ -87,8 +87,9 @@ final class TrialTable {
 
   private double score(LoadTestResult trial) {
     double excess =
-        space.requirement().slo().stream()
-            .flatMap(slo -> slo.terms().stream())
+        space
+            .requirement()
+            .terms()
             .filter(term -> term.statistic() != Slo.Statistic.P99)
             .mapToDouble(term -> Math.log((double) trial.ns(term.statistic()) / term.limitNs()))
             .max()

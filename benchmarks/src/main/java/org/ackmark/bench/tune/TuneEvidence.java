@@ -1,14 +1,11 @@
 package org.ackmark.bench.tune;
 
-import java.util.Optional;
 import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.answer.CrashEvidence;
 import org.ackmark.results.crash.LossBound;
-import org.ackmark.results.crash.Losses;
 import org.ackmark.results.verdict.Evidence;
 import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.verdict.SyncDoubts;
@@ -20,7 +17,8 @@ enum TuneEvidence implements Evidence {
   CRASH_TEST,
   DURABLE_SYNCS;
 
-  static Verdict judged(VerifiedSetting best, Requirement asked, Losses losses, SyncDoubts syncs) {
+  static Verdict judged(
+      VerifiedSetting best, Requirement asked, CrashTests tests, SyncDoubts syncs) {
     return Verdict.passIf(
         TuneEvidence.class,
         needed ->
@@ -30,7 +28,10 @@ enum TuneEvidence implements Evidence {
                       best.outcome() == Outcome.MET,
                       "the load tests did not confirm the objective",
                       "increase --time");
-              case CRASH_TEST -> untested(best.candidate(), asked, losses);
+              case CRASH_TEST ->
+                  tests
+                      .missing(best.candidate(), asked.crash())
+                      .filter(_ -> asked.maxLoss().isLimited());
               case DURABLE_SYNCS -> syncs.unproven().filter(_ -> needsSyncs(asked));
             },
         "the objective was met in " + Quantities.count(best.blocks().size(), "block"));
@@ -41,15 +42,5 @@ enum TuneEvidence implements Evidence {
     return asked.crash() == CrashKind.POWER
         && !asked.maxLoss().equals(LossBound.ANYTHING)
         && asked.replicas().filter(ReplicaTerms::leavesACopy).isEmpty();
-  }
-
-  private static Optional<Gap> untested(Candidate best, Requirement asked, Losses losses) {
-    return Gap.unless(
-        asked.maxLoss().equals(LossBound.ANYTHING)
-            || CrashEvidence.exists(losses, best.log().name(), asked.crash().crashClass()),
-        best.title() + " has had too few crash tests",
-        best.isForeign()
-            ? "test it with sudo ackmark crash on this type of file system, then tune again"
-            : "run ackmark crash --tuned with unverified.yaml, then tune again");
   }
 }

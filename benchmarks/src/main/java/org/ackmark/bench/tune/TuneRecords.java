@@ -5,22 +5,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossBound;
-import org.ackmark.results.crash.LossLabels;
-import org.ackmark.results.crash.Losses;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.stats.Interval;
-import org.ackmark.results.tune.KnobCurve;
 import org.ackmark.results.tune.TuneResult;
+import org.ackmark.results.tune.TuneResultBuilder;
 import org.ackmark.results.tune.TunedSetting;
 import org.ackmark.results.tune.TunedSetting.Place;
 import org.ackmark.results.tune.TunedSetting.Time;
+import org.ackmark.results.tune.TunedSettingBuilder;
 import org.ackmark.results.verdict.SyncDoubts;
 import org.ackmark.results.verdict.Verdict;
 import org.ackmark.wal.WalOptions;
@@ -33,9 +31,9 @@ final class TuneRecords {
   private final SearchSpace space;
   private final Requirement requirement;
   private final TimeBudget budget;
-  private final Losses losses;
+  private final CrashTests losses;
 
-  TuneRecords(SearchSpace space, TimeBudget budget, Losses losses) {
+  TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
     this.space = space;
     this.requirement = space.requirement();
     this.budget = budget;
@@ -71,71 +69,41 @@ final class TuneRecords {
     Place first = outcome == Outcome.MET ? Place.RECOMMENDED : Place.NEAREST;
     settings.add(verified(tuning.best(), first));
     tuning.runnerUp().ifPresent(other -> settings.add(verified(other, Place.RUNNER_UP)));
-    tuning
-        .ruledOut()
-        .forEach(out ->
-            settings.add(
-                setting(out.candidate(), Place.RULED_OUT, out.reason(), null, out.p99Ns(), null)));
-    tuning
-        .looser()
-        .ifPresent(looser ->
-            settings.add(
-                setting(
-                    looser.candidate(),
-                    Place.LOOSER,
-                    looser.trial().problem(),
-                    looser.trial().ratePerSecond(),
-                    looser.trial().response().p99Ns(),
-                    null)));
-    return result(
-        outcome,
-        settle,
-        notes(tuning),
-        settings,
-        new CurveRecords(tuning.trials(), tuning.best().candidate()).all(),
-        space.skippedKnobs());
+    tuning.ruledOut().forEach(out -> settings.add(ruledOut(out)));
+    tuning.looser().ifPresent(looser -> settings.add(looser(looser.candidate(), looser.trial())));
+    return result(outcome, notes(tuning), settings)
+        .settle(settle)
+        .curves(new CurveRecords(tuning.trials(), tuning.best().candidate()).all())
+        .skippedKnobs(space.skippedKnobs())
+        .build();
   }
 
   /** Returns the answer to a requirement that the device floor rules out. */
   TuneResult of(SyncFloor floor, Candidates candidates) {
     Candidate nearest = candidates.likeliest();
     List<TunedSetting> settings = new ArrayList<>();
-    settings.add(untried(nearest, Place.NEAREST, floor.reason()));
-    candidates.tried().stream()
-        .filter(each -> !each.equals(nearest))
-        .forEach(each -> settings.add(untried(each, Place.RULED_OUT, floor.reason())));
-    for (RuledOut out : candidates.ruledOut()) {
-      settings.add(untried(out.candidate(), Place.RULED_OUT, out.reason()));
-    }
-    return result(Outcome.NOT_MET, null, floor.notes(requirement), settings, List.of(), List.of());
+    settings.add(setting(nearest, Place.NEAREST, floor.reason(), null).build());
+    Stream<RuledOut> others =
+        candidates.tried().stream()
+            .filter(each -> !each.equals(nearest))
+            .map(each -> RuledOut.untried(each, floor.reason()));
+    Stream.concat(others, candidates.ruledOut().stream())
+        .forEach(out -> settings.add(ruledOut(out)));
+    return result(Outcome.NOT_MET, floor.notes(requirement), settings).build();
   }
 
-  private TunedSetting untried(Candidate candidate, Place place, String reason) {
-    return setting(candidate, place, reason, null, null, null);
-  }
-
-  private TuneResult result(
-      Outcome outcome,
-      String settle,
-      List<String> notes,
-      List<TunedSetting> settings,
-      List<KnobCurve> curves,
-      List<String> skippedKnobs) {
-    LossBound lost = requirement.maxLoss();
-    return new TuneResult(
-        requirement.toString(),
-        outcome,
-        requirement.slo().map(Slo::toString).orElse(null),
-        p99Limit().map(Slo.Term::limitNs).orElse(null),
-        requirement.ratePerSecond().isPresent() ? requirement.ratePerSecond().getAsLong() : null,
-        lost.nsOrNull(),
-        lost.bytesOrNull(),
-        requirement.happens(),
-        settle,
-        notes,
-        settings,
-        curves,
-        skippedKnobs);
+  private TuneResultBuilder result(Outcome outcome, List<String> notes, List<TunedSetting> all) {
+    return TuneResultBuilder.builder()
+        .requirement(requirement.toString())
+        .outcome(outcome)
+        .bounds(requirement.slo().map(Slo::toString).orElse(null))
+        .p99LimitNs(p99Limit().map(Slo.Term::limitNs).orElse(null))
+        .ratePerSecond(requirement.ratePerSecond().stream().boxed().findAny().orElse(null))
+        .mostLostNs(requirement.maxLoss().nsOrNull())
+        .mostLostBytes(requirement.maxLoss().bytesOrNull())
+        .crash(requirement.happens())
+        .notes(notes)
+        .settings(all);
   }
 
   private List<String> notes(TuningResult tuning) {
@@ -147,7 +115,8 @@ final class TuneRecords {
             notes.add(
                 "At %s/s the load tests could not confirm that the setting meets the objective."
                     .formatted(Quantities.number(rate))));
-    tuning
+    space
+        .facts()
         .recovery()
         .ifPresent(each -> notes.add(each.note(tuning.best().finalist().ratePerSecond())));
     tuning
@@ -185,28 +154,14 @@ final class TuneRecords {
 
   private static Time time(VerifiedSetting setting, Slo.Statistic statistic) {
     Interval ns = setting.rangeNs(statistic);
-    return new Time(
-        statistic.label(),
-        setting.ns(statistic),
-        isRange(ns) ? Math.round(ns.low()) : null,
-        isRange(ns) ? Math.round(ns.high()) : null);
-  }
-
-  private static boolean isRange(Interval ns) {
-    return ns.bounded() && ns.high() <= LatencyHistogram.LONGEST_NS;
+    long valueNs = setting.ns(statistic);
+    return ns.bounded() && ns.high() <= LatencyHistogram.LONGEST_NS
+        ? new Time(statistic.label(), valueNs, Math.round(ns.low()), Math.round(ns.high()))
+        : new Time(statistic.label(), valueNs, null, null);
   }
 
   private Optional<Slo.Term> p99Limit() {
-    return requirement.slo().stream()
-        .flatMap(slo -> slo.terms().stream())
-        .filter(term -> term.statistic() == Slo.Statistic.P99)
-        .findFirst();
-  }
-
-  private TunedSetting verified(VerifiedSetting setting, Place place) {
-    long ratePerSecond = setting.finalist().ratePerSecond();
-    long p99Ns = setting.ns(Slo.Statistic.P99);
-    return setting(setting.candidate(), place, problem(setting), ratePerSecond, p99Ns, setting);
+    return requirement.terms().filter(term -> term.statistic() == Slo.Statistic.P99).findFirst();
   }
 
   private static String problem(VerifiedSetting setting) {
@@ -222,69 +177,47 @@ final class TuneRecords {
             .orElse(null);
   }
 
-  /**
-   * Returns the record of a setting.
-   *
-   * @param p99Ns null if it was not loaded
-   * @param verified null if it was loaded at most once
-   */
-  private TunedSetting setting(
-      Candidate candidate,
-      Place place,
-      String reason,
-      Long ratePerSecond,
-      Long p99Ns,
-      VerifiedSetting verified) {
+  private TunedSetting verified(VerifiedSetting verified, Place place) {
+    Time p99 = time(verified, Slo.Statistic.P99);
+    Optional<Double> margin =
+        verified.tightest().map(term -> 100 * (1 - verified.shareOfLimit(term)));
+    return setting(verified.candidate(), place, problem(verified), p99.ns())
+        .ratePerSecond(verified.finalist().ratePerSecond())
+        .p99LowNs(p99.lowNs())
+        .p99HighNs(p99.highNs())
+        .blocks(verified.blocks().size())
+        .disturbedBlocks(verified.disturbed())
+        .marginPercent(margin.filter(Double::isFinite).orElse(null))
+        .times(boundedTimes(verified))
+        .build();
+  }
+
+  private TunedSetting ruledOut(RuledOut out) {
+    return setting(out.candidate(), Place.RULED_OUT, out.reason(), out.p99Ns()).build();
+  }
+
+  private TunedSetting looser(Candidate candidate, LoadTestResult trial) {
+    return setting(candidate, Place.LOOSER, trial.problem(), trial.response().p99Ns())
+        .ratePerSecond(trial.ratePerSecond())
+        .build();
+  }
+
+  /** Returns what is known of every setting; {@code p99Ns} is null if it was not loaded. */
+  private TunedSettingBuilder setting(Candidate candidate, Place place, String reason, Long p99Ns) {
     LossBound loss = candidate.promisedLoss(requirement);
-    Interval ns = verified == null ? Interval.unbounded() : verified.rangeNs(Slo.Statistic.P99);
-    boolean ranged = isRange(ns);
-    int loads = verified != null ? verified.blocks().size() : p99Ns != null ? 1 : 0;
-    Optional<Double> marginPercent =
-        Optional.ofNullable(verified)
-            .flatMap(each -> each.tightest().map(term -> 100 * (1 - each.shareOfLimit(term))))
-            .filter(Double::isFinite);
-    return new TunedSetting(
-        candidate.title(),
-        place,
-        candidate.inUse(),
-        candidate.log().options().map(WalOptions::settings).orElse(Map.of()),
-        reason,
-        ratePerSecond,
-        p99Ns == null || p99Ns > LatencyHistogram.LONGEST_NS ? null : p99Ns, // else it failed
-        ranged ? Math.round(ns.low()) : null,
-        ranged ? Math.round(ns.high()) : null,
-        loads,
-        verified == null ? 0 : verified.disturbed(),
-        marginPercent.orElse(null),
-        loss.nsOrNull(),
-        loss.bytesOrNull(),
-        lossKnown(candidate),
-        losses.broken(candidate.log().name()).isPresent(),
-        candidate.log().replication().map(on -> on.in(null).label()).orElse(null),
-        verified == null ? null : boundedTimes(verified));
-  }
-
-  /** Returns the evidence for a setting's losses. Too few crash states are no evidence. */
-  private String lossKnown(Candidate candidate) {
-    if (candidate.hasUnsyncedReplicas()) {
-      return "promised by copies that are not synced";
-    }
-    return losses
-        .of(candidate.log().name())
-        .filter(row -> row.broken() || isEvidence(row))
-        .map(row ->
-            (row.crashClass() == CrashClass.SIMULATED
-                    ? "simulated"
-                    : "measured on " + row.fileSystem())
-                + ": lost "
-                + LossLabels.found(row).replace("simulated ", ""))
-        .orElse("promised");
-  }
-
-  /** Returns whether a row is evidence. A worse kind of crash counts only if it lost nothing. */
-  private boolean isEvidence(CrashRow row) {
-    return row.outcome().isConclusive()
-        && (row.outcome().lostNothing() || requirement.crash().includes(row.crashClass()));
+    return TunedSettingBuilder.builder()
+        .setting(candidate.title())
+        .place(place)
+        .inUse(candidate.inUse())
+        .options(candidate.log().options().map(WalOptions::settings).orElse(Map.of()))
+        .reason(reason)
+        .p99Ns(p99Ns == null || p99Ns > LatencyHistogram.LONGEST_NS ? null : p99Ns) // it failed
+        .blocks(p99Ns == null ? 0 : 1)
+        .mayLoseNs(loss.nsOrNull())
+        .mayLoseBytes(loss.bytesOrNull())
+        .lossKnown(losses.inWords(candidate, requirement.crash()))
+        .promiseBroken(losses.broken(candidate).isPresent())
+        .replication(candidate.log().replication().map(on -> on.in(null).label()).orElse(null));
   }
 
   /** Returns advice on how to decide an inconclusive result. */

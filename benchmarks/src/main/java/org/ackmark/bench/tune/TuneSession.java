@@ -120,7 +120,7 @@ final class TuneSession implements Experiment {
                 .formatted(candidates.ruledOut().getLast().reason()));
       }
       TimeBudget budget = plan.budget();
-      LossCheck losses = new LossCheck(recording);
+      LossCheck losses = new LossCheck(recording, false);
       TimedTrials trials =
           new TimedTrials(new LoadTrials(observer, budget, recording.results()), budget, elapsedNs);
       Optional<SyncFloor> floor =
@@ -157,9 +157,9 @@ final class TuneSession implements Experiment {
           (lost.isPresent()
                   ? records.withoutHosts(tuning, lost.get())
                   : records.of(tuning, SyncDoubts.of(recording.results().findings())))
-              .withNotes(zones)
-              .withNotes(background)
-              .withNotes(BottleneckNotes.of(tuning.best().blocks(), observations()));
+              .plusNotes(zones)
+              .plusNotes(background)
+              .plusNotes(BottleneckNotes.of(tuning.best().blocks(), observations()));
       return stored(recording);
     } finally {
       recording.console().overwrite("");

@@ -62,14 +62,7 @@ final class Tuner {
     while (going && trials.verificationLoads(ratePerSecond, 0) >= TimeBudget.MIN_BLOCKS) {
       going = rates.step(this::verifiedAlone);
     }
-    return new TuningResult(
-        rates.found(),
-        other,
-        ruledOut,
-        looser,
-        rates.unverifiedRate(),
-        candidates.recovery(),
-        table);
+    return new TuningResult(rates.found(), other, ruledOut, looser, rates.unverifiedRate(), table);
   }
 
   private List<Finalist> atGivenRate() throws IOException, InterruptedException {

@@ -17,8 +17,6 @@ import org.ackmark.results.Objective.Outcome;
  *     result of one load test at the same rate as {@code best}; empty if there is none
  * @param unverifiedRate a higher rate at which the best configuration was tested but was not shown
  *     to meet the requirement; empty if there is none
- * @param recovery the measured speed of crash recovery; empty if the user set no limit on recovery
- *     time
  * @param trials the results of the short load tests of the search, all at the same rate
  */
 record TuningResult(
@@ -27,7 +25,6 @@ record TuningResult(
     List<RuledOut> ruledOut,
     Optional<Looser> looser,
     OptionalLong unverifiedRate,
-    Optional<Recovery> recovery,
     TrialTable trials) {
   /** A setting that may lose more, and its load. */
   record Looser(Candidate candidate, LoadTestResult trial) {}

@@ -150,7 +150,7 @@ final class Verification {
     boolean disturbed =
         trials.judged(List.copyOf(block.values())).stream().anyMatch(LoadTestResult::disturbed);
     Map<Finalist, LoadTestResult> judged = new HashMap<>(block);
-    judged.replaceAll((_, load) -> load.disturbed(disturbed));
+    judged.replaceAll((_, load) -> load.withDisturbed(disturbed));
     return judged;
   }
 

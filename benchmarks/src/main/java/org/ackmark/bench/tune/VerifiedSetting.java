@@ -1,5 +1,6 @@
 package org.ackmark.bench.tune;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -23,21 +24,19 @@ import org.ackmark.results.stats.Interval;
  * @param brokenPromise a description of how the configuration violated its durability guarantee in
  *     a crash test; null if no violation is known
  */
+@RecordBuilder
 record VerifiedSetting(
     Finalist finalist,
     Optional<Slo> slo,
     List<LoadTestResult> blocks,
     List<LoadTestResult> leftOut,
     List<LoadTestResult> sharedStalls,
-    String brokenPromise) {
+    String brokenPromise)
+    implements VerifiedSettingBuilder.With {
   /** Creates the result of a setting whose blocks all count. */
   VerifiedSetting(
       Finalist finalist, Optional<Slo> slo, List<LoadTestResult> blocks, String brokenPromise) {
     this(finalist, slo, blocks, List.of(), List.of(), brokenPromise);
-  }
-
-  VerifiedSetting withSharedStalls(List<LoadTestResult> stalls) {
-    return new VerifiedSetting(finalist, slo, blocks, leftOut, stalls, brokenPromise);
   }
 
   /** Returns all of its loads, disturbed or not. */

@@ -63,8 +63,7 @@ record ZoneLoads(Requirement requirement, SettingTrials trials) {
           ? "not measured (" + load.problem() + ")"
           : "the load test failed (" + load.problem() + "), which misses the objective";
     }
-    boolean beyond =
-        requirement.slo().stream().flatMap(slo -> slo.terms().stream()).anyMatch(load::misses);
+    boolean beyond = requirement.terms().anyMatch(load::misses);
     Set<Slo.Statistic> quoted = EnumSet.of(Slo.Statistic.P50, Slo.Statistic.P99);
     requirement.slo().ifPresent(slo -> quoted.addAll(slo.statistics()));
     return "%s in one short load test%s"

@@ -190,7 +190,8 @@ class LoadSessionIT {
   }
 
   private static LoadResult failed(MeasuredLog log) throws Exception {
-    OpenLoad.Offer offer = new OpenLoad.Offer(ThreadKind.CALLBACKS, 8, Arrival.CONSTANT, 100, 1);
+    OpenLoad.Offer offer =
+        new OpenLoad.Offer(ThreadKind.CALLBACKS, 8, Arrival.CONSTANT, 100, 1, null);
     LoadMain.Request request =
         new LoadMain.Request(
             Assignment.ofCommits(log, 8), TrialRules.of(WarmUp.NONE, true), offer, 100 * MS, 0);

@@ -129,7 +129,10 @@ class TrialIT {
 
   private static TrialRules rules(
       WarmUp warmUp, boolean cleans, long minOperations, boolean compatible) {
-    return new TrialRules(warmUp, cleans, minOperations, compatible, TimeUnit.DAYS.toNanos(1));
+    return TrialRules.of(warmUp, cleans)
+        .withMinOperations(minOperations)
+        .withCompatible(compatible)
+        .withStuckAfterNs(TimeUnit.DAYS.toNanos(1));
   }
 
   private static Disks slow(int syncMs) {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.crash.simulated.PowerCuts;
 import org.ackmark.bench.crash.simulated.SimulatedLab;
 import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.bench.machine.KernelFiles;

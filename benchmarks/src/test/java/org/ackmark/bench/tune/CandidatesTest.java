@@ -135,14 +135,14 @@ class CandidatesTest {
 
   @Test
   void shouldRuleOutSettingsThatRecoverTooSlowly() {
-    Recovery slow = new Recovery(100_000_000, 100 << 20, 1072); // 10 MiB in 100 ms
+    Recovery slow = new Recovery(100_000_000, 100 << 20, 1072, true); // 10 MiB in 100 ms
     Candidates.Facts facts = new Candidates.Facts(SYNC_NS, null, 4096, Optional.of(slow), true);
     WalOptions small = WalOptions.of(Variant.GROUP).withSegmentBytes(8 << 20);
     Candidates left = of("1k/s", facts, Optional.of(small));
     assertEquals(List.of("group (segmentBytes 8MiB)"), tried(left));
     assertEquals(
         "a single 64 MiB segment takes about 640 ms to replay", reason(left, "group-direct"));
-    Recovery fast = new Recovery(1_000_000_000, 100 << 20, 1072);
+    Recovery fast = new Recovery(1_000_000_000, 100 << 20, 1072, true);
     assertEquals(null, fast.objection(WalOptions.of(Variant.GROUP)));
     assertTrue(fast.note(10_000).contains("100 MiB of log in 1 s"), fast.note(10_000));
     assertTrue(fast.note(10_000).contains("that amount in 9.78 s"), fast.note(10_000));

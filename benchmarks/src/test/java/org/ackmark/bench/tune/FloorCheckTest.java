@@ -11,7 +11,6 @@ import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.tune.SyncProbe.Sync;
 import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.crash.Losses;
 import org.ackmark.results.tune.TuneResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,7 +83,7 @@ class FloorCheckTest {
   void shouldNotSayNoWithoutAWayOut() {
     Candidates all = candidates(ASKED);
     TuneResult result =
-        new TuneRecords(all.space(), new TimeBudget(ASKED, 180_000_000_000L), Losses.unknown())
+        new TuneRecords(all.space(), new TimeBudget(ASKED, 180_000_000_000L), CrashTests.NONE)
             .of(SLOW, all);
     assertEquals(Outcome.NOT_MET, result.outcome());
     String advice = result.notes().getLast();

@@ -106,14 +106,14 @@ class TailVerdictTest {
   void shouldNotLetAStallExcuseItselfAsADisturbance() {
     String named =
         "1 load test under unusual disk or CPU conditions: the slowest commit took 900 ms";
-    assertAnswer(Outcome.INCONCLUSIVE, named, tune(MAX, inFirstBlock(STALLED.disturbed(true))));
-    assertAnswer(Outcome.INCONCLUSIVE, named, tune(P99, inFirstBlock(PAUSED.disturbed(true))));
-    assertAnswer(Outcome.MET, named, tune(P99, inFirstBlock(STALLED.disturbed(true))));
+    assertAnswer(Outcome.INCONCLUSIVE, named, tune(MAX, inFirstBlock(STALLED.withDisturbed(true))));
+    assertAnswer(Outcome.INCONCLUSIVE, named, tune(P99, inFirstBlock(PAUSED.withDisturbed(true))));
+    assertAnswer(Outcome.MET, named, tune(P99, inFirstBlock(STALLED.withDisturbed(true))));
   }
 
   @Test
   void shouldNotRecommendTheFinalistThatAStallHappenedToSpare() {
-    for (LoadTestResult stall : List.of(STALLED, PAUSED, PAUSED.disturbed(true))) {
+    for (LoadTestResult stall : List.of(STALLED, PAUSED, PAUSED.withDisturbed(true))) {
       for (int hit : List.of(0, 1, 4, 9)) {
         assertAnswer(Outcome.INCONCLUSIVE, "900 ms", tune(MAX, n -> n == hit ? stall : QUICK));
       }

@@ -2,6 +2,7 @@ package org.ackmark.bench.tune;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -27,7 +28,9 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.LogInRun;
 import org.ackmark.results.crash.Losses;
+import org.ackmark.results.crash.ReplicaLoss;
 import org.ackmark.results.crash.Spread;
+import org.ackmark.results.crash.StoreLoss;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.tune.KnobCurve;
 import org.ackmark.results.tune.TuneResult;
@@ -56,7 +59,7 @@ class TuneRecordsTest {
       String requirement,
       SimulatedTrials trials,
       Optional<WalOptions> inUse,
-      Function<TuningResult, Losses> losses,
+      Function<TuningResult, CrashTests> losses,
       SyncDoubts syncs) {
     Requirement asked = Requirement.parse(requirement);
     Candidates.Facts facts = new Candidates.Facts(200_000, null, 4096, Optional.empty(), true);
@@ -68,16 +71,17 @@ class TuneRecordsTest {
   }
 
   /** Returns a simulation in which the best setting lost nothing. */
-  static Losses crashTested(TuningResult tuning) {
+  static CrashTests crashTested(TuningResult tuning) {
     return crashTested(tuning, 800);
   }
 
-  private static Losses crashTested(TuningResult tuning, int states) {
+  private static CrashTests crashTested(TuningResult tuning, int states) {
     var best = tuning.best().candidate().log();
     CrashedLog log = best.crashedLog().orElseThrow();
     CrashArchive archive =
         new CrashArchive(losses(log, new Spread(0, 0, 0), states).results(), List.of());
-    return new Losses(archive.of(List.of(new LogInRun(best.name(), log, "ext4"))));
+    return new CrashTests(
+        new Losses(archive.of(List.of(new LogInRun(best.name(), log, "ext4")))), null);
   }
 
   @Test
@@ -87,13 +91,28 @@ class TuneRecordsTest {
         new SyncDoubts(Optional.empty(), Optional.of(new Gap("NFS", "use a disk")));
     assertEquals(Outcome.MET, outcome("20k/s", it -> crashTested(it, 30), fine));
     assertEquals(Outcome.INCONCLUSIVE, outcome("20k/s", it -> crashTested(it, 29), fine));
-    assertEquals(Outcome.INCONCLUSIVE, outcome("20k/s", _ -> Losses.unknown(), fine));
+    assertEquals(Outcome.INCONCLUSIVE, outcome("20k/s", _ -> CrashTests.NONE, fine));
     assertEquals(Outcome.INCONCLUSIVE, outcome("20k/s", it -> crashTested(it, 30), unknown));
     assertEquals(Outcome.MET, outcome("20k/s,survive process", it -> crashTested(it, 30), unknown));
   }
 
+  @Test
+  void shouldNotTakeATestOfTheBareLogForOneOfItsStore() {
+    assertEquals(Outcome.MET, ofStore(StoreLoss.Failure.POWER, 12, null));
+    assertEquals(Outcome.INCONCLUSIVE, ofStore(StoreLoss.Failure.POWER, 11, null));
+    assertEquals(Outcome.INCONCLUSIVE, ofStore(StoreLoss.Failure.PROCESS, 12, null));
+    assertNotEquals(Outcome.MET, ofStore(StoreLoss.Failure.POWER, 12, "it lost puts"));
+  }
+
+  private static Outcome ofStore(StoreLoss.Failure failure, int crashes, String violation) {
+    ReplicaLoss.Log log = new ReplicaLoss.Log("group", 1, 1, "SYNCED");
+    StoreLoss store = new StoreLoss(log, true, failure, false, 1, crashes, 0, violation);
+    return outcome(
+        "20k/s", it -> new CrashTests(crashTested(it).logs(), List.of(store)), SyncDoubts.NONE);
+  }
+
   private static Outcome outcome(
-      String requirement, Function<TuningResult, Losses> losses, SyncDoubts syncs) {
+      String requirement, Function<TuningResult, CrashTests> losses, SyncDoubts syncs) {
     SimulatedTrials trials = new SimulatedTrials(1, 0).log(Variant.GROUP, 1_000_000);
     return tune(requirement, trials, Optional.empty(), losses, syncs).outcome();
   }
@@ -147,12 +166,22 @@ class TuneRecordsTest {
     Losses losses =
         losses(TestedLog.of(WalOptions.of(Variant.ASYNC)).log(), new Spread(0, 10, 70), 800);
     String killed =
-        tune("20k/s,survive process", trials, Optional.empty(), _ -> losses, SyncDoubts.NONE)
+        tune(
+                "20k/s,survive process",
+                trials,
+                Optional.empty(),
+                _ -> new CrashTests(losses, null),
+                SyncDoubts.NONE)
             .best()
             .lossKnown();
     assertEquals("promised", killed);
     String cut =
-        tune("20k/s,lose 50ms", trials, Optional.empty(), _ -> losses, SyncDoubts.NONE)
+        tune(
+                "20k/s,lose 50ms",
+                trials,
+                Optional.empty(),
+                _ -> new CrashTests(losses, null),
+                SyncDoubts.NONE)
             .best()
             .lossKnown();
     assertTrue(cut.startsWith("simulated: lost no more than"), cut);

@@ -45,7 +45,8 @@ public record TuneResult(
     List<String> notes,
     List<TunedSetting> settings,
     List<KnobCurve> curves,
-    List<String> skippedKnobs) {
+    List<String> skippedKnobs)
+    implements TuneResultBuilder.With {
   private static final String FILE = "tune.json";
 
   public TuneResult {
@@ -63,10 +64,8 @@ public record TuneResult(
   }
 
   /** Returns a copy with more notes after its own. */
-  public TuneResult withNotes(List<String> more) {
-    return TuneResultBuilder.builder(this)
-        .notes(Stream.concat(notes.stream(), more.stream()).toList())
-        .build();
+  public TuneResult plusNotes(List<String> more) {
+    return withNotes(Stream.concat(notes.stream(), more.stream()).toList());
   }
 
   /** Replaces the run's {@code tune.json} atomically and syncs it. */

@@ -1,5 +1,6 @@
 package org.ackmark.results.tune;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +38,7 @@ import org.ackmark.results.crash.LossBound;
  *     limits only the p99, if the configuration was not verified, or if the file is from an earlier
  *     version
  */
+@RecordBuilder
 public record TunedSetting(
     String setting,
     Place place,

@@ -1,4 +1,4 @@
-package org.ackmark.bench.run;
+package org.ackmark.bench.crash.simulated;
 
 import java.io.IOException;
 import java.time.Instant;
@@ -8,7 +8,6 @@ import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
-import org.ackmark.bench.crash.simulated.SimulatedLab;
 import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.session.RunConsole;
@@ -27,46 +26,38 @@ import org.ackmark.results.crash.LogInRun;
  * show only the newest result, so repeating the simulation could hide a more thorough result or a
  * known durability violation.
  */
-final class PowerCuts {
+public final class PowerCuts {
   /** The directory, in a run, of the states in which a log broke its guarantee. */
-  static final String FAILED = "failed";
+  public static final String FAILED = "failed";
 
   private final Recording recording;
   private final Lab<TestedLog> lab;
 
-  PowerCuts(Recording recording, Lab<TestedLog> lab) {
+  public PowerCuts(Recording recording, Lab<TestedLog> lab) {
     this.recording = recording;
     this.lab = lab;
   }
 
-  /** Leaves out logs that are only measured under a store: {@link ReplicaPowerCuts} tests those. */
-  static List<LogSpec> logsOf(RunPlan plan) {
-    return plan.profile().points().stream()
-        .filter(point -> !point.benchmark().usesStore())
-        .map(point -> point.log())
-        .filter(plan.powerCutVariants()::contains)
-        .distinct()
-        .toList();
-  }
-
   /**
-   * Simulates what the plan asks for, and stores the results in the run. Blocks meanwhile.
+   * Simulates each built-in log with this budget, and stores the results in the run. Blocks
+   * meanwhile.
    *
    * @throws InterruptedException if the run was stopped; the results of completed logs are kept
    */
-  static void simulate(RunPlan plan, Recording recording) throws IOException, InterruptedException {
+  public static void simulate(List<LogSpec> specs, StateBudget each, Recording recording)
+      throws IOException, InterruptedException {
     List<TestedLog> logs =
-        logsOf(plan).stream().map(log -> TestedLog.of(log.options().orElseThrow())).toList();
+        specs.stream().map(log -> TestedLog.of(log.options().orElseThrow())).toList();
     if (logs.isEmpty()) {
       return;
     }
-    StateBudget each = StateBudget.ofTime(plan.profile().powerCutsNs());
+
     SimulatedLab lab =
         new SimulatedLab(recording.run().seed(), each, recording.results().file(FAILED));
     new PowerCuts(recording, lab).simulate(logs, KnownLosses.stored().archive());
   }
 
-  void simulate(List<TestedLog> logs, CrashArchive earlier)
+  public void simulate(List<TestedLog> logs, CrashArchive earlier)
       throws IOException, InterruptedException {
     CrashArchive known = earlier.with(KnownLosses.own(recording.results()));
     List<TestedLog> rest = new ArrayList<>();

@@ -1,0 +1,92 @@
+package org.ackmark.bench.tune;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ackmark.bench.objective.CrashKind;
+import org.ackmark.results.answer.CrashEvidence;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.LossLabels;
+import org.ackmark.results.crash.Losses;
+import org.ackmark.results.crash.StoreLoss;
+import org.ackmark.results.crash.StoreLoss.Failure;
+import org.ackmark.results.verdict.Gap;
+
+/**
+ * What crash tests have shown about the tuner's settings. Immutable.
+ *
+ * @param logs the tests of bare logs, which can refute the guarantee of a store but not confirm it
+ * @param stores the tests of stores; null if bare logs are tuned
+ */
+record CrashTests(Losses logs, List<StoreLoss> stores) {
+  static final CrashTests NONE = new CrashTests(Losses.unknown(), null);
+
+  /** Returns how a setting broke its guarantee; empty if no test shows that it does. */
+  Optional<String> broken(Candidate candidate) {
+    return logs.broken(candidate.log().name())
+        .map(CrashRow::reason)
+        .or(() ->
+            ofStore(candidate).filter(StoreLoss::broken).map(StoreLoss::violation).findFirst());
+  }
+
+  /** Returns the test that a recommendation still needs; empty if it needs none. */
+  Optional<Gap> missing(Candidate candidate, CrashKind crash) {
+    if (stores != null) {
+      return Gap.unless(
+          confirmation(candidate, crash).isPresent(),
+          "the store of " + candidate.title() + " has had too few crash tests",
+          candidate.isForeign()
+              ? "test it yourself with a driver for ackmark crash"
+              : "increase --time");
+    }
+    return Gap.unless(
+        CrashEvidence.exists(logs, candidate.log().name(), crash.crashClass()),
+        candidate.title() + " has had too few crash tests",
+        candidate.isForeign()
+            ? "test it with sudo ackmark crash on this type of file system, then tune again"
+            : "run ackmark crash --tuned with unverified.yaml, then tune again");
+  }
+
+  /** Returns the evidence for a setting's losses. Too few crash states are no evidence. */
+  String inWords(Candidate candidate, CrashKind crash) {
+    if (candidate.hasUnsyncedReplicas()) {
+      return "promised by copies that are not synced";
+    }
+    return logs.of(candidate.log().name())
+        .filter(row -> row.broken() || (stores == null && isEvidence(row, crash)))
+        .map(row -> where(row) + ": lost " + LossLabels.found(row).replace("simulated ", ""))
+        .or(() -> broken(candidate).map(how -> "simulated: " + how))
+        .or(() -> confirmation(candidate, crash))
+        .orElse("promised");
+  }
+
+  private static String where(CrashRow row) {
+    return row.crashClass() == CrashClass.SIMULATED
+        ? "simulated"
+        : "measured on " + row.fileSystem();
+  }
+
+  /** Returns whether a row is evidence. A worse kind of crash counts only if it lost nothing. */
+  private static boolean isEvidence(CrashRow row, CrashKind crash) {
+    return row.outcome().isConclusive()
+        && (row.outcome().lostNothing() || crash.includes(row.crashClass()));
+  }
+
+  private Optional<String> confirmation(Candidate candidate, CrashKind crash) {
+    Failure worst = crash == CrashKind.PROCESS ? Failure.PROCESS : Failure.POWER;
+    return ofStore(candidate)
+        .filter(
+            it -> it.failure() == worst && !it.broken() && it.crashes() >= StoreLoss.MIN_CRASHES)
+        .map(it -> "simulated: the store kept its guarantee in " + it.crashes() + " crashes")
+        .findFirst();
+  }
+
+  /** The settings of one search have the same quorum, but may differ in its level. */
+  private Stream<StoreLoss> ofStore(Candidate candidate) {
+    return Stream.ofNullable(stores)
+        .flatMap(List::stream)
+        .filter(it -> it.log().variant().equals(candidate.log().name()))
+        .filter(it -> it.log().level().equals(candidate.log().level().name()));
+  }
+}
