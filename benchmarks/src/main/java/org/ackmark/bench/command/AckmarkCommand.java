@@ -3,7 +3,9 @@ package org.ackmark.bench.command;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
  * Base class of the {@code ackmark} commands. To add a command, write a subclass that declares its
@@ -13,6 +15,8 @@ import picocli.CommandLine.Option;
 public abstract class AckmarkCommand implements Callable<Integer> {
   protected Terminal terminal; // set by CommandLines
   CommandLines commandLines; // likewise
+
+  @Spec CommandSpec spec;
 
   @Option(names = "--verbose", description = "Show details, and the stack trace of a failure.")
   protected boolean verbose;
@@ -29,6 +33,10 @@ public abstract class AckmarkCommand implements Callable<Integer> {
   /** Returns lines of help that are only known at run time. Called for top-level commands. */
   protected List<String> helpBeforeExamples() {
     return List.of();
+  }
+
+  protected final TypedOptions typed() {
+    return new TypedOptions(spec);
   }
 
   protected final void print(String text) {

@@ -14,13 +14,7 @@ public final class BackgroundOptions {
   static final String IO = "--background";
   static final String DIRECTORY = "--background-dir";
 
-  @Option(
-      names = IO,
-      paramLabel = "IO",
-      description =
-          "Measure alone and beside this background I/O: checkpoint, compaction, or bursts such as"
-              + " 'bytes=256MiB period=5s syncEvery=4MiB', or off. See"
-              + " benchmarks/docs/background.md.")
+  @Option(names = IO, paramLabel = "IO", description = BackgroundIo.HELP)
   private String io;
 
   @Option(
@@ -32,13 +26,8 @@ public final class BackgroundOptions {
   /** Returns the background I/O that was asked for; empty if none was. */
   public Optional<BackgroundIo> io() {
     return Optional.ofNullable(io)
-        .filter(_ -> !isOff())
+        .filter(text -> !text.strip().equalsIgnoreCase("off"))
         .map(text -> BackgroundIo.read(new Scalar(SourceLocation.of(IO), text)));
-  }
-
-  /** Returns whether the option replaces the background I/O of a profile or workload with none. */
-  public boolean isOff() {
-    return io != null && io.strip().equalsIgnoreCase("off");
   }
 
   /**

@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
  *
  * @param root the top-level command, of which all other commands are subcommands
  */
-public record CommandLines(Class<? extends CommandGroup> root, Terminal terminal) {
+public record CommandLines(Class<?> root, Terminal terminal) {
   /** Exit codes common to all commands. A command may override their descriptions. */
   private static final Map<String, String> COMMON_EXIT_CODES =
       Map.of(
@@ -45,6 +45,11 @@ public record CommandLines(Class<? extends CommandGroup> root, Terminal terminal
 
   private static void prepare(CommandLine line) {
     CommandSpec command = line.getCommandSpec();
+    for (CommandSpec mixin : command.mixins().values()) {
+      if (mixin.userObject() instanceof ParameterOptions parameters) {
+        parameters.addTo(command);
+      }
+    }
     FormerNames.addTo(command);
     if (command.userObject() instanceof AckmarkCommand && command.subcommands().isEmpty()) {
       Map<String, String> codes = new TreeMap<>(Comparator.comparingInt(Integer::parseInt));

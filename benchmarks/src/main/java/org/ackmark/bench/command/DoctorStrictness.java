@@ -16,10 +16,4 @@ public final class DoctorStrictness {
       names = "--allow-busy",
       description = "If other processes use the disk, print a warning and measure anyway.")
   public boolean allowBusy;
-
-  /** Also sets each option that is set in {@code others}. */
-  public void add(DoctorStrictness others) {
-    strict |= others.strict;
-    allowBusy |= others.allowBusy;
-  }
 }

@@ -34,7 +34,7 @@ public record OptionGroup(String heading, List<OptionSpec> options) {
           new Topic(
               "Workload",
               "--record-bytes --record-sizes --writers --threads --arrival --bursts --warm-up"
-                  + " --workload"),
+                  + " --store --workload"),
           new Topic("Background I/O", "--background --background-dir"),
           new Topic(
               "Testing another program",

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.replicas.HostSource;
 import org.ackmark.bench.session.SessionOptions;
@@ -18,18 +19,19 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.report.Report;
 import org.ackmark.wal.spi.LogProvider;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.Spec;
 
 /**
  * Base class of the commands that save the results of each run in a directory, and that can resume
  * an interrupted run.
  */
 public abstract class RecordingCommand extends ResultCommand {
-  @Spec private CommandSpec spec;
+  /** These say how to show and to check, so a resumed run may gain them. */
+  private static final Set<String> FREE_FLAGS =
+      Set.of("--strict", "--allow-busy", "--json", "--verbose", "--dry-run", "--list");
 
   @Mixin protected DirectoryOption directory;
   @Mixin protected ThirdPartyLogOptions logs;
@@ -53,8 +55,28 @@ public abstract class RecordingCommand extends ResultCommand {
   @Option(names = "--seed", description = "Seed for all random choices.")
   private Long seed;
 
+  @Option(names = "--dry-run", description = "Only show what would run, and for how long.")
+  protected boolean dryRun;
+
+  private List<String> words; // with the options that a file implies; null if there are none
+
   protected final boolean resumes() {
     return resume != null;
+  }
+
+  /**
+   * Returns this command with more options than were typed. The run stores them too, so {@code
+   * --resume} does not need the file that they come from.
+   */
+  protected final <C extends RecordingCommand> C with(Class<C> type, List<String> implied) {
+    if (implied.isEmpty()) {
+      return type.cast(this);
+    }
+    List<String> all = new ArrayList<>(terminal.words());
+    all.addAll(all.indexOf(spec.name()) + 1, implied);
+    RecordingCommand longer = (RecordingCommand) parsed(all).commandSpec().userObject();
+    longer.words = all;
+    return type.cast(longer);
   }
 
   protected final Run resumedRun() {
@@ -66,18 +88,7 @@ public abstract class RecordingCommand extends ResultCommand {
   }
 
   protected final SessionOptions session(HostSource hosts, DoctorStrictness doctor) {
-    return session(hosts, doctor, List.of());
-  }
 
-  /**
-   * Returns the options of a run whose stored command line has more arguments than were typed.
-   *
-   * @param implied options with values from a file, which {@code --resume} then does not need
-   */
-  protected final SessionOptions session(
-      HostSource hosts, DoctorStrictness doctor, List<String> implied) {
-    List<String> words = new ArrayList<>(terminal.words());
-    words.addAll(words.indexOf(spec.name()) + 1, implied);
     return new SessionOptions(
         directory.path(),
         Optional.empty(),
@@ -86,7 +97,7 @@ public abstract class RecordingCommand extends ResultCommand {
         hosts,
         doctor.strict,
         doctor.allowBusy,
-        words);
+        words == null ? terminal.words() : words);
   }
 
   /**
@@ -115,20 +126,25 @@ public abstract class RecordingCommand extends ResultCommand {
     if (run.status() == RunStatus.COMPLETE) { // checked before the doctor spends time on the disk
       throw new UsageException("run " + run.id() + " is complete: there is nothing to resume");
     }
-    List<String> words =
+    List<String> repeated =
         new ResumeOptions(run, resume, stored).repeatedBy(spec.commandLine().getParseResult());
-    C stopped = type.cast(parsed(run, words).commandSpec().userObject());
+    C stopped = type.cast(parsed(run, repeated).commandSpec().userObject());
     stopped.goOn(run, this);
     return stopped;
   }
 
-  private ParseResult parsed(Run run, List<String> words) {
+  private ParseResult parsed(List<String> line) {
+    return commandLines
+        .create()
+        .parseArgs(line.toArray(String[]::new))
+        .asCommandLineList()
+        .getLast()
+        .getParseResult();
+  }
+
+  private ParseResult parsed(Run run, List<String> line) {
     try {
-      ParseResult parsed = commandLines.create().parseArgs(words.toArray(String[]::new));
-      while (parsed.hasSubcommand()) {
-        parsed = parsed.subcommand();
-      }
-      return parsed;
+      return parsed(line);
     } catch (ParameterException e) {
       throw new UsageException(
           "the command line stored in run %s can't be read: %s"
@@ -147,6 +163,14 @@ public abstract class RecordingCommand extends ResultCommand {
     out = null;
     resume = now.resume;
     seed = run.seed();
+    for (OptionSpec flag : now.spec.commandLine().getParseResult().matchedOptionsSet()) {
+      String name = flag.longestName();
+      if (FREE_FLAGS.contains(name)) {
+        spec.findOption(name).setValue(flag.getValue());
+      } else if (flag.arity().max() == 0 && !typed().has(name)) {
+        now.typed().ignore("the run was started without it", name);
+      }
+    }
   }
 
   /**

@@ -2,11 +2,13 @@ package org.ackmark.bench.command;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import org.ackmark.bench.input.Label;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.profile.Change;
+import org.ackmark.bench.profile.ReplicationReader;
 import org.ackmark.bench.replicas.HostSource;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Protocol;
@@ -18,20 +20,29 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
  * Command-line options that configure replication (quorum, acknowledgement level, protocol, faults)
  * for the logs and stores being measured.
  */
 public final class ReplicationOptions {
+  /** The keys of a workload that the options of the same names set as they are. */
+  private static final List<String> KEYS =
+      List.of(
+          "quorum level protocol leader failures fault bandwidth delay loss sync reads hedging"
+              .split(" "));
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command;
 
   @Option(
       names = "--quorum",
-      paramLabel = "N/R/W",
+      paramLabel = "N|N/R/W",
       split = ",",
       description =
           "Replicate the logs and stores: N replicas with read quorum R and write quorum W, such as"
-              + " 3/2/2; repeatable.")
+              + " 3/2/2; repeatable. With only N, W is a majority.")
   private List<String> quorums = new ArrayList<>();
 
   @Option(
@@ -41,7 +52,7 @@ public final class ReplicationOptions {
       description =
           "Durability level at which a replica acknowledges a write (received, written or synced);"
               + " repeatable.")
-  private List<String> levels = new ArrayList<>();
+  List<String> levels;
 
   @Option(
       names = "--protocol",
@@ -49,7 +60,7 @@ public final class ReplicationOptions {
       description =
           "Replication protocol: log or, for key-value stores, also abd, lww, ratis or etcd;"
               + " repeatable.")
-  private List<String> protocols = new ArrayList<>();
+  List<String> protocols;
 
   @Mixin private EngineOption engine;
   @Mixin private PlacementOptions places = new PlacementOptions(1);
@@ -61,7 +72,7 @@ public final class ReplicationOptions {
       description =
           "Outages to measure: zone or none. 'zone' adds measurements during the worst single-zone"
               + " outage (default: zone in the profile quorum-zones, else none).")
-  private String failures;
+  String failures;
 
   @Option(
       names = "--sync",
@@ -69,7 +80,7 @@ public final class ReplicationOptions {
       description =
           "When Apache Ratis syncs its log: forced, async-flush, unsafe-flush or in-memory;"
               + " repeatable.")
-  private List<String> syncs = new ArrayList<>();
+  List<String> syncs;
 
   @Option(
       names = "--reads",
@@ -78,7 +89,7 @@ public final class ReplicationOptions {
           "How Apache Ratis reads: linearizable (the leader first confirms with a majority) or"
               + " default (no confirmation); repeatable. Applies to the store-get and store-mix"
               + " benchmarks.")
-  private List<String> reads = new ArrayList<>();
+  List<String> reads;
 
   @Option(
       names = "--hedging",
@@ -88,13 +99,13 @@ public final class ReplicationOptions {
           "How soon an abd or lww read queries replicas beyond its read quorum: immediately (off),"
               + " after a delay such as 2ms, or after a percentile of recent response times such as"
               + " p95; repeatable (see profile quorum-hedging).")
-  private List<String> hedgings = new ArrayList<>();
+  List<String> hedgings;
 
   @Option(
       names = "--loss",
       paramLabel = "PERCENT",
       description = "Drop this percentage of the messages between replicas.")
-  private String loss;
+  String loss;
 
   @Option(
       names = "--fault",
@@ -102,7 +113,7 @@ public final class ReplicationOptions {
       description =
           "State of the last replica during the measurement: slow, down or back (restarted);"
               + " repeatable.")
-  private List<String> faults = new ArrayList<>();
+  List<String> faults;
 
   /**
    * Hides the options for stores and faults from the help of a command that measures only steady
@@ -137,47 +148,60 @@ public final class ReplicationOptions {
    * @param majorities whether hosts or processes without {@code --quorum} mean the majorities of
    *     three, five and all replicas, and not every W of all replicas
    */
-  public List<String> overrides(TunedOption tuned, boolean majorities) {
-    Optional<Replication> replication = tuned.replication();
-    if (replication.isPresent()) {
-      if (!quorums.isEmpty() || !levels.isEmpty()) {
+  public List<Change> changes(TunedOption tuned, boolean majorities) {
+    TypedOptions typed = new TypedOptions(command);
+    List<Change> changes = new ArrayList<>();
+    Optional<Quorum> ofFile = tuned.replication().map(Replication::quorum);
+    if (ofFile.isPresent()) {
+      if (typed.has("--quorum") || typed.has("--level")) {
         throw new UsageException(
             "--tuned already sets the quorum and acknowledgement level; omit --quorum and --level");
       }
-      Quorum quorum = replication.get().quorum();
+      Quorum quorum = ofFile.get();
       quorums = List.of("%s/%s/%s".formatted(quorum.n(), quorum.r(), quorum.w()));
-      levels = List.of(quorum.level().name().toLowerCase(Locale.ROOT));
+      changes.add(Change.ofWorkloads(typed.quoted("--tuned"), "quorum", quorums.getFirst()));
+      changes.add(Change.ofWorkloads(typed.quoted("--tuned"), "level", Label.of(quorum.level())));
     }
-    return overrides(majorities);
+    changes.addAll(ofPlaces(typed, majorities));
+    for (String key : KEYS) {
+      typed
+          .text("--" + key)
+          .ifPresent(
+              text -> changes.add(Change.ofWorkloads(typed.quoted("--" + key), key, text.strip())));
+    }
+    if (hasEngine()) {
+      if (typed.has("--protocol")) {
+        throw new UsageException("--engine and --protocol both choose the protocol: use one");
+      }
+      changes.add(Change.ofWorkloads(typed.quoted("--engine"), "protocol", Protocol.RATIS.label()));
+    }
+    return changes;
   }
 
-  private List<String> overrides(boolean majorities) {
-    List<String> overrides = new ArrayList<>();
+  /** Returns where the replicas run, and the quorums that follow from it if none is given. */
+  private List<Change> ofPlaces(TypedOptions typed, boolean majorities) {
+    List<Change> changes = new ArrayList<>();
     OptionalInt replicas = places.replicas();
     Optional<Zones> zoned = zones.zones(places.hosts);
+    zoned.ifPresent(zones::leader); // these two check their options
+    places.link();
+    String place =
+        typed.quoted(
+            typed.first("--processes", "--namespaces", "--ssh", "--hosts").orElse("--zones"));
     if (replicas.isPresent()) {
-      maxReplicas().ifPresent(n -> places.require(n, "--quorum " + String.join(",", quorums)));
-
-      add(overrides, "placement", List.of(places.placement().label()));
+      String asking = typed.quoted(typed.first("--quorum").orElse("--tuned"));
+      maxReplicas().ifPresent(n -> places.require(n, asking));
+      changes.add(Change.ofWorkloads(place, "placement", places.placement().label()));
     }
-    add(
-        overrides,
-        "quorum",
-        quorums.isEmpty() ? impliedQuorums(replicas, zoned, majorities) : quorums);
-    add(overrides, "zones", zones.source(places.hosts).stream().toList());
-    add(overrides, "leader", zoned.map(zones::leader).orElseGet(zones::leader).stream().toList());
-    add(overrides, "failures", given(failures));
-    add(overrides, "fault", faults);
-    places.link(); // checks the next two
-    add(overrides, "bandwidth", given(places.bandwidth));
-    add(overrides, "delay", given(places.delay));
-    add(overrides, "loss", given(loss));
-    add(overrides, "level", levels);
-    add(overrides, "sync", syncs);
-    add(overrides, "reads", reads);
-    add(overrides, "hedging", hedgings);
-    add(overrides, "protocol", engine.protocol().map(this::only).orElse(protocols));
-    return overrides;
+    List<String> implied = impliedQuorums(replicas, zoned, majorities);
+    if (quorums.isEmpty() && !implied.isEmpty()) {
+      changes.add(Change.ofWorkloads(place, "quorum", String.join(",", implied)));
+    }
+    String zoning = typed.quoted(typed.first("--zones").orElse("--hosts"));
+    zones
+        .source(places.hosts)
+        .ifPresent(it -> changes.add(Change.ofWorkloads(zoning, "zones", it)));
+    return changes;
   }
 
   private boolean hasZones() {
@@ -197,16 +221,9 @@ public final class ReplicationOptions {
         .or(() -> Optional.of("quorum-zones").filter(_ -> hasZones()));
   }
 
-  private List<String> only(Protocol ofEngine) {
-    if (!protocols.isEmpty()) {
-      throw new UsageException("--engine and --protocol both choose the protocol: use one");
-    }
-    return List.of(ofEngine.label());
-  }
-
   private OptionalInt maxReplicas() {
     return quorums.stream()
-        .mapToInt(text -> OptionValues.read("--quorum", text, Replication.Numbers::parse).n())
+        .mapToInt(text -> OptionValues.read("--quorum", text, ReplicationReader::quorum).n())
         .max();
   }
 
@@ -231,15 +248,5 @@ public final class ReplicationOptions {
     return IntStream.rangeClosed(1, replicas)
         .mapToObj(w -> "%s/%s/%s".formatted(replicas, replicas - w + 1, w))
         .toList();
-  }
-
-  private static List<String> given(String value) {
-    return value == null ? List.of() : List.of(value);
-  }
-
-  private static void add(List<String> overrides, String key, List<String> values) {
-    if (!values.isEmpty()) {
-      overrides.add("workloads." + key + "=" + String.join(",", values));
-    }
   }
 }

@@ -115,6 +115,46 @@ public final class ThirdPartyLogOptions {
     return Logs.added().stream().map(LogProvider::name).toList();
   }
 
+  /**
+   * Returns the logs that {@code load} or {@code tune} measures: the named ones, or else all that
+   * can run.
+   *
+   * @throws UsageException if a named log lacks the store that is asked for
+   */
+  public List<LogProvider> ofOpenLoad(
+      List<String> variants, boolean replicated, TypedOptions typed) {
+    List<String> named = named(variants);
+    boolean all = named.isEmpty() && variants.isEmpty() && !replicated;
+    List<LogProvider> logs = new ArrayList<>();
+    for (String name : all ? added() : named) {
+      LogProvider log = Logs.foreign(name).orElseThrow();
+      if (log.store().isPresent() || !typed.has("--store")) {
+        logs.add(log);
+      } else if (!all) {
+        typed.refuse("needs a store, but the log '" + name + "' has none", "--store");
+      }
+    }
+    ignoreUnlessAmong(
+        logs, typed, "your log " + (replicated ? "can't be replicated" : "has no store"));
+    return logs;
+  }
+
+  /** Says why {@code --log-path} has no effect, if none of the measured logs can come from it. */
+  public void ignoreUnlessAmong(List<LogProvider> measured, TypedOptions typed, String why) {
+    boolean used =
+        measured.stream()
+            .map(Logs::plugin) // the path may only hold classes that a log needs
+            .anyMatch(plugin -> given().isEmpty() || plugin.filter(given()::contains).isPresent());
+    if (!used) {
+      typed.ignore(
+          typed
+              .first("--log", "--variant", "--tuned")
+              .map(it -> it + " chooses other logs")
+              .orElse(why),
+          "--log-path");
+    }
+  }
+
   /** Also loads the logs of {@code run peers}, if they are built. */
   public void addPeers() {
     Peers.built().map(Peers::logs).ifPresent(known::add);

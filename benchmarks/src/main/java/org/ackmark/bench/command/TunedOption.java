@@ -3,11 +3,13 @@ package org.ackmark.bench.command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.KnobTexts;
 import org.ackmark.bench.profile.TunedFile;
 import org.ackmark.bench.replicas.spec.Replication;
@@ -48,14 +50,12 @@ public final class TunedOption {
     }
   }
 
-  /** Returns the variant in the file; without a file the named variants, or else the defaults. */
-  public List<String> variants(List<String> named, List<String> usual) {
+  /** Returns the variant in the file; without a file the named variants. */
+  public List<String> variants(List<String> named) {
     if (file != null && !named.isEmpty()) {
       throw new UsageException("--tuned already sets the variant; omit --variant");
     }
-    return setting()
-        .map(setting -> List.of(setting.variant().label()))
-        .orElse(named.isEmpty() ? usual : named);
+    return setting().map(setting -> List.of(setting.variant().label())).orElse(named);
   }
 
   /** Returns the settings in the file, followed by those of {@code -p}, which override them. */
@@ -64,9 +64,16 @@ public final class TunedOption {
     return Stream.concat(knobs.entrySet().stream().map(Object::toString), given.stream()).toList();
   }
 
-  /** Returns the overrides for a profile, which then measures only the variant in the file. */
-  public List<String> profileOverrides(List<String> given) {
-    Stream<String> only = setting().stream().map(one -> "variants=" + one.variant().label());
-    return Stream.concat(only, overrides(given).stream()).toList();
+  /** Returns the same for a profile, which then measures only the variant in the file. */
+  public List<Change> changes(List<String> given) {
+    List<Change> changes = new ArrayList<>();
+    setting()
+        .ifPresent(one -> {
+          changes.add(Change.of("--tuned " + file, "variants", one.variant().label()));
+          KnobTexts.of(one)
+              .forEach((key, text) -> changes.add(Change.of("--tuned " + file, key, text)));
+        });
+    changes.addAll(Change.parse(given));
+    return changes;
   }
 }

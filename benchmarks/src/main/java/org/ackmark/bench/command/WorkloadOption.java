@@ -1,5 +1,10 @@
 package org.ackmark.bench.command;
 
+import static org.ackmark.bench.profile.Parameter.BACKGROUND;
+import static org.ackmark.bench.profile.Parameter.BURSTS;
+import static org.ackmark.bench.profile.Parameter.RECORD_BYTES;
+import static org.ackmark.bench.profile.Parameter.RECORD_SIZES;
+
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,6 +13,7 @@ import java.util.Optional;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.SourceLocation;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.WatchedFiles;
 import org.ackmark.bench.profile.WatchedWorkload;
 import org.ackmark.bench.profile.WorkloadScenario;
@@ -15,7 +21,6 @@ import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.scenario.Bursts;
 import org.ackmark.bench.scenario.SizeMix;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.TableStyle;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -29,7 +34,7 @@ public final class WorkloadOption {
   static final String NAME = "--workload";
 
   private static final String RATE = "--rate";
-  static final String RECORD_BYTES = "--record-bytes";
+
   private static final long MAX_PER_SECOND = 100_000_000;
   private static final long MAX_RECORD_BYTES = 16 << 20;
 
@@ -43,134 +48,99 @@ public final class WorkloadOption {
               + " workload.yaml, written by ackmark watch.")
   private Path file;
 
-  /** The values that come from the file. Immutable. */
-  public record Taken(
-      Optional<Long> rate,
-      Optional<Long> recordBytes,
-      Optional<SizeMix> sizes,
-      Optional<Bursts> bursts,
-      Optional<BackgroundIo> background) {
-    public static final Taken NOTHING =
-        new Taken(
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
-
-    /** Returns the values as command-line arguments. */
-    public List<String> options() {
-      List<String> words = new ArrayList<>();
-      rate.ifPresent(each -> words.addAll(List.of(RATE, each + "/s")));
-      recordBytes.ifPresent(bytes -> words.addAll(List.of(RECORD_BYTES, Quantity.ofBytes(bytes))));
-      sizes.ifPresent(mix -> words.addAll(List.of(ScenarioOptions.SIZES, mix.toString())));
-      bursts.ifPresent(shape -> words.addAll(List.of(ScenarioOptions.BURSTS, shape.toString())));
-      background.ifPresent(io -> words.addAll(List.of(BackgroundOptions.IO, io.toString())));
-      return words;
-    }
-  }
+  private final List<String> options = new ArrayList<>();
+  private final List<String> phrases = new ArrayList<>(); // the options in words
+  private final List<String> remarks = new ArrayList<>();
 
   /**
    * Reads the file, if one was named, and prints what it took. A record is one commit of the first
    * entry, at the mean size.
    *
+   * @return the file's values as options, except those that were typed
    * @throws UsageException if the file is wrong, or its records are too large for a log
    */
-  public Taken take(PrintStream notes, TableStyle style) {
+  public List<String> implied(PrintStream notes, TableStyle style) {
     if (file == null) {
-      return Taken.NOTHING;
+      return List.of();
     }
+    TypedOptions typed = new TypedOptions(command);
     WorkloadScenario played = new WorkloadScenario(WatchedWorkload.read(file));
     WatchedFiles log = played.workload().log();
+    Optional<Bursts> bursts = played.bursts().filter(_ -> !typed.has(RATE) && !isTyped(BURSTS));
+    Optional<BackgroundIo> io = played.background().filter(_ -> !isTyped(BACKGROUND));
+    if (!typed.has(RATE)) {
+      double exact = bursts.isPresent() ? played.perSecondWithBursts() : log.commitsPerSecond();
+      long rate = Math.clamp(Math.round(exact), 1, MAX_PER_SECOND);
+      options.addAll(List.of(RATE, rate + "/s"));
+      phrases.add(Quantities.number(rate) + " records/s");
+    }
+    if (!isTyped(RECORD_BYTES) && !isTyped(RECORD_SIZES)) {
+      played.sizes().ifPresentOrElse(this::takeSizes, () -> takeMeanSize(log));
+    }
+    bursts.ifPresent(it -> take(BURSTS, it, "in bursts of " + Quantities.time(it.withinNs())));
+    io.ifPresent(it -> options.addAll(List.of(BACKGROUND.option().name(), it.toString())));
+    if (!phrases.isEmpty()) {
+      remarks.addFirst(
+          "Workload: %s, based on the %ss of %s."
+              .formatted(String.join(", ", phrases), commit(log), log.name()));
+    } else {
+      typed.noEffect(
+          (io.isPresent() ? "the log in " : "") + typed.quoted(NAME),
+          "the rate and the record size are both given");
+    }
+    if (io.isPresent() || bursts.isPresent()) {
+      remarks.add(
+          io.map(_ -> imitated(played)).orElse("")
+              + "Long pauses between bursts are shortened, so more commits meet a burst than in the"
+              + " program.");
+    }
+    remarks.forEach(remark -> style.wrapped(remark, 0).forEach(notes::println));
+    return options;
+  }
+
+  private void take(Parameter<?> parameter, Object value, String phrase) {
+    options.addAll(List.of(parameter.option().name(), value.toString()));
+    phrases.add(phrase);
+  }
+
+  private void takeSizes(SizeMix mix) {
+    String mean = Quantities.size(mix.meanBytes());
+    take(RECORD_SIZES, mix, mix.sizes().size() + " sizes of on average " + mean);
+  }
+
+  private void takeMeanSize(WatchedFiles log) {
     long bytes = Math.max(1, Math.round(log.bytesPerSecond() / log.commitsPerSecond()));
-    Taken taken = taken(played, bytes);
-    String commit = log.syncsEachCommit() ? "sync" : "write";
-    if (taken.recordBytes().isPresent() && bytes > MAX_RECORD_BYTES) {
+    if (bytes > MAX_RECORD_BYTES) {
       throw new UsageException(
           SourceLocation.of(file.toString()),
-          "the average %s of '%s' is %s, but the maximum record size is %s; specify %s"
+          "the average %s of '%s' is %s, but the maximum record size is %s; specify --record-bytes"
               .formatted(
-                  commit,
+                  commit(log),
                   log.name(),
                   Quantities.size(bytes),
-                  Quantities.size(MAX_RECORD_BYTES),
-                  RECORD_BYTES));
+                  Quantities.size(MAX_RECORD_BYTES)));
     }
-    String values =
-        Phrases.joined(
-            ", ",
-            taken.rate().map(each -> Quantities.number(each) + " records/s").orElse(null),
-            taken.recordBytes().map(each -> Quantities.size(each) + " per record").orElse(null),
-            taken
-                .sizes()
-                .map(mix ->
-                    mix.sizes().size() + " sizes of on average " + Quantities.size(mix.meanBytes()))
-                .orElse(null),
-            taken
-                .bursts()
-                .map(shape -> "in bursts of " + Quantities.time(shape.withinNs()))
-                .orElse(null));
-    String line =
-        values.isEmpty()
-            ? "The workload file%s is not used, because %s and %s are both given."
-                .formatted(
-                    taken.background().isPresent() ? "'s log" : "",
-                    RATE,
-                    isGiven(RECORD_BYTES) ? RECORD_BYTES : ScenarioOptions.SIZES)
-            : "Workload: %s, based on the %ss of %s.".formatted(values, commit, log.name());
-    style.wrapped(line, 0).forEach(notes::println);
-    if (taken.recordBytes().isPresent()
-        && log.syncsEachCommit()
-        && Math.abs(bytes - log.bytesPerSync())
-            > bytes / 4) { // possible, but perhaps a partial edit
-      String why =
+    take(RECORD_BYTES, Quantity.ofBytes(bytes), Quantities.size(bytes) + " per record");
+    if (log.syncsEachCommit() && Math.abs(bytes - log.bytesPerSync()) > bytes / 4) {
+      // possible, but perhaps a partial edit
+      remarks.add(
           "This is the mean size, from bytesPerWrite. The median, bytesPerSync, is %s."
-              .formatted(Quantities.size(log.bytesPerSync()));
-      style.wrapped(why, 0).forEach(notes::println);
+              .formatted(Quantities.size(log.bytesPerSync())));
     }
-    if (taken.background().isPresent() || taken.bursts().isPresent()) {
-      style.wrapped(shortened(played, taken), 0).forEach(notes::println);
-    }
-    return taken;
   }
 
-  private Taken taken(WorkloadScenario played, long meanBytes) {
-    boolean sized = isGiven(RECORD_BYTES) || isGiven(ScenarioOptions.SIZES);
-    Optional<SizeMix> sizes = played.sizes().filter(_ -> !sized);
-    Optional<Bursts> bursts =
-        played.bursts().filter(_ -> !isGiven(RATE) && !isGiven(ScenarioOptions.BURSTS));
-    double perSecond =
-        bursts.isPresent()
-            ? played.perSecondWithBursts()
-            : played.workload().log().commitsPerSecond();
-    return new Taken(
-        Optional.of(Math.clamp(Math.round(perSecond), 1, MAX_PER_SECOND))
-            .filter(_ -> !isGiven(RATE)),
-        Optional.of(meanBytes).filter(_ -> !sized && sizes.isEmpty()),
-        sizes,
-        bursts,
-        played.background().filter(_ -> !isGiven(BackgroundOptions.IO)));
+  private static String commit(WatchedFiles log) {
+    return log.syncsEachCommit() ? "sync" : "write";
   }
 
-  private static String shortened(WorkloadScenario played, Taken taken) {
+  private static String imitated(WorkloadScenario played) {
     List<String> names = played.neighbours().stream().map(WatchedFiles::name).toList();
-    return Phrases.joined(
-        " ",
-        taken
-            .background()
-            .map(_ ->
-                "Background I/O imitates "
-                    + names.getFirst()
-                    + (names.size() == 1
-                        ? ""
-                        : ", but not " + String.join(", ", names.subList(1, names.size())))
-                    + ".")
-            .orElse(null),
-        "Long pauses between bursts are shortened, so more commits meet a burst than in the"
-            + " program.");
+    String others = String.join(", ", names.subList(1, names.size()));
+    return "Background I/O imitates %s%s. "
+        .formatted(names.getFirst(), others.isEmpty() ? "" : ", but not " + others);
   }
 
-  private boolean isGiven(String option) {
-    return command.commandLine().getParseResult().hasMatchedOption(option);
+  private boolean isTyped(Parameter<?> parameter) {
+    return new TypedOptions(command).has(parameter.option().name());
   }
 }

@@ -31,6 +31,7 @@ import org.ackmark.results.json.JsonText;
 import org.ackmark.results.verdict.Verdict;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.spi.LogProvider;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -136,22 +137,18 @@ public final class CrashCommand extends RecordingCommand {
   @Within(min = "1ns", max = "8760h")
   private Long time;
 
-  @Option(
-      names = "--dry-run",
-      description = "Show the planned tests and their duration without running them.")
-  private boolean dryRun;
-
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
-    if (replay.wanted() && dryRun) {
+    boolean replays = replay.wanted(typed());
+    if (replays && dryRun) {
       notes().println("Would replay " + replay.state());
       WorkDirectory.check(directory.path(), 0);
       return ExitCode.OK;
     }
-    if (replay.wanted()) {
+    if (replays) {
       return replay.run(directory.path(), logs, program, terminal);
     }
-    CrashOptions options = (resumes() ? stopped(CrashCommand.class) : this).options();
+    CrashOptions options = (resumes() ? stopped(CrashCommand.class) : this).plan();
     tuned
         .replication()
         .ifPresent(on ->
@@ -165,11 +162,7 @@ public final class CrashCommand extends RecordingCommand {
       print(json ? JsonText.pretty(plan) : plan.text(terminal.style()));
       return dryRunVerdict(options.session(), session);
     }
-    requireOpening(
-        options.subjects().stream()
-            .filter(each -> !each.isOurs())
-            .flatMap(each -> Logs.foreign(each.foreignLog()).stream())
-            .toList());
+    requireOpening(ownLogs(options));
     try (Interruption interruption = new Interruption()) {
       return CrashSession.run(options, notes, terminal.console(), interruption)
           .map(ended -> show(ended, options))
@@ -213,6 +206,38 @@ public final class CrashCommand extends RecordingCommand {
         : ExitCode.of(verdict, ExitCode.DATA_LOST);
   }
 
+  /** Returns the options, after naming those that have no effect. */
+  private CrashOptions plan() {
+    CrashOptions options = options();
+    if (!Labs.wantsRealFileSystems(options) && Labs.faults(options).isEmpty()) {
+      typed()
+          .ignore(
+              typed().quoted("--class") + " formats no test disk",
+              "--fs",
+              "--like",
+              "--size",
+              "--operations");
+    } else if (typed().first("--fs", "--like", "--size").isPresent() && classes.isEmpty()) {
+      RealFileSystems.missing(options)
+          .ifPresent(why -> typed().ignore(why, "--fs", "--like", "--size"));
+    }
+    if (like != null) {
+      typed().ignore("--like chooses the file system", "--fs");
+    }
+    typed()
+        .first("--states", "--time")
+        .ifPresent(it -> typed().ignore(it + " sets the length of the test", "EXTENT"));
+    logs.ignoreUnlessAmong(ownLogs(options), typed(), "a program is tested, not a log");
+    return options;
+  }
+
+  private static List<LogProvider> ownLogs(CrashOptions options) {
+    return options.subjects().stream()
+        .filter(each -> !each.isOurs())
+        .flatMap(each -> Logs.foreign(each.foreignLog()).stream())
+        .toList();
+  }
+
   private CrashOptions options() {
     if (states != null && time != null) {
       throw new UsageException("--states and --time are mutually exclusive");
@@ -244,7 +269,7 @@ public final class CrashCommand extends RecordingCommand {
 
   private List<TestedLog> subjects() {
     List<String> own = logs.named(List.of());
-    List<String> named = tuned.variants(variants, List.of());
+    List<String> named = tuned.variants(variants);
     List<TestedLog> all =
         Stream.concat(
                 Arrays.stream(Variant.values()).filter(v -> v.fileMethod() != null).map(this::log),

@@ -2,8 +2,8 @@ package org.ackmark.bench.crash;
 
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.ackmark.bench.command.DoctorStrictness;
+import org.ackmark.bench.command.TypedOptions;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.crash.driver.Commands;
 import org.ackmark.bench.crash.driver.CostBlocks;
@@ -151,24 +151,18 @@ final class ExecOptions {
   /** Returns the options that decide when the doctor refuses to time commits. */
   DoctorStrictness doctor() {
     if (!cost) {
-      requireWith("--cost", "--strict", "--allow-busy", "--blocks", "--against");
+      typed().refuse("needs --cost", "--strict", "--allow-busy", "--blocks", "--against");
     }
     return doctor;
   }
 
-  private void requireWith(String needed, String... names) {
-    for (String name : names) {
-      if (command.commandLine().getParseResult().hasMatchedOption(name)) {
-        throw new UsageException(name + " needs " + needed);
-      }
-    }
+  private TypedOptions typed() {
+    return new TypedOptions(command);
   }
 
   /** Returns the option that names a program; empty if there is none. */
   Optional<String> option() {
-    return Stream.of("--exec", "--run", "--check")
-        .filter(command.commandLine().getParseResult()::hasMatchedOption)
-        .findFirst();
+    return typed().first("--exec", "--run", "--check");
   }
 
   /**
@@ -185,8 +179,8 @@ final class ExecOptions {
     if (hasKeys || run != null || check == null) {
       return driver().orElse(stored);
     }
-    requireWith("--run", "--prepare", "--cut-after", "--user", "--recover-within");
-    requireWith("--exec", "--promise", "--operations", "--cost");
+    typed().refuse("needs --run", "--prepare", "--cut-after", "--user", "--recover-within");
+    typed().refuse("needs --exec", "--promise", "--operations", "--cost");
     return stored.with(stored.commands().withCheck(check()));
   }
 
@@ -195,16 +189,16 @@ final class ExecOptions {
       throw new UsageException("--exec and --run are mutually exclusive");
     }
     if (run == null) {
-      requireWith("--run", "--check", "--prepare", "--cut-after");
+      typed().refuse("needs --run", "--check", "--prepare", "--cut-after");
     }
     if (exec != null) {
       return Optional.of(withKeys());
     }
-    requireWith("--exec", "--promise", "--operations", "--cost");
+    typed().refuse("needs --exec", "--promise", "--operations", "--cost");
     if (run != null) {
       return Optional.of(withoutKeys());
     }
-    requireWith("--exec or --run", "--user", "--recover-within");
+    typed().refuse("needs --exec or --run", "--user", "--recover-within");
     return Optional.empty();
   }
 
@@ -213,12 +207,7 @@ final class ExecOptions {
       throw new UsageException("--run needs a command");
     }
     return Driver.of(run, user, DriverGuarantee.POWER, recoverWithinNs)
-        .with(
-            new Commands(
-                prepare,
-                check(),
-                cutAfterNs,
-                command.commandLine().getParseResult().hasMatchedOption("--cut-after")));
+        .with(new Commands(prepare, check(), cutAfterNs, typed().has("--cut-after")));
   }
 
   private String check() {

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.command.ThirdPartyLogOptions;
+import org.ackmark.bench.command.TypedOptions;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.SavedState;
 import org.ackmark.bench.crash.power.Reproducer;
@@ -16,9 +17,7 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.device.LabRequirements;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.results.crash.FailureText;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * The command-line options for examining the disk contents that a failed crash test has saved. The
@@ -27,8 +26,9 @@ import picocli.CommandLine.Spec;
 final class ReplayOptions {
   private static final int DEPTH = 3; // of a state within the directory of a run
 
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec command;
+  private static final String USED =
+      "--replay --mount --before --dir --dry-run --log-path --exec --run --check --user --promise"
+          + " --recover-within";
 
   @Option(
       names = "--replay",
@@ -53,13 +53,11 @@ final class ReplayOptions {
               + " that has this event number. All unflushed writes are lost.")
   private Integer event;
 
-  boolean wanted() {
+  boolean wanted(TypedOptions typed) {
     if (replay == null) {
-      for (String name : List.of("--mount", "--before")) {
-        if (command.commandLine().getParseResult().hasMatchedOption(name)) {
-          throw new UsageException(name + " needs --replay");
-        }
-      }
+      typed.refuse("needs --replay", "--mount", "--before");
+    } else {
+      typed.ignoreAllBut("--replay repeats one saved crash", USED.split(" "));
     }
     return replay != null;
   }

@@ -3,12 +3,12 @@ package org.ackmark.bench.floor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.Terminal;
+import org.ackmark.bench.command.TypedOptions;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
@@ -22,10 +22,7 @@ import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.PosixDisk;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.Spec;
 
 /**
  * The options of {@code ackmark probe --variant}, which compares a log variant with raw writes and
@@ -86,24 +83,15 @@ final class PairedOptions {
               + " The log's commit latency is split into network, sync and queueing time.")
   private String replication;
 
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec spec;
-
   /** Returns whether a variant was named. Fails if not, and an option was given that needs one. */
-  boolean asked() {
-    ParseResult parsed = spec.commandLine().getParseResult();
-    for (String option :
-        List.of("--writers", "--threads", "--pairs", "--record-bytes", "--replication")) {
-      if (variant == null && parsed.hasMatchedOption(option)) {
-        throw new UsageException(
-            option + " needs --variant NAME, because it applies only when a log is measured");
-      }
-    }
-    for (String option : List.of("--time", "--verify")) {
-      if (variant != null && parsed.hasMatchedOption(option)) {
-        throw new UsageException(
-            option + " can't be combined with --variant; remove one of the options");
-      }
+  boolean asked(TypedOptions typed) {
+    if (variant == null) {
+      String why = "needs --variant NAME, because it applies only when a log is measured";
+      typed.refuse(why, "--writers", "--threads", "--pairs", "--record-bytes", "--replication");
+    } else {
+      typed.refuse(
+          "can't be combined with --variant; remove one of the options", "--time", "--verify");
+      typed.ignore("--variant replaces the usual probes", "--no-network");
     }
     return variant != null;
   }

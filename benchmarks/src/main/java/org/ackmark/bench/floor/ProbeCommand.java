@@ -68,20 +68,31 @@ public final class ProbeCommand extends ResultCommand {
       description = "Only show what would be measured, how long it takes and how much it writes.")
   private boolean dryRun;
 
-  @Override
-  protected ExitCode run() throws IOException, InterruptedException {
-    ProbePlan plan =
+  /** The load is null unless a log is compared with the disk. */
+  private record Plan(ProbePlan disk, PairedLoad load, ProbeEstimate estimate) {}
+
+  private Plan plan() {
+    ProbePlan disk =
         time == null
             ? ProbePlan.standard()
             : OptionValues.read("--time", time, ProbeCommand::planOf);
-    PairedLoad load = paired.asked() ? paired.load() : null;
+    PairedLoad load = paired.asked(typed()) ? paired.load() : null;
+    if (verify) {
+      typed().ignore("--verify replaces the usual probes", "--time", "--no-network");
+    }
+    return new Plan(disk, load, load == null ? estimate(disk) : paired.estimate(load));
+  }
+
+  @Override
+  protected ExitCode run() throws IOException, InterruptedException {
+    Plan plan = plan();
     if (dryRun) {
-      ProbeEstimate estimate = load == null ? estimate(plan) : paired.estimate(load);
+      ProbeEstimate estimate = plan.estimate;
       print(json ? JsonText.pretty(estimate) : estimate.text());
       WorkDirectory.check(directory.path(), estimate.neededBytes());
       return ExitCode.OK;
     }
-    return directory.measure("a probe", terminal, work -> measure(work, plan, load));
+    return directory.measure("a probe", terminal, work -> measure(work, plan.disk, plan.load));
   }
 
   private ProbeEstimate estimate(ProbePlan plan) {

@@ -7,19 +7,22 @@ import java.util.Optional;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Formerly;
+import org.ackmark.bench.command.OpenLoadOptions;
 import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.command.ReplicationOptions;
-import org.ackmark.bench.command.ScenarioOptions;
 import org.ackmark.bench.command.TunedOption;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.command.WorkloadOption;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.bench.scenario.Scenario;
+import org.ackmark.bench.profile.Benchmark;
+import org.ackmark.bench.profile.Change;
+import org.ackmark.bench.profile.IdleChanges;
 import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.RunStatus;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.wal.spi.LogProvider;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,7 +60,7 @@ public final class LoadCommand extends RecordingCommand {
   @Mixin private TunedOption tuned;
   @Mixin private ReplicationOptions replication;
   @Mixin private WorkloadOption workload;
-  @Mixin private ScenarioOptions shapes = new ScenarioOptions();
+  @Mixin private OpenLoadOptions traffic;
 
   @Option(
       names = "--variant",
@@ -111,39 +114,9 @@ public final class LoadCommand extends RecordingCommand {
   @Within(min = "0ns", max = "24h")
   private Long warmUp;
 
-  @Option(
-      names = "--record-bytes",
-      defaultValue = "1KiB",
-      description = "Size of a record (default: ${DEFAULT-VALUE}).")
-  @Within(min = "1B", max = "16MiB")
-  private long recordBytes;
-
-  @Option(
-      names = "--threads",
-      paramLabel = "KIND",
-      defaultValue = "callbacks",
-      description =
-          "How writers wait for acknowledgements: callbacks, or one virtual or platform thread for"
-              + " each record in flight (default: ${DEFAULT-VALUE}).")
-  private ThreadKind threads;
-
-  @Option(
-      names = "--writers",
-      description =
-          "Maximum number of records in flight. At this limit the sender blocks, and further"
-              + " records are sent late (default: 4096, or 64 with virtual or platform threads).")
-  @Formerly("--outstanding")
-  private Integer writers;
-
-  @Option(names = "--dry-run", description = "Only show what would run, and for how long.")
-  private boolean dryRun;
-
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
-    LoadPlan plan =
-        resumes()
-            ? resumed().plan(WorkloadOption.Taken.NOTHING)
-            : plan(workload.take(notes(), terminal.style()));
+    LoadPlan plan = asked().plan();
     LoadSession load = new LoadSession(plan);
     if (dryRun) {
       print(json ? LoadJson.dryRun(plan) : LoadText.dryRun(plan));
@@ -156,45 +129,56 @@ public final class LoadCommand extends RecordingCommand {
         recorded -> ended(load.outcome(recorded.run().status(), recorded.results().path())));
   }
 
-  private LoadCommand resumed() {
-    LoadCommand stopped = stopped(LoadCommand.class);
-    stopped.doctor.add(doctor);
-    return stopped;
+  private LoadCommand asked() {
+    return resumes()
+        ? stopped(LoadCommand.class)
+        : with(LoadCommand.class, workload.implied(notes(), terminal.style()));
   }
 
-  private LoadPlan plan(WorkloadOption.Taken taken) {
+  private LoadPlan plan() {
     if (replication.hasEngine()) { // no store reports when it acknowledges a record
       throw new UsageException(
           "--engine applies only to key-value stores, but load measures logs; use ackmark quorum"
               + " run --engine");
     }
-    List<String> given = tuned.variants(variants, List.of());
-    List<String> settings = tuned.overrides(overrides);
-    List<String> replicated = replication.overrides(tuned, /* majorities= */ false);
-    List<String> own = logs.named(given);
-    boolean beside = given.isEmpty() && own.isEmpty() && replicated.isEmpty();
-    Scenario scenario = shapes.scenario(taken);
+
     return new LoadPlan(
-        session(replication.source(), doctor, taken.options())
-            .withSecondDirectory(shapes.directory(scenario)),
+        session(replication.source(), doctor).withSecondDirectory(traffic.secondDirectory()),
+        subjects(),
+        tuned.overrides(overrides),
+        arrival,
+        rates,
+        Optional.ofNullable(slo),
+        duration,
+        warmUp == null ? WarmUp.AUTO : WarmUp.fixed(warmUp),
+        traffic.meanRecordBytes(),
+        traffic.threads,
+        traffic.writers(),
+        seed().orElseGet(SessionOptions::newSeed),
+        /* cleansAll= */ true,
+        traffic.scenario(),
+        traffic.store);
+  }
+
+  private List<LogSpec> subjects() {
+    List<String> given = tuned.variants(variants);
+    Change.parse(overrides).forEach(LoadSubjects::requireKnob);
+    List<Change> settings = tuned.changes(overrides);
+    List<Change> replicated = replication.changes(tuned, /* majorities= */ false);
+    List<LogProvider> own = logs.ofOpenLoad(given, !replicated.isEmpty(), typed());
+    List<LogSpec> subjects =
         LoadSubjects.named(
             given.isEmpty() ? List.of("group") : given,
             settings,
             replicated,
-            beside ? logs.added() : own,
-            replication.hosts()),
-        settings,
-        arrival,
-        taken.rate().map(List::of).orElse(rates),
-        Optional.ofNullable(slo),
-        duration,
-        warmUp == null ? WarmUp.AUTO : WarmUp.fixed(warmUp),
-        scenario.meanRecordBytes(taken.recordBytes().orElse(recordBytes)),
-        threads,
-        LoadPlan.maxInFlight("--writers", writers, threads),
-        seed().orElseGet(SessionOptions::newSeed),
-        /* cleansAll= */ true,
-        scenario);
+            own.stream().map(LogProvider::name).toList(),
+            replication.hosts());
+    settings.addAll(replicated);
+    new IdleChanges(settings, subjects, List.of(Benchmark.COMMIT))
+        .reasons()
+        .forEach(typed()::noEffect);
+
+    return subjects;
   }
 
   private ExitCode ended(LoadOutcome outcome) {

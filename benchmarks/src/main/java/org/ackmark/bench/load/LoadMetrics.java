@@ -188,7 +188,7 @@ record LoadMetrics(
   static Point point(LoadPlan plan, LogSpec subject, long ratePerSecond) {
     Map<String, Object> params = new HashMap<>();
     subject.replication().map(Replication::parameters).ifPresent(params::putAll);
-    params.putAll(plan.scenario().parameters());
+    params.putAll(plan.parameters());
     params.put("arrival", plan.arrival().label());
     if (ratePerSecond != 0) {
       params.put(RateTrial.RATE, ratePerSecond);

@@ -1,5 +1,6 @@
 package org.ackmark.bench.load;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Collections;
@@ -9,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
-import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.Disturbance;
@@ -40,7 +41,9 @@ import org.ackmark.wal.Preallocation;
  * @param cleansAll whether every log is truncated during the test; if false, only logs that recycle
  *     their segment files are truncated, as in {@code ackmark run}
  * @param scenario has the place in which background I/O runs while an objective is judged
+ * @param store whether the records are put into a store on each log
  */
+@RecordBuilder
 public record LoadPlan(
     SessionOptions session,
     List<LogSpec> subjects,
@@ -55,7 +58,9 @@ public record LoadPlan(
     int bound,
     long seed,
     boolean cleansAll,
-    Scenario scenario) {
+    Scenario scenario,
+    boolean store)
+    implements LoadPlanBuilder.With {
   /** Time beside each rate: opening the log, preparing files, probing, settling. */
   private static final long BESIDE_NS = 2_000_000_000L;
 
@@ -77,81 +82,27 @@ public record LoadPlan(
   /** Without a rate or an objective, background I/O is compared at this share of the capacity. */
   static final int COMPARED_PERCENT = 25;
 
-  private static final int MAX_OUTSTANDING = 1 << 20;
-  private static final int MAX_THREADS = 4096;
-
-  /** Creates a load with Poisson arrivals on logs whose settings no option has changed. */
-  public LoadPlan(
-      SessionOptions session,
-      List<LogSpec> subjects,
-      List<Long> ratesPerSecond,
-      Optional<Slo> slo,
-      long windowNs,
-      WarmUp warmUp,
-      int recordBytes,
-      ThreadKind threads,
-      int bound,
-      long seed,
-      boolean cleansAll) {
-    this(
-        session,
-        subjects,
-        List.of(),
-        Arrival.POISSON,
-        ratesPerSecond,
-        slo,
-        windowNs,
-        warmUp,
-        recordBytes,
-        threads,
-        bound,
-        seed,
-        cleansAll,
-        Scenario.PLAIN);
+  /** Begins a load with Poisson arrivals, on logs whose settings no option has changed. */
+  public static LoadPlanBuilder on(SessionOptions session, List<LogSpec> subjects) {
+    return LoadPlanBuilder.builder()
+        .session(session)
+        .subjects(subjects)
+        .overrides(List.of())
+        .arrival(Arrival.POISSON);
   }
 
-  public LoadPlan with(Scenario other) {
-    return new LoadPlan(
-        session,
-        subjects,
-        overrides,
-        arrival,
-        ratesPerSecond,
-        slo,
-        windowNs,
-        warmUp,
-        recordBytes,
-        threads,
-        bound,
-        seed,
-        cleansAll,
-        other);
+  /** Returns what distinguishes its results from those of a plain load on the bare log. */
+  public Map<String, Object> parameters() {
+    Map<String, Object> parameters = scenario.parameters();
+    if (store) {
+      parameters.put("operation", Benchmark.STORE_PUT.label());
+    }
+    return parameters;
   }
 
   /** Rounds a rate to three significant digits; at least 1. */
   public static long roundedRate(double perSecond) {
     return Math.max(1, new BigDecimal(perSecond).round(new MathContext(3)).longValue());
-  }
-
-  /**
-   * Returns how many records may be in flight.
-   *
-   * @param asked null for the default of these callers
-   * @throws UsageException if the number or the kind of threads is not possible in an open load
-   */
-  public static int maxInFlight(String option, Integer asked, ThreadKind threads) {
-    if (threads == ThreadKind.EVENT_LOOP) {
-      throw new UsageException(
-          "--threads event-loop is only for closed-loop benchmarks; use --threads callbacks, which"
-              + " also sends all records from one thread");
-    }
-    boolean callbacks = threads == ThreadKind.CALLBACKS;
-    int byDefault = callbacks ? 4096 : 64;
-    int max = callbacks ? MAX_OUTSTANDING : MAX_THREADS;
-    if (asked != null && (asked < 1 || asked > max)) {
-      throw new UsageException("%s must be from 1 to %s, but is %s".formatted(option, max, asked));
-    }
-    return asked == null ? byDefault : asked;
   }
 
   public boolean grows(LogSpec log) {
@@ -311,7 +262,7 @@ public record LoadPlan(
     tree.put("durationNs", windowNs);
     warmUp.putInto(tree, "warmUp");
     tree.put("recordBytes", recordBytes);
-    tree.putAll(scenario.parameters());
+    tree.putAll(parameters());
     if (threads != ThreadKind.CALLBACKS) {
       tree.put("threads", threads.label());
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.replicas.ReplicaHosts;
@@ -12,7 +13,6 @@ import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
-import org.ackmark.wal.spi.LogProvider;
 
 /** Finds the logs that the options of {@code ackmark load} name. */
 public final class LoadSubjects {
@@ -29,20 +29,20 @@ public final class LoadSubjects {
    * Returns the logs to measure.
    *
    * @param names names of variants, and of providers of third-party logs
-   * @param overrides settings of the variants, each {@code key=value}
-   * @param replication how to replicate the variants, as keys of a profile's workloads, each {@code
-   *     key=value}; empty for single logs
+   * @param overrides settings of the variants
+   * @param replication how to replicate the variants, as keys of a profile's workloads; empty for
+   *     single logs
    * @param foreignLogs names of providers of third-party logs, which may also be among the variants
    * @throws UsageException if a variant or a setting is wrong, or the replicas can't be loaded like
    *     this
    */
   public static List<LogSpec> named(
       List<String> names,
-      List<String> overrides,
-      List<String> replication,
+      List<Change> overrides,
+      List<Change> replication,
       List<String> foreignLogs,
       Optional<Hosts> hosts) {
-    overrides.forEach(LoadSubjects::requireKnob);
+
     if (!foreignLogs.isEmpty() && !replication.isEmpty()) {
       throw new UsageException(
           "a log given with --log can't be replicated; omit --quorum and the other replication"
@@ -51,25 +51,20 @@ public final class LoadSubjects {
     List<String> variants = names.stream().filter(name -> !foreignLogs.contains(name)).toList();
     List<LogSpec> subjects = new ArrayList<>();
     if (!variants.isEmpty()) {
-      List<String> keys = new ArrayList<>(List.of("variants=" + String.join(",", variants)));
+      String typed = "--variant " + String.join(",", names);
+      List<Change> keys = new ArrayList<>();
+      keys.add(Change.of(typed, "variants", String.join(",", variants)));
       keys.addAll(replication);
       keys.addAll(overrides);
-      Profile profile = ProfileReader.read(ALL_VARIANTS, keys).onlyVariants(variants);
+      Profile profile = ProfileReader.read(ALL_VARIANTS, keys, List.of()).onlyVariants(variants);
       profile.points().stream().map(point -> point.log()).distinct().forEach(subjects::add);
       subjects.forEach(each -> requireLoadable(each.replication(), hosts));
     } else if (!overrides.isEmpty()) {
       throw new UsageException(
-          "-p " + overrides.getFirst() + " has no effect on a third-party log");
+          overrides.getFirst().typed() + " has no effect on a third-party log");
     }
-    foreignLogs.forEach(name -> subjects.add(foreign(name)));
+    foreignLogs.forEach(name -> subjects.add(Logs.required(name)));
     return subjects;
-  }
-
-  private static LogSpec foreign(String name) {
-    LogProvider provider =
-        Logs.foreign(name)
-            .orElseThrow(() -> new UsageException("there is no third-party log '" + name + "'"));
-    return LogSpec.of(provider);
   }
 
   private static void requireLoadable(Optional<Replication> replication, Optional<Hosts> hosts) {
@@ -81,8 +76,8 @@ public final class LoadSubjects {
     }
   }
 
-  private static void requireKnob(String override) {
-    String key = override.replaceFirst("=.*", "").strip();
+  static void requireKnob(Change change) {
+    String key = change.key();
     List<String> knobs =
         ProfileReader.overrideKeys().stream()
             .filter(each -> KNOB_SECTIONS.stream().anyMatch(each::startsWith))

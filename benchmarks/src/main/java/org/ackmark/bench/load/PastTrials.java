@@ -40,7 +40,8 @@ final class PastTrials {
         && !next()
             .point()
             .equals(
-                LoadMetrics.point(plan.with(plan.scenario().in(place)), subject, ratePerSecond))) {
+                LoadMetrics.point(
+                    plan.withScenario(plan.scenario().in(place)), subject, ratePerSecond))) {
       left.clear();
     }
     return !isEmpty();

@@ -171,7 +171,7 @@ public final class RateObserver implements AutoCloseable {
     recording.throwIfStopped();
     LoadMetrics metrics =
         new LoadMetrics(
-            plan.with(scenario),
+            plan.withScenario(scenario),
             ended.log(),
             ratePerSecond,
             capacityPerSecond,

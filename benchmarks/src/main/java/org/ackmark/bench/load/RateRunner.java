@@ -78,7 +78,10 @@ final class RateRunner implements AutoCloseable {
             plan.session().hosts().orElse(null),
             recording.results().path(),
             name);
-    Assignment assignment = Assignment.ofCommits(measured, plan.bound());
+    Assignment assignment =
+        plan.store()
+            ? Assignment.ofPuts(measured, plan.bound())
+            : Assignment.ofCommits(measured, plan.bound());
     LoadResult result =
         call(
             log,

@@ -36,8 +36,7 @@ public enum Benchmark implements Label {
       case "benchmark", "variants" -> true;
       case "threadKind" -> hasWriters();
       case "thirdParty" -> this != RECOVERY && this != SNAPSHOT;
-      case "recordSizes" -> this == COMMIT;
-      case "background" -> this == COMMIT || this == STORE_PUT || this == STORE_MIX;
+
       case "sync" -> replicates() && usesStore();
       case "reads", "hedging" -> this == STORE_GET || this == STORE_MIX;
       default ->

@@ -1,31 +1,27 @@
 package org.ackmark.bench.profile;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import org.ackmark.bench.input.ListCommas;
+import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.NearestName;
+import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.SourceLocation;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Entry;
 import org.ackmark.bench.input.YamlNode.Mapping;
-import org.ackmark.bench.input.YamlNode.Scalar;
 import org.ackmark.bench.input.YamlNode.Sequence;
 
 /**
- * Applies the command-line options {@code -p key=value} to a benchmark profile. A key that begins
- * with {@code workloads.} is set in every workload of the profile that supports that key. Has no
- * side effects.
+ * Applies the {@linkplain Change changes} of a command line to a benchmark profile. A key that
+ * begins with {@code workloads.} is set in every workload of the profile that supports that key.
+ * Has no side effects.
  */
 final class Overrides {
   private static final String WORKLOADS = "workloads";
+  private static final String BENCHMARK = "benchmark";
   private static final Mapping NONE = new Mapping(SourceLocation.of("-p"), Map.of());
-
-  /** The keys whose value is a path, a name or a mix of sizes, in which a comma makes no list. */
-  private static final List<String> TEXTS =
-      List.of("workloads.zones", "workloads.leader", "workloads.recordSizes");
 
   private Overrides() {}
 
@@ -36,9 +32,7 @@ final class Overrides {
     keys.addAll(ProfileReader.RACE_KEYS);
     ProfileReader.OBSERVATION_KEYS.forEach(key -> keys.add("observation." + key));
     Knob.ALL.stream().map(Knob::dottedKey).forEach(keys::add);
-    Workload.KEYS.stream()
-        .filter(key -> !key.equals("benchmark"))
-        .forEach(key -> keys.add(WORKLOADS + "." + key));
+    Workload.KEYS.forEach(key -> keys.add(WORKLOADS + "." + key));
     return keys;
   }
 
@@ -53,7 +47,7 @@ final class Overrides {
   }
 
   /** Returns the options as one mapping, in which later options replace earlier ones. */
-  static Mapping read(List<String> options) {
+  static Mapping read(List<Change> options) {
     return options.stream().map(Overrides::layer).reduce(NONE, Mapping::under);
   }
 
@@ -69,16 +63,9 @@ final class Overrides {
     return changed.with(WORKLOADS, new Entry(workloads.keyPlace(), each));
   }
 
-  private static Mapping layer(String option) {
-    SourceLocation place = SourceLocation.of("-p " + option);
-    int equals = option.indexOf('=');
-    if (equals <= 0) {
-      throw new UsageException(place, "an override must be key=value, as in blocks=4");
-    }
-    String key = option.substring(0, equals).strip();
-    requireKnown(place, key);
-    String text = option.substring(equals + 1).strip();
-    return nested(place, key, TEXTS.contains(key) ? new Scalar(place, text) : value(place, text));
+  private static Mapping layer(Change change) {
+    requireKnown(change.value().place(), change.key());
+    return nested(change.value().place(), change.key(), change.value());
   }
 
   private static void requireKnown(SourceLocation place, String key) {
@@ -100,25 +87,24 @@ final class Overrides {
         : nested(place, key.substring(0, dot), nested(place, key.substring(dot + 1), value));
   }
 
-  private static YamlNode value(SourceLocation place, String text) {
-    if (!text.contains(",")) {
-      return new Scalar(place, text);
-    }
-    ListCommas.requireOneReading(place, text);
-    return new Sequence(
-        place,
-        Arrays.stream(text.split(",", -1))
-            .map(item -> (YamlNode) new Scalar(place, item.strip()))
-            .toList());
-  }
-
   private static YamlNode eachOver(YamlNode workloads, Mapping overrides) {
     if (!(workloads instanceof Sequence list)) {
       return workloads;
     }
-    overrides.entries().forEach((key, entry) -> requireReader(key, entry, list));
-    return new Sequence(
-        list.place(), list.items().stream().map(item -> changed(item, overrides)).toList());
+    Entry benchmark = overrides.entries().get(BENCHMARK);
+    List<YamlNode> items = list.items().stream().map(item -> turnedInto(benchmark, item)).toList();
+    Mapping others = overrides.without(BENCHMARK);
+    others.entries().forEach((key, entry) -> requireReader(key, entry, items));
+    return new Sequence(list.place(), items.stream().map(item -> changed(item, others)).toList());
+  }
+
+  /** Only commits are replaced, so that {@code --store} leaves a profile's reads and recoveries. */
+  private static YamlNode turnedInto(Entry benchmark, YamlNode item) {
+    return benchmark != null
+            && item instanceof Mapping workload
+            && benchmark(workload) == Benchmark.COMMIT
+        ? workload.with(BENCHMARK, benchmark)
+        : item;
   }
 
   private static YamlNode changed(YamlNode item, Mapping overrides) {
@@ -127,7 +113,7 @@ final class Overrides {
     }
     Mapping read = overrides;
     for (String key : overrides.entries().keySet()) {
-      read = reads(workload, key) ? read : read.without(key);
+      read = benchmark(workload).reads(key) ? read : read.without(key);
     }
     // Each of these two keys replaces the other.
     Mapping kept =
@@ -136,16 +122,13 @@ final class Overrides {
     return new Mapping(workload.place(), kept.under(read).entries());
   }
 
-  private static void requireReader(String key, Entry entry, Sequence workloads) {
-    if (workloads.items().stream().noneMatch(w -> w instanceof Mapping m && reads(m, key))) {
+  private static void requireReader(String key, Entry entry, List<YamlNode> workloads) {
+    if (workloads.stream().noneMatch(w -> w instanceof Mapping m && benchmark(m).reads(key))) {
       throw new UsageException(entry.keyPlace(), "no workload of this profile uses '" + key + "'");
     }
   }
 
-  private static boolean reads(Mapping workload, String key) {
-    Entry benchmark = workload.entries().get("benchmark");
-    return benchmark != null
-        && benchmark.value() instanceof Scalar name
-        && Benchmark.labelled(name.text()).filter(b -> b.reads(key)).isPresent();
+  private static Benchmark benchmark(Mapping workload) {
+    return new Fields(workload).required(BENCHMARK, Rule.constant(Benchmark.class));
   }
 }

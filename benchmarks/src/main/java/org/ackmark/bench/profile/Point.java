@@ -2,8 +2,8 @@ package org.ackmark.bench.profile;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.BackgroundPlace;
@@ -20,8 +20,8 @@ public record Point(
     LogSpec log,
     Benchmark benchmark,
     ThreadKind threadKind,
-    Map<Parameter, Long> values,
-    Scenario scenario) {
+    Map<Parameter<?>, Object> values,
+    BackgroundPlace place) {
 
   public Point {
     values = Map.copyOf(values);
@@ -29,26 +29,34 @@ public record Point(
 
   /** Returns a point with the default of each parameter. */
   public static Point of(LogSpec log, Benchmark benchmark, ThreadKind threadKind) {
-    return new Point(log, benchmark, threadKind, Map.of(), Scenario.PLAIN);
+    return new Point(log, benchmark, threadKind, Map.of(), BackgroundPlace.ALONE);
   }
 
   /** Returns a copy in which a parameter has another value. */
-  public Point with(Parameter parameter, long value) {
-    Map<Parameter, Long> changed = new HashMap<>(values);
+  public Point with(Parameter<Long> parameter, long value) {
+    return withValue(parameter, value);
+  }
+
+  Point withValue(Parameter<?> parameter, Object value) {
+    Map<Parameter<?>, Object> changed = new HashMap<>(values);
     changed.put(parameter, value);
-    return new Point(log, benchmark, threadKind, changed, scenario);
+    return new Point(log, benchmark, threadKind, changed, place);
   }
 
   public Point on(LogSpec other) {
-    return new Point(other, benchmark, threadKind, values, scenario);
+    return new Point(other, benchmark, threadKind, values, place);
   }
 
-  Point in(Scenario other) {
+  Point in(BackgroundPlace other) {
     return new Point(log, benchmark, threadKind, values, other);
   }
 
-  public long value(Parameter parameter) {
-    return values.getOrDefault(parameter, parameter.defaultValue());
+  public long value(Parameter<Long> parameter) {
+    return parameter.in(values);
+  }
+
+  public Scenario scenario() {
+    return Parameter.scenario(values, place);
   }
 
   public int writers() {
@@ -68,19 +76,11 @@ public record Point(
     if (benchmark.hasWriters()) {
       id.append('_').append(threadKind.label()).append('-').append(writers());
     }
-    Parameter.of(benchmark).stream()
-        .map(each -> each.idPart().apply(value(each)))
+    stored()
+        .map(each -> each.idPart(values))
         .filter(part -> !part.isEmpty())
         .forEach(part -> id.append('_').append(part));
-    if (scenario.sizes() != null) { // the list would be too long for a file name
-      id.append("_mix-").append(Integer.toHexString(scenario.sizes().toString().hashCode()));
-    }
-    scenario
-        .running()
-        .ifPresent(io ->
-            id.append('_')
-                .append(io.toString().replaceAll("[ =]", "-"))
-                .append(scenario.place() == BackgroundPlace.BESIDE ? "" : "-second"));
+    id.append(place == BackgroundPlace.SECOND_DIRECTORY ? "-second" : "");
     log.replication().ifPresent(replicated -> id.append('_').append(replicated.label()));
     return id.toString();
   }
@@ -91,11 +91,15 @@ public record Point(
     if (benchmark.hasWriters()) {
       parameters.put("threadKind", threadKind.label());
     }
-    Parameter.of(benchmark).stream()
-        .filter(each -> !each.isOmitted(List.of(value(each))))
-        .forEach(each -> parameters.put(each.resultName(), value(each)));
-    parameters.putAll(scenario.parameters());
+    stored().forEach(each -> parameters.put(each.resultName(), Parameter.stored(each.in(values))));
+    parameters.putAll(scenario().parameters());
     log.replication().ifPresent(replicated -> parameters.putAll(replicated.parameters()));
     return parameters;
+  }
+
+  private Stream<Parameter<?>> stored() {
+    return Parameter.of(benchmark).stream()
+        .filter(each -> each.isStored(Stream.ofNullable(each.in(values)).toList()))
+        .filter(each -> place != BackgroundPlace.ALONE || !each.equals(Parameter.BACKGROUND));
   }
 }

@@ -1,5 +1,6 @@
 package org.ackmark.bench.profile;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -13,11 +14,9 @@ import java.util.stream.Stream;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.results.BackgroundPlace;
-import org.ackmark.results.Breakdown;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
@@ -49,6 +48,7 @@ import org.ackmark.wal.spi.LogProvider;
  * @param leftOut the log variants and benchmarks that can't run with the given options, each with a
  *     clause that gives the reason
  */
+@RecordBuilder
 public record Profile(
     String name,
     String description,
@@ -63,7 +63,8 @@ public record Profile(
     List<Integer> openLoadPercents,
     List<ProfileEntry> variants,
     List<Workload> workloads,
-    Map<String, String> leftOut) {
+    Map<String, String> leftOut)
+    implements ProfileBuilder.With {
 
   public Profile {
     variants = List.copyOf(variants);
@@ -101,7 +102,7 @@ public record Profile(
 
   /** Returns a copy with a seed, which makes its {@code Schedule} repeatable. */
   public Profile withSeed(long chosen) {
-    return copy(OptionalLong.of(chosen), variants, workloads, leftOut);
+    return withSeed(OptionalLong.of(chosen));
   }
 
   /**
@@ -128,7 +129,7 @@ public record Profile(
     if (!names.isEmpty()) { // the user left out the other variants on purpose
       reasons.keySet().removeIf(each -> Benchmark.labelled(each).isEmpty());
     }
-    return copy(seed, kept, left, reasons);
+    return with().variants(kept).workloads(left).leftOut(reasons).build();
   }
 
   /** Returns whether a workload can run on this third-party log, or on its store. */
@@ -141,41 +142,18 @@ public record Profile(
     List<ProfileEntry> all = new ArrayList<>(variants);
     providers.forEach(
         each -> all.add(new ProfileEntry(LogSpec.of(each), ProfileEntry.DEFAULT_METRIC)));
-    return copy(
-        seed, all, workloads.stream().map(w -> w.withForeignLogs(providers)).toList(), leftOut);
+    return withVariants(all)
+        .withWorkloads(workloads.stream().map(w -> w.withForeignLogs(providers)).toList());
   }
 
   /** Returns whether a workload has background I/O in bursts. */
   public boolean hasBackground() {
-    return workloads.stream().anyMatch(w -> w.scenarios().getFirst().background() != null);
+    return workloads.stream().anyMatch(w -> !w.backgrounds().isEmpty());
   }
 
   /** Returns a copy in which each background I/O also runs in a second directory. */
   public Profile withSecondDirectory() {
-    return copy(
-        seed, variants, workloads.stream().map(Workload::withSecondDirectory).toList(), leftOut);
-  }
-
-  private Profile copy(
-      OptionalLong newSeed,
-      List<ProfileEntry> newVariants,
-      List<Workload> newWorkloads,
-      Map<String, String> newLeftOut) {
-    return new Profile(
-        name,
-        description,
-        showsResults,
-        blocks,
-        newSeed,
-        limits,
-        keptWarmUpNs,
-        rehearsalNs,
-        powerCutsNs,
-        finalists,
-        openLoadPercents,
-        newVariants,
-        newWorkloads,
-        newLeftOut);
+    return withWorkloads(workloads.stream().map(Workload::withSecondDirectory).toList());
   }
 
   /** Returns a sentence for each variant or benchmark that was left out. */
@@ -304,19 +282,10 @@ public record Profile(
       tree.put("threadKind", kinds);
     }
     Parameter.of(benchmark).stream()
-        .filter(each -> !each.isOmitted(workload.values().get(each)))
+        .filter(each -> each.isStored(workload.values().get(each)))
         .forEach(each -> tree.put(each.resultName(), each.resolved(workload.values().get(each))));
-    Optional.ofNullable(workload.scenarios().getFirst().sizes())
-        .ifPresent(sizes -> tree.put(Breakdown.SIZES, sizes.toString()));
-    List<Scenario> running =
-        workload.scenarios().stream().filter(each -> each.running().isPresent()).toList();
-    if (!running.isEmpty()) {
-      tree.put(
-          BackgroundPlace.IO,
-          running.stream().map(each -> each.background().toString()).distinct().toList());
-      tree.put(
-          "backgroundPlaces",
-          running.stream().map(each -> each.place().label()).distinct().toList());
+    if (!workload.backgrounds().isEmpty()) {
+      tree.put("backgroundPlaces", workload.places().stream().map(BackgroundPlace::label).toList());
     }
     if (workload.replicated()) {
       tree.put(

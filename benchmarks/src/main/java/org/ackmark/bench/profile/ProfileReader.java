@@ -60,11 +60,11 @@ public final class ProfileReader {
    *     the values of a list; they replace the values in the profile
    */
   public static Profile read(String nameOrPath, List<String> overrides) {
-    return read(nameOrPath, overrides, List.of());
+    return read(nameOrPath, Change.parse(overrides), List.of());
   }
 
   /** Reads a profile, and adds those of the {@code wanted} built-in variants that it lacks. */
-  public static Profile read(String nameOrPath, List<String> overrides, List<String> wanted) {
+  public static Profile read(String nameOrPath, List<Change> overrides, List<String> wanted) {
     ProfileSource source = named(nameOrPath);
     Mapping changes = Overrides.read(overrides);
     Mapping tree = Overrides.over(merged(source, List.of()), changes);
@@ -142,7 +142,9 @@ public final class ProfileReader {
     VariantReader reader = new VariantReader(tree, overrides);
     List<ProfileEntry> variants = reader.read(fields.requiredNode("variants"), wanted);
     Map<String, String> leftOut = new LinkedHashMap<>();
-    List<Workload> workloads = workloads(fields, variants, blocks, overrides, leftOut);
+    List<String> guests = wanted.stream().filter(label -> !isRun(label, fields)).toList();
+    List<Workload> workloads =
+        workloads(fields, new WorkloadReader(variants, leftOut, guests), blocks, overrides);
     return new Profile(
         name,
         description,
@@ -161,6 +163,13 @@ public final class ProfileReader {
         run(variants, workloads),
         workloads,
         leftOut);
+  }
+
+  private static boolean isRun(String variant, Fields profile) {
+    return Fields.items("workloads", profile.requiredNode("workloads")).stream()
+        .map(item -> new Fields(item.mapping("a workload")))
+        .flatMap(workload -> workload.many("variants", Rule.text(), List.of(variant)).stream())
+        .anyMatch(variant::equalsIgnoreCase);
   }
 
   private static OptionalLong seed(Fields fields) {
@@ -186,16 +195,13 @@ public final class ProfileReader {
    *
    * @param overrides may replicate all workloads, and those that can't be are left out; or may make
    *     one a part of the earlier ones, which is then left out too
-   * @param leftOut receives what is left out, and why
    */
   private static List<Workload> workloads(
-      Fields fields,
-      List<ProfileEntry> variants,
-      int blocks,
-      Mapping overrides,
-      Map<String, String> leftOut) {
+      Fields fields, WorkloadReader reader, int blocks, Mapping overrides) {
+    List<ProfileEntry> variants = reader.variants();
+    Map<String, String> leftOut = reader.leftOut();
     boolean replicated = Overrides.replicates(overrides);
-    WorkloadReader reader = new WorkloadReader(variants, leftOut);
+
     BigInteger points = BigInteger.ZERO;
     List<Workload> workloads = new ArrayList<>();
     Set<String> ids = new HashSet<>();
@@ -205,12 +211,11 @@ public final class ProfileReader {
       points = points.add(workload.size());
       Axes.require(points, blocks, item.place());
       List<Point> own = workload.points(variants);
-      if (Overrides.changesWorkloads(overrides)
-          && !own.isEmpty()
-          && own.stream().map(Point::id).allMatch(ids::contains)) {
+      if (!Overrides.changesWorkloads(overrides)) {
+        own.forEach(point -> requireNew(ids, point, item.place()));
+      } else if (!own.isEmpty() && !ids.addAll(own.stream().map(Point::id).toList())) {
         continue;
       }
-      own.forEach(point -> requireNew(ids, point, item.place()));
       used.addAll(workload.variants());
       if (replicated && !workload.replicated()) {
         leftOut.put(workload.benchmark().label(), "it does not support replication");

@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.input.SourceLocation;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.replicas.spec.Fault;
@@ -16,6 +18,7 @@ import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.RatisModes;
 import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.ratis.RatisReads;
 import org.ackmark.quorum.ratis.RatisSync;
 import org.ackmark.wal.Level;
@@ -24,7 +27,7 @@ import org.ackmark.wal.Level;
  * Reads the replication keys of a profile's workload, and returns every combination of their
  * values. Has no side effects.
  */
-record ReplicationReader(Fields fields) {
+public record ReplicationReader(Fields fields) {
   static final String QUORUM = "quorum";
   static final String ALONE = "alone";
 
@@ -63,7 +66,7 @@ record ReplicationReader(Fields fields) {
     }
     requireRatis("sync", protocols, syncs);
     requireRatis("reads", protocols, reads);
-    List<Replication.Numbers> quorums = fields.many(QUORUM, Replication.Numbers::parse, List.of());
+    List<Replication.Numbers> quorums = fields.many(QUORUM, ReplicationReader::quorum, List.of());
     Axes.require(
         Axes.product(protocols, quorums, levels.size() > syncs.size() ? levels : syncs)
             .multiply(Axes.product(reads.isEmpty() ? AT_ONCE : reads, faults, hedges)),
@@ -108,6 +111,19 @@ record ReplicationReader(Fields fields) {
       replications.addFirst(Optional.empty());
     }
     return replications;
+  }
+
+  /**
+   * Reads N/R/W, or a bare N, of which a majority acknowledges a write.
+   *
+   * @throws IllegalArgumentException if the text is invalid
+   */
+  public static Replication.Numbers quorum(String text) {
+    if (!text.matches("[0-9]+")) {
+      return Replication.Numbers.parse(text);
+    }
+    int n = Rule.count(1, Quorum.MOST_REPLICAS).read(text);
+    return new Replication.Numbers(n, n - n / 2, n / 2 + 1);
   }
 
   /** Returns whether each log is also measured without replicas. */
@@ -198,7 +214,17 @@ record ReplicationReader(Fields fields) {
     try {
       return replication.get();
     } catch (IllegalArgumentException e) {
-      throw new UsageException(fields.placeOf(QUORUM), "'quorum' has " + e.getMessage());
+      String typed = // the quorum itself may be in a built-in profile, which the user never saw
+          ALL_KEYS.stream()
+              .filter(fields.given()::contains)
+              .map(fields::placeOf)
+              .filter(place -> place.line() == 0)
+              .map(SourceLocation::source)
+              .distinct()
+              .collect(Collectors.joining(" "));
+      throw new UsageException(
+          typed.isEmpty() ? fields.placeOf(QUORUM) : SourceLocation.of(typed),
+          "'quorum' has " + e.getMessage());
     }
   }
 

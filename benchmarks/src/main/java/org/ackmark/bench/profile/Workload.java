@@ -1,17 +1,19 @@
 package org.ackmark.bench.profile;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.bench.scenario.Scenario;
+import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.BackgroundPlace;
-import org.ackmark.results.Breakdown;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.spi.LogProvider;
 
@@ -23,24 +25,25 @@ import org.ackmark.wal.spi.LogProvider;
  * @param variants labels of the variants to measure, in the order of the profile
  * @param replications the replication settings to measure; an empty element means no replication
  * @param ownLevel whether the replicas of each variant acknowledge at that variant's level
- * @param scenarios record sizes and background I/O in each of its places
+ * @param places where each background I/O runs
  * @param thirdParty whether third-party logs and stores run it too, if they can
  */
+@RecordBuilder
 record Workload(
     Benchmark benchmark,
     List<String> variants,
     List<ThreadKind> threadKinds,
-    Map<Parameter, List<Long>> values,
+    Map<Parameter<?>, List<?>> values,
     List<Optional<Replication>> replications,
     boolean ownLevel,
-    List<Scenario> scenarios,
-    boolean thirdParty) {
+    List<BackgroundPlace> places,
+    boolean thirdParty)
+    implements WorkloadBuilder.With {
 
   static final List<String> KEYS =
       Stream.of(
               Stream.of("benchmark", "variants", "thirdParty", "threadKind"),
-              Parameter.ALL.stream().map(Parameter::key),
-              Stream.of(Breakdown.SIZES, BackgroundPlace.IO),
+              Parameter.ALL.stream().filter(Parameter::isInProfiles).map(Parameter::key),
               ReplicationReader.ALL_KEYS.stream())
           .flatMap(keys -> keys)
           .toList();
@@ -50,7 +53,7 @@ record Workload(
     threadKinds = List.copyOf(threadKinds);
     values = Map.copyOf(values);
     replications = List.copyOf(replications);
-    scenarios = List.copyOf(scenarios);
+    places = List.copyOf(places);
   }
 
   /** Returns whether it measures logs without replicas, perhaps beside replicated ones. */
@@ -78,30 +81,19 @@ record Workload(
 
   /** Returns the number of points without creating them. */
   BigInteger size() {
-    return Axes.product(variants, threadKinds, replications, scenarios)
-        .multiply(Axes.product(values.values().toArray(Collection<?>[]::new)));
-  }
-
-  Workload withVariants(List<String> labels) {
-    return new Workload(
-        benchmark, labels, threadKinds, values, replications, ownLevel, scenarios, thirdParty);
+    return values.values().stream()
+        .filter(axis -> !axis.isEmpty())
+        .map(Axes::product)
+        .reduce(Axes.product(variants, threadKinds, replications), BigInteger::multiply);
   }
 
   /** Returns a copy in which each background I/O also runs in a second directory. */
   Workload withSecondDirectory() {
-    Stream<Scenario> apart =
-        scenarios.stream()
-            .filter(each -> each.running().isPresent())
-            .map(each -> each.in(BackgroundPlace.SECOND_DIRECTORY));
-    return new Workload(
-        benchmark,
-        variants,
-        threadKinds,
-        values,
-        replications,
-        ownLevel,
-        Stream.concat(scenarios.stream(), apart).toList(),
-        thirdParty);
+    return withPlaces(List.of(BackgroundPlace.BESIDE, BackgroundPlace.SECOND_DIRECTORY));
+  }
+
+  List<BackgroundIo> backgrounds() {
+    return values.get(Parameter.BACKGROUND).stream().map(BackgroundIo.class::cast).toList();
   }
 
   /** Returns a copy that also runs on those of these third-party logs that can run it. */
@@ -161,11 +153,23 @@ record Workload(
     }
     Stream<Point> points =
         threadKinds.stream().map(kind -> Point.of(logs.getFirst(), benchmark, kind));
-    for (Parameter parameter : Parameter.ALL) {
-      List<Long> axis = values.get(parameter);
-      points = points.flatMap(point -> axis.stream().map(value -> point.with(parameter, value)));
+    for (Parameter<?> parameter : Parameter.ALL) {
+      if (!values.get(parameter).isEmpty()) {
+        points = points.flatMap(point -> along(parameter, point));
+      }
     }
-    points = points.flatMap(point -> scenarios.stream().map(point::in));
     return points.flatMap(point -> logs.stream().map(point::on)).toList();
+  }
+
+  private Stream<Point> along(Parameter<?> parameter, Point point) {
+    List<Point> all =
+        values.get(parameter).stream().map(it -> point.withValue(parameter, it)).toList();
+    if (!parameter.equals(Parameter.BACKGROUND)) {
+      return all.stream();
+    }
+    Point alone = // its window must be as long as any other
+        Collections.max(all, Comparator.comparingLong(it -> it.scenario().background().periodNs()));
+    return Stream.concat(
+        Stream.of(alone), places.stream().flatMap(place -> all.stream().map(it -> it.in(place))));
   }
 }

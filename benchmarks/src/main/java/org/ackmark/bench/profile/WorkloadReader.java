@@ -1,5 +1,6 @@
 package org.ackmark.bench.profile;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +11,10 @@ import org.ackmark.bench.input.Label;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
+import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.bench.scenario.Scenario;
+import org.ackmark.bench.scenario.SizeMix;
+import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
@@ -21,8 +24,10 @@ import org.ackmark.wal.Variant;
  * workload. Not thread-safe.
  *
  * @param leftOut collects the log variants that can't run a workload, each with the reason
+ * @param guests variants that the user asked for and no workload names; they run all that they can
  */
-record WorkloadReader(List<ProfileEntry> variants, Map<String, String> leftOut) {
+record WorkloadReader(
+    List<ProfileEntry> variants, Map<String, String> leftOut, List<String> guests) {
   Workload read(YamlNode item) {
     Fields fields = new Fields(item.mapping("a workload"), Workload.KEYS);
     Benchmark benchmark = fields.required("benchmark", Rule.constant(Benchmark.class));
@@ -33,19 +38,32 @@ record WorkloadReader(List<ProfileEntry> variants, Map<String, String> leftOut) 
         ownLevel
             ? variants(benchmark, fields)
             : reachable(replications, fields, variants(benchmark, fields));
-    Map<Parameter, List<Long>> values = new HashMap<>();
+    Map<Parameter<?>, List<?>> values = new HashMap<>();
     Parameter.ALL.forEach(each -> values.put(each, each.read(fields)));
-    if (values.get(Parameter.SNAPSHOTS).contains(1L)
-        && (replications.stream().anyMatch(Optional::isPresent)
-            || run.stream().anyMatch(this::isWithoutFiles))) {
-      throw new UsageException(
-          fields.placeOf("snapshots"),
-          "'snapshots' needs a single log that has files; omit it, or 'quorum' and variant"
-              + " 'memory'");
+    refuseIf(
+        values.get(Parameter.SNAPSHOTS).contains(1L)
+            && (replications.stream().anyMatch(Optional::isPresent)
+                || run.stream().anyMatch(this::isWithoutFiles)),
+        fields,
+        Parameter.SNAPSHOTS,
+        "needs a single log that has files; omit it, or 'quorum' and variant 'memory'");
+    for (SizeMix sizes : Parameter.RECORD_SIZES.read(fields)) {
+      boolean sized = fields.given().contains(Parameter.RECORD_BYTES.key());
+      refuseIf(sized, fields, Parameter.RECORD_SIZES, "replaces 'recordBytes'; give only one");
+      values.put(Parameter.RECORD_BYTES, List.of(sizes.meanBytes()));
     }
-    List<Scenario> scenarios = ScenarioReader.read(fields, values, replications);
-    Optional.ofNullable(scenarios.getFirst().sizes())
-        .ifPresent(sizes -> values.put(Parameter.RECORD_BYTES, List.of(sizes.meanBytes())));
+    if (!values.get(Parameter.BACKGROUND).isEmpty()) {
+      boolean steady = !values.get(Parameter.BACKGROUND_WRITER).equals(List.of(0L));
+      refuseIf(
+          steady
+              || replications.stream()
+                  .flatMap(Optional::stream)
+                  .anyMatch(on -> on.fault() != Fault.NONE),
+          fields,
+          Parameter.BACKGROUND,
+          "can't be combined with %s; give only one"
+              .formatted(steady ? "'backgroundWriter'" : "a fault"));
+    }
     return new Workload(
         benchmark,
         keepers(run, replications),
@@ -54,8 +72,14 @@ record WorkloadReader(List<ProfileEntry> variants, Map<String, String> leftOut) 
         values,
         replications,
         ownLevel,
-        scenarios,
+        List.of(BackgroundPlace.BESIDE),
         fields.one("thirdParty", Rule.choice(List.of(true, false), on -> on ? "on" : "off"), true));
+  }
+
+  private static void refuseIf(boolean wrong, Fields fields, Parameter<?> parameter, String why) {
+    if (wrong) {
+      throw new UsageException(fields.placeOf(parameter.key()), "'" + parameter.key() + "' " + why);
+    }
   }
 
   /** Returns the labels of the variants, of engines, or of both, depending on the replications. */
@@ -101,7 +125,10 @@ record WorkloadReader(List<ProfileEntry> variants, Map<String, String> leftOut) 
 
   private List<String> variants(Benchmark benchmark, Fields fields) {
     List<String> here = variants.stream().map(ProfileEntry::label).toList();
-    List<String> wanted = fields.many("variants", label(here), here);
+    List<String> wanted = new ArrayList<>(fields.many("variants", label(here), here));
+    guests.stream()
+        .filter(it -> !benchmark.needsFiles() || !isWithoutFiles(it))
+        .forEach(wanted::add);
     List<String> run = here.stream().filter(wanted::contains).toList();
     if (benchmark.needsFiles() && run.stream().anyMatch(this::isWithoutFiles)) {
       throw new UsageException(

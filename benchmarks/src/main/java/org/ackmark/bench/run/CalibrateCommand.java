@@ -13,6 +13,7 @@ import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.results.Quantities;
@@ -116,9 +117,13 @@ public final class CalibrateCommand extends ResultCommand {
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
     if (check != null) {
+      typed().ignoreAllBut("--check only reads a stored run", "--check", "--to", "--json");
       return check(StoredRun.read(check));
     }
     if (from != null) {
+      typed()
+          .ignoreAllBut(
+              "--from measures nothing", "--from", "--to", "--floor", "--json", "--dry-run");
       return learn(from);
     }
     RunPlan plan = plan();
@@ -143,23 +148,26 @@ public final class CalibrateCommand extends ResultCommand {
     if (blocks < 2) {
       throw new UsageException("--blocks=" + blocks + ": must be at least 2");
     }
-    List<String> all = new ArrayList<>(changes.overrides);
-    all.add("blocks=" + blocks);
-    return RunPlan.of(
-        new SessionOptions(
-            directory.path(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            doctor.strict,
-            doctor.allowBusy,
-            terminal.words()),
-        profile,
-        changes.variants,
-        all,
-        List.of(),
-        new ArmChoice(Optional.empty(), List.of(), true),
-        OptionalLong.empty());
+    List<Change> all = new ArrayList<>(Change.parse(changes.overrides));
+    all.add(Change.of("--blocks " + blocks, "blocks", Integer.toString(blocks)));
+    RunPlan plan =
+        RunPlan.of(
+            new SessionOptions(
+                directory.path(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                doctor.strict,
+                doctor.allowBusy,
+                terminal.words()),
+            profile,
+            changes.variants,
+            all,
+            List.of(),
+            new ArmChoice(Optional.empty(), List.of(), true),
+            OptionalLong.empty());
+    plan.idle(all).forEach(typed()::noEffect);
+    return plan;
   }
 
   private ExitCode check(StoredRun run) {

@@ -2,6 +2,7 @@ package org.ackmark.bench.run;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
@@ -28,16 +29,16 @@ final class KillingFaults {
   }
 
   /** Reads a profile with such defaults, if they apply. The user's overrides replace them. */
-  static Profile read(String name, List<String> overrides, List<String> variants) {
+  static Profile read(String name, List<Change> overrides, List<String> variants) {
     Profile asked = ProfileReader.read(name, overrides, variants);
     if (!ProfileReader.embedded().contains(name)
         || asked.keptWarmUpNs() + asked.rehearsalNs() == 0
         || asked.points().stream().noneMatch(KillingFaults::hit)) {
       return asked;
     }
-    List<String> all = new ArrayList<>(List.of("blocks=1"));
+    List<Change> all = new ArrayList<>(List.of(Change.of(name, "blocks", "1")));
     if (ProfileReader.read(name).limits().timeNs() < LEAST_NS) {
-      all.add("observation.time=1s");
+      all.add(Change.of(name, "observation.time", "1s"));
     }
     all.addAll(overrides);
     return ProfileReader.read(name, all, variants);

@@ -11,7 +11,7 @@ final class ProfileOptions {
   @Option(
       names = "--variant",
       split = ",",
-      description = "Measure only this variant of the profile; repeatable.")
+      description = "Measure only this variant, even if the profile lacks it; repeatable.")
   List<String> variants = new ArrayList<>();
 
   @Option(

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.profile.Limits;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.ThreadKind;
@@ -47,21 +48,21 @@ final class RaceLoad {
       inTurn.addAll(block % 2 == 0 ? logs : logs.reversed());
     }
     Limits limits = race.profile().limits();
-    return new LoadPlan(
-        inFolder(race.session(), results),
-        inTurn,
-        percents.stream()
-            .map(percent -> LoadPlan.roundedRate(peak.perSecond() * percent / 100))
-            .distinct()
-            .toList(),
-        Optional.empty(),
-        limits.timeNs(),
-        limits.warmUp(),
-        peak.recordBytes(),
-        ThreadKind.CALLBACKS,
-        MAX_IN_FLIGHT,
-        race.schedule().seed(),
-        /* cleansAll= */ false);
+    return LoadPlan.on(inFolder(race.session(), results), inTurn)
+        .ratesPerSecond(
+            percents.stream()
+                .map(percent -> LoadPlan.roundedRate(peak.perSecond() * percent / 100))
+                .distinct()
+                .toList())
+        .slo(Optional.empty())
+        .windowNs(limits.timeNs())
+        .warmUp(limits.warmUp())
+        .recordBytes(peak.recordBytes())
+        .threads(ThreadKind.CALLBACKS)
+        .bound(MAX_IN_FLIGHT)
+        .seed(race.schedule().seed())
+        .scenario(Scenario.PLAIN)
+        .build();
   }
 
   /** The disk may still be busy with the files that the race has just deleted. */

@@ -9,12 +9,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.ackmark.bench.analysis.ComparisonOptions;
-import org.ackmark.bench.command.BackgroundOptions;
 import org.ackmark.bench.command.CrashesOption;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.ParameterOptions;
 import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.command.ReplicationOptions;
 import org.ackmark.bench.command.TunedOption;
@@ -24,6 +23,8 @@ import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.load.LoadSession;
 import org.ackmark.bench.process.BuildTrees;
 import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.profile.Benchmark;
+import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.bench.session.RecordedSession.Recorded;
@@ -91,7 +92,7 @@ public class RunCommand extends RecordingCommand {
   @Mixin private DoctorStrictness doctor;
   @Mixin private ProfileOptions changes;
   @Mixin private TunedOption tuned;
-  @Mixin private BackgroundOptions background;
+  @Mixin private ParameterOptions parameters;
 
   @Mixin private CrashesOption crashes;
   @Mixin private ReplicationOptions replication;
@@ -135,11 +136,6 @@ public class RunCommand extends RecordingCommand {
               + " detects the slowdown. For example, slow:syncDelay=40us busy-waits after each"
               + " sync, and slow:appendCopy=4KiB copies an extra 4KiB per record; repeatable.")
   private List<String> handicaps = new ArrayList<>();
-
-  @Option(
-      names = "--dry-run",
-      description = "Only show what would run, how long it takes and how much it writes.")
-  private boolean dryRun;
 
   @Option(
       names = "--list",
@@ -195,6 +191,9 @@ public class RunCommand extends RecordingCommand {
     if (dryRun) {
       ArmHosts.requireBuilds(plan.arms());
       print(json ? DryRun.json(plan) : DryRun.text(plan, list));
+      if (json) {
+        plan.notes().forEach(notes()::println);
+      }
       return dryRunVerdict(plan.session(), session);
     }
     requireOpening(plan.foreign());
@@ -334,12 +333,12 @@ public class RunCommand extends RecordingCommand {
     }
     Optional<String> peers = logs.addPeersIfNamed(profile);
     String name = peers.orElseGet(this::profile);
-    List<String> variants = tuned.variants(changes.variants, List.of());
+    List<String> variants = tuned.variants(changes.variants);
     ComparedBuilds compared = new ComparedBuilds(against, build, logs);
     if (build != null) { // finds mistakes before the builds take their time
       RunPlan planned = plan(name, variants, logs.names(), Optional.of(compared.planned(variants)));
       if (dry) {
-        return planned;
+        return explained(planned, name);
       }
       Checkout.requireRoomForResults(planned.session().out());
     }
@@ -348,30 +347,54 @@ public class RunCommand extends RecordingCommand {
     if (against != null && builds.isEmpty() && !plan.foreign().isEmpty()) {
       compared.requireMeantAckmark(plan.foreign().getFirst().name());
     }
+    return explained(plan, name);
+  }
+
+  /** Returns the plan, after naming the options that have no effect on it. */
+  private RunPlan explained(RunPlan plan, String name) {
+    plan.idle(overrides(name)).forEach(typed()::noEffect);
+    logs.ignoreUnlessAmong(
+        plan.foreign(),
+        typed(),
+        "no workload can run your log, which is never replicated, and needs a store for puts");
+    if (parameters.store
+        && ProfileReader.read(name).points().stream()
+            .noneMatch(it -> it.benchmark() == Benchmark.COMMIT)) {
+      typed().ignore("the profile has no commits to the bare log", "--store");
+    }
+    if (!dryRun || json) {
+      typed().ignore("it applies only to the text of --dry-run", "--list");
+    }
+    if (typed().has("--seed")) {
+      overrides(name).stream()
+          .filter(it -> it.key().equals("seed"))
+          .forEach(it -> typed().noEffect(it.typed(), "--seed replaces it"));
+    }
     return plan;
+  }
+
+  private List<Change> overrides(String name) {
+    List<Change> all = replication.changes(tuned, ProfileReader.comparesWithAlone(name));
+    all.addAll(parameters.changes());
+    all.addAll(tuned.changes(changes.overrides));
+    return all;
   }
 
   private RunPlan plan(
       String name, List<String> variants, List<String> foreignLogs, Optional<LogBuilds> builds) {
     Optional<String> ackmark = Optional.ofNullable(against).filter(_ -> builds.isEmpty());
-    Stream<String> io =
-        (background.isOff() ? Stream.of("off") : background.io().stream())
-            .map(each -> "workloads.background=" + each);
+
     RunPlan plan =
         RunPlan.of(
-            session(replication.source(), doctor).withSecondDirectory(background.directory(true)),
+            session(replication.source(), doctor)
+                .withSecondDirectory(parameters.background.directory(true)),
             name,
             variants,
-            Stream.of(
-                    replication.overrides(tuned, ProfileReader.comparesWithAlone(name)).stream(),
-                    io,
-                    tuned.profileOverrides(changes.overrides).stream())
-                .flatMap(each -> each)
-                .toList(),
+            overrides(name),
             foreignLogs,
             new ArmChoice(ackmark, handicaps, false, builds),
             seed());
-    var _ = background.directory(plan.profile().hasBackground());
+    var _ = parameters.background.directory(plan.profile().hasBackground());
     return plan;
   }
 
@@ -418,7 +441,8 @@ public class RunCommand extends RecordingCommand {
   }
 
   private String profile() {
-    boolean beside = background.io().isPresent() && defaultProfile.equals(DEFAULT_PROFILE);
+    boolean beside =
+        parameters.background.io().isPresent() && defaultProfile.equals(DEFAULT_PROFILE);
     return profile == null
         ? replication.profile().orElse(beside ? "background" : defaultProfile)
         : profile;
@@ -433,7 +457,7 @@ public class RunCommand extends RecordingCommand {
               + " third-party logs; repeat the whole comparison");
     }
     stopped.profile = profile == null ? stopped.profile : profile;
-    stopped.doctor.add(doctor);
+
     return stopped;
   }
 

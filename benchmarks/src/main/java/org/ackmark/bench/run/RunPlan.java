@@ -13,6 +13,9 @@ import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.probe.Setting;
+import org.ackmark.bench.profile.Benchmark;
+import org.ackmark.bench.profile.Change;
+import org.ackmark.bench.profile.IdleChanges;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
@@ -61,7 +64,7 @@ record RunPlan(
    *
    * @param name name of an embedded profile, or path of a file
    * @param variants the variants to measure; empty for all
-   * @param overrides changes to the profile, each {@code key=value}
+   * @param overrides changes to the profile
    * @param foreignLogs names of third-party logs to measure too
    * @param seed seed of the order; empty for the profile's own, or a random one
    * @throws UsageException if profile, variant, key or third-party log is wrong, or nothing is left
@@ -71,7 +74,7 @@ record RunPlan(
       SessionOptions session,
       String name,
       List<String> variants,
-      List<String> overrides,
+      List<Change> overrides,
       List<String> foreignLogs,
       ArmChoice choice,
       OptionalLong seed) {
@@ -129,9 +132,10 @@ record RunPlan(
           "compared builds take turns that are too short for bursts of background I/O; omit"
               + " 'background', or gate against a baseline");
     }
-    if (scenario.sizes() != null && arms.stream().anyMatch(arm -> arm.against() != null)) {
+    if (!scenario.parameters().isEmpty() && arms.stream().anyMatch(arm -> arm.against() != null)) {
       throw new UsageException(
-          "another build of Ackmark may ignore 'recordSizes'; omit it, or gate against a baseline");
+          "another build of Ackmark may ignore '%s'; omit it, or gate against a baseline"
+              .formatted(String.join("', '", scenario.parameters().keySet())));
     }
     long bytes = scenario.backgroundBytes(limits.timeNs());
     if (2 * bytes > limits.bytes()) {
@@ -171,6 +175,17 @@ record RunPlan(
   /** Returns the estimate in one line. Few of many short windows come near their byte limit. */
   String summary() {
     return estimate().summary() + (reuse().rehearsalNs() > 0 ? "; usually far less" : "");
+  }
+
+  /** Returns the options among these changes that have no effect, each with the reason. */
+  Map<String, String> idle(List<Change> changes) {
+    List<LogSpec> logs = profile.points().stream().map(Point::log).toList();
+    List<Benchmark> benchmarks = profile.points().stream().map(Point::benchmark).toList();
+    Map<String, String> reasons = new IdleChanges(changes, logs, benchmarks).reasons();
+    changes.stream()
+        .filter(it -> it.key().equals("powerCuts") && profile.powerCutsNs() > 0 && !arms.isEmpty())
+        .forEach(it -> reasons.put(it.typed(), "a run of several builds simulates no power cuts"));
+    return reasons;
   }
 
   JvmReuse reuse() {

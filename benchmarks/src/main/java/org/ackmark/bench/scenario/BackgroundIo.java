@@ -33,6 +33,10 @@ public record BackgroundIo(
     long writeBackBytes,
     boolean newFile,
     boolean reads) {
+  public static final String HELP =
+      "Measure alone and beside this background I/O: checkpoint, compaction, or bursts such as"
+          + " 'bytes=256MiB period=5s syncEvery=4MiB', or off. See benchmarks/docs/background.md.";
+
   public static final long MIN_BYTES = 1 << 20;
   public static final long MAX_BYTES = 64L << 30;
   public static final long MIN_WRITE_BYTES = 512;

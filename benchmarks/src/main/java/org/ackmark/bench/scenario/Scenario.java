@@ -1,5 +1,6 @@
 package org.ackmark.bench.scenario;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -13,15 +14,26 @@ import org.ackmark.results.Breakdown;
  * @param bursts null if records arrive at one rate; only an open loop has bursts
  * @param background null without background I/O. A load that is measured {@link
  *     BackgroundPlace#ALONE alone} for comparison has it too, so that its window is as long
+ * @param numbers further parameters that differ from their defaults, by their keys in a profile.
+ *     Released builds refuse this field, so it is sent only if it has entries
  */
 public record Scenario(
-    SizeMix sizes, Bursts bursts, BackgroundIo background, BackgroundPlace place) {
+    SizeMix sizes,
+    Bursts bursts,
+    BackgroundIo background,
+    BackgroundPlace place,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> numbers) {
   public static final Scenario PLAIN = new Scenario(null, null, null, BackgroundPlace.ALONE);
 
   public Scenario {
     if (place == null || (background == null && place != BackgroundPlace.ALONE)) {
       throw new IllegalArgumentException("background=" + background + " place=" + place);
     }
+    numbers = numbers == null ? Map.of() : Map.copyOf(numbers);
+  }
+
+  public Scenario(SizeMix sizes, Bursts bursts, BackgroundIo background, BackgroundPlace place) {
+    this(sizes, bursts, background, place, Map.of());
   }
 
   /** Returns the mean size of a record, which is {@code recordBytes} unless sizes are mixed. */
@@ -30,7 +42,7 @@ public record Scenario(
   }
 
   public Scenario in(BackgroundPlace other) {
-    return new Scenario(sizes, bursts, background, other);
+    return new Scenario(sizes, bursts, background, other, numbers);
   }
 
   /** Returns the background I/O if it runs. */
@@ -61,7 +73,7 @@ public record Scenario(
 
   /** Returns what it adds to the parameters of a result. */
   public Map<String, Object> parameters() {
-    Map<String, Object> parameters = new LinkedHashMap<>();
+    Map<String, Object> parameters = new LinkedHashMap<>(numbers);
     if (sizes != null) {
       parameters.put(Breakdown.SIZES, sizes.toString());
     }

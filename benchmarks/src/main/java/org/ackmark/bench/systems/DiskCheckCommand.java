@@ -23,9 +23,7 @@ import org.ackmark.results.json.JsonText;
 import org.ackmark.results.json.Redactor;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * The {@code ackmark check} command, which tests whether a disk is fast enough for a storage system
@@ -62,7 +60,6 @@ final class DiskCheckCommand extends ResultCommand {
   @Mixin private SystemOptions asked;
   @Mixin private DirectoryOption directory;
   @Mixin private BackgroundOptions background;
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "--workload",
@@ -105,20 +102,34 @@ final class DiskCheckCommand extends ResultCommand {
 
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
+    Plan plan = plan();
+    return examined(plan.occupiedBytes, plan.writing);
+  }
+
+  private record Plan(long occupiedBytes, Writing writing) {}
+
+  private Plan plan() {
+    var _ = background.directory(background.io().isPresent());
+    if (json) {
+      typed().ignore("--json prints the whole result", "--quiet");
+    }
     if (workload != null) {
       WorkloadCheck check = workloadCheck();
-      return examined(
+      return new Plan(
           check.occupiedBytes(),
           (folder, beside, diagnosis) -> run(check, folder, beside, diagnosis));
     }
     Optional<StorageSystem> named = asked.system();
+    if (named.isEmpty()) {
+      typed().ignore("no system is named", "--file");
+    }
     StorageSystem system = named.orElseGet(Systems::plainLog);
     DiskCheck check =
         new DiskCheck(
             system,
             asked.one(system),
             DiskRequirement.of(Optional.ofNullable(slo), OptionValues.optional(rate), named));
-    return examined(
+    return new Plan(
         check.plan(time).occupiedBytes(),
         (folder, beside, diagnosis) -> run(check, folder, beside, diagnosis));
   }
@@ -144,7 +155,7 @@ final class DiskCheckCommand extends ResultCommand {
   private ExitCode examined(long occupiedBytes, Writing writing)
       throws IOException, InterruptedException {
     Optional<BackgroundIo> io = background.io();
-    Optional<Path> secondPath = background.directory(io.isPresent());
+    Optional<Path> secondPath = background.directory(true);
     long backgroundBytes = io.map(BackgroundIo::occupiedBytes).orElse(0L);
     return directory.measure(
         "a check",
@@ -188,7 +199,7 @@ final class DiskCheckCommand extends ResultCommand {
   private ExitCode run(
       WorkloadCheck check, Path folder, Optional<BackgroundCheck> beside, Diagnosis diagnosis)
       throws IOException {
-    boolean given = spec.commandLine().getParseResult().hasMatchedOption("--time");
+    boolean given = typed().has("--time");
     WorkloadResult result =
         check.run(folder, new WorkloadCheck.Time(time, given), beside, diagnosis, this::progress);
     terminal.overwrite("");

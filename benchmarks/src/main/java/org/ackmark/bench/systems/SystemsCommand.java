@@ -147,9 +147,7 @@ public final class SystemsCommand extends ResultCommand {
 
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
-    systems = systems.stream().map(this::fullName).toList();
-    requireClasses();
-    List<ListedSetting> listed = listed();
+    List<ListedSetting> listed = plan();
     ExitCode code = measures() ? measure(listed) : ExitCode.OK;
     MeasuredSystems measured = MeasuredSystems.in(out == null ? folders() : List.of(out));
     measured
@@ -172,15 +170,26 @@ public final class SystemsCommand extends ResultCommand {
     return code == ExitCode.OK && !measured.unreadable().isEmpty() ? ExitCode.USAGE : code;
   }
 
-  private void requireClasses() {
-    if (!classes.isEmpty() && measureNs == null) {
-      throw new UsageException("--class needs --measure");
+  /** Checks the options, and returns the settings that they choose. */
+  private List<ListedSetting> plan() {
+    systems = systems.stream().map(this::fullName).toList();
+    typed().ignore("the settings name the logs", "--log");
+    if (measureNs == null) {
+      typed().refuse("needs --measure", "--class");
+      typed().ignore("it applies only to --measure", "--fs");
+    }
+    if (!cost) {
+      typed().ignore("it applies only to --cost", "--allow-busy");
+    }
+    if (!measures()) {
+      typed().ignore("nothing is measured without --cost or --measure", "--dir", "--log-path");
     }
     for (CrashClass each : classes) {
       if (each != CrashClass.POWER && !each.isFault()) {
         throw new UsageException("--class must be power, full, eio or stall, not " + each.label());
       }
     }
+    return listed();
   }
 
   /** Writes the table of all measurements into the results directory. */

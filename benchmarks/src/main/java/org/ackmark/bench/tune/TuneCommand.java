@@ -3,6 +3,7 @@ package org.ackmark.bench.tune;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,14 +13,13 @@ import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.HostOptions;
+import org.ackmark.bench.command.OpenLoadOptions;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.RecordingCommand;
-import org.ackmark.bench.command.ScenarioOptions;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.command.WorkloadOption;
 import org.ackmark.bench.command.ZoneOptions;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.ReplicaTerms.Failures;
@@ -30,13 +30,10 @@ import org.ackmark.bench.profile.TunedFile;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Zones;
-import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.RunStatus;
-import org.ackmark.results.ThreadKind;
 import org.ackmark.results.answer.BackgroundComparison;
 import org.ackmark.results.answer.SizeLatencies;
 import org.ackmark.results.crash.LossBound;
@@ -86,13 +83,19 @@ public final class TuneCommand extends RecordingCommand {
 
   @Mixin private DoctorStrictness doctor;
   @Mixin private WorkloadOption workload;
-  @Mixin private ScenarioOptions shapes = new ScenarioOptions();
+  @Mixin private OpenLoadOptions traffic;
 
   @Option(
       names = "--slo",
       paramLabel = "BOUNDS",
       description = "Response time limits for p50, p90, p95, p99, p99.9 or max, such as 'p99<2ms'.")
   private Slo slo;
+
+  @Option(
+      names = "--variant",
+      split = ",",
+      description = "Try only this variant; repeatable (default: all that can meet the objective).")
+  private List<String> variants = new ArrayList<>();
 
   @Option(
       names = "--rate",
@@ -128,29 +131,6 @@ public final class TuneCommand extends RecordingCommand {
   @Within(min = "1s", max = "24h")
   @Formerly("--budget")
   private long budget;
-
-  @Option(
-      names = "--record-bytes",
-      defaultValue = "1KiB",
-      description = "Size of a record (default: ${DEFAULT-VALUE}).")
-  @Within(min = "1B", max = "16MiB")
-  private long recordBytes;
-
-  @Option(
-      names = "--writers",
-      description =
-          "Maximum records in flight; further records are delayed (default: 4096 with callbacks, 64"
-              + " with threads).")
-  private Integer writers;
-
-  @Option(
-      names = "--threads",
-      paramLabel = "KIND",
-      defaultValue = "callbacks",
-      description =
-          "How writers wait for acknowledgements: callbacks, or one virtual or platform thread for"
-              + " each writer (default: ${DEFAULT-VALUE}).")
-  private ThreadKind threads;
 
   @Option(
       names = "--current",
@@ -190,16 +170,10 @@ public final class TuneCommand extends RecordingCommand {
   @Mixin private HostOptions others = new HostOptions();
   @Mixin private ZoneOptions zones = new ZoneOptions();
 
-  @Option(names = "--dry-run", description = "Only show what would be tried, and for how long.")
-  private boolean dryRun;
-
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
-    TunePlan plan =
-        resumes()
-            ? resumed().plan(WorkloadOption.Taken.NOTHING)
-            : plan(workload.take(notes(), terminal.style()));
-    plan.requirePossible();
+    TunePlan plan = asked().plan();
+
     TuneSession search = new TuneSession(plan, TuneCommand::uptimeNs);
     if (dryRun) {
       print(json ? plan.json() : plan.text());
@@ -215,40 +189,45 @@ public final class TuneCommand extends RecordingCommand {
     return TimeUnit.MILLISECONDS.toNanos(ManagementFactory.getRuntimeMXBean().getUptime());
   }
 
-  private TuneCommand resumed() {
-    TuneCommand stopped = stopped(TuneCommand.class);
-    stopped.doctor.add(doctor);
-    return stopped;
+  private TuneCommand asked() {
+    return resumes()
+        ? stopped(TuneCommand.class)
+        : with(TuneCommand.class, workload.implied(notes(), terminal.style()));
   }
 
-  private TunePlan plan(WorkloadOption.Taken taken) {
+  private TunePlan plan() {
     Optional<Hosts> hosts = others.source().hosts();
-    Requirement requirement = requirement(hosts, taken.rate().orElse(rate));
-    Scenario scenario = shapes.scenario(taken);
-    return new TunePlan(
-        session(others.source(), doctor, taken.options())
-            .withSecondDirectory(shapes.directory(scenario)),
-        requirement,
-        budget,
-        scenario.meanRecordBytes(taken.recordBytes().orElse(recordBytes)),
-        threads,
-        LoadPlan.maxInFlight("--writers", writers, threads),
-        Optional.ofNullable(current)
-            .map(text -> OptionValues.read("--current", text, this::setting)),
-        ownLogs(requirement.replicas().isPresent()),
-        seed().orElseGet(SessionOptions::newSeed),
-        scenario);
+    Requirement requirement = requirement(hosts);
+
+    List<LogProvider> own = ownLogs(requirement.replicas().isPresent());
+    TunePlan plan =
+        new TunePlan(
+            session(others.source(), doctor).withSecondDirectory(traffic.secondDirectory()),
+            requirement,
+            budget,
+            traffic.meanRecordBytes(),
+            traffic.threads,
+            traffic.writers(),
+            Optional.ofNullable(current)
+                .map(text -> OptionValues.read("--current", text, this::setting)),
+            own,
+            ChosenVariants.named(variants, own),
+            seed().orElseGet(SessionOptions::newSeed),
+            traffic.scenario(),
+            traffic.store);
+    plan.requirePossible();
+
+    return plan;
   }
 
   private List<LogProvider> ownLogs(boolean replicated) {
-    List<String> named = logs.named(List.of());
+    List<LogProvider> named = logs.ofOpenLoad(variants, replicated, typed());
     if (replicated && !named.isEmpty()) {
       throw new UsageException(
           "--log does not support replication; remove "
-              + (replicas == null ? "the zones" : QUORUM));
+              + (typed().first(QUORUM, "--ssh").orElse("the zones")));
     }
-    List<String> tried = named.isEmpty() && !replicated ? logs.added() : named;
-    return tried.stream().flatMap(name -> Logs.foreign(name).stream()).toList();
+    return named;
   }
 
   private Optional<ReplicaTerms> replicas(Optional<Hosts> hosts) {
@@ -261,12 +240,14 @@ public final class TuneCommand extends RecordingCommand {
                 .map(it -> Integer.toString(it.zones().replicas()))
                 .orElse(others.bySsh() ? Integer.toString(machines) : null);
     if (asked == null) {
-      String alone = failures != null ? "--failures" : hosts.isPresent() ? "--hosts" : null;
-      if (alone != null) {
-        throw new UsageException(
-            "%s requires a replicated log; add %s %s".formatted(alone, QUORUM, machines));
-      }
+      typed()
+          .refuse("requires a replicated log; add --quorum " + machines, "--failures", "--hosts");
       return Optional.empty();
+    }
+    if (asked.contains(",")) {
+      throw new UsageException(
+          "--quorum %s: the quorum is part of the objective, so tune takes one; ackmark load compares several"
+              .formatted(asked));
     }
     Failures together = failures == null ? Failures.ALL : failures;
     Placement placement = hosts.isPresent() ? Placement.HOSTS : Placement.ONE_PROCESS;
@@ -295,10 +276,10 @@ public final class TuneCommand extends RecordingCommand {
     return known.map(all -> new ZoneTerms(all, zones.leader(all)));
   }
 
-  private Requirement requirement(Optional<Hosts> hosts, Long perSecond) {
+  private Requirement requirement(Optional<Hosts> hosts) {
     return new Requirement(
         Optional.ofNullable(slo),
-        OptionValues.optional(perSecond),
+        OptionValues.optional(rate),
         lose,
         survive,
         replicas(hosts),

@@ -38,8 +38,10 @@ record TunePlan(
     int writers,
     Optional<WalOptions> inUse,
     List<LogProvider> foreign,
+    ChosenVariants chosen,
     long seed,
-    Scenario scenario) {
+    Scenario scenario,
+    boolean store) {
   private static final int COLUMNS = 80;
   private static final int INDENT = 4;
 
@@ -66,14 +68,15 @@ record TunePlan(
 
   /** Returns the settings to try on a device of which nothing is known. */
   Candidates candidates() {
-    return Candidates.of(requirement, new Candidates.Facts(0, null, writers), inUse, foreign);
+    return chosen.among(
+        Candidates.of(requirement, new Candidates.Facts(0, null, writers), inUse, foreign));
   }
 
   /**
    * Returns the candidates once the routes to real hosts are known, which determine the worst zone.
    */
   Candidates candidates(Candidates.Facts facts, MeasuredRoutes routes) {
-    return Candidates.of(requirement.with(routes), facts, inUse, foreign);
+    return chosen.among(Candidates.of(requirement.with(routes), facts, inUse, foreign));
   }
 
   TimeBudget budget() {
@@ -81,19 +84,19 @@ record TunePlan(
   }
 
   LoadPlan loads() {
-    return new LoadPlan(
-            session,
-            candidates().tried().stream().map(Candidate::log).toList(),
-            requirement.ratePerSecond().stream().boxed().toList(),
-            requirement.slo(),
-            budget().blockWindowNs(),
-            WarmUp.AUTO,
-            recordBytes,
-            threads,
-            writers,
-            seed,
-            /* cleansAll= */ true)
-        .with(scenario);
+    return LoadPlan.on(session, candidates().tried().stream().map(Candidate::log).toList())
+        .ratesPerSecond(requirement.ratePerSecond().stream().boxed().toList())
+        .slo(requirement.slo())
+        .windowNs(budget().blockWindowNs())
+        .warmUp(WarmUp.AUTO)
+        .recordBytes(recordBytes)
+        .threads(threads)
+        .bound(writers)
+        .seed(seed)
+        .cleansAll(true)
+        .scenario(scenario)
+        .store(store)
+        .build();
   }
 
   /** Returns the plan as maps, lists, texts and numbers, for storing with results. */
@@ -112,7 +115,7 @@ record TunePlan(
                 on.layouts().stream().map(it -> it.zoning(on.writes()).parameters()).toList()));
     tree.put("budgetNs", budgetNs);
     tree.put("recordBytes", recordBytes);
-    tree.putAll(scenario.parameters());
+    tree.putAll(loads().parameters());
     tree.put("threads", threads.label());
     tree.put("writers", writers);
     inUse.map(WalOptions::settings).ifPresent(setting -> tree.put("inUse", setting));
@@ -141,7 +144,7 @@ record TunePlan(
                 Quantities.count(candidates().tried().size(), "log"),
                 budget().reservedFinalists() == 1 ? "" : " two",
                 Quantities.duration(budgetNs)));
-    scenario
+    loads()
         .parameters()
         .forEach((name, value) ->
             lines.addAll(Wrapping.lines("  " + name + ": " + value, COLUMNS, INDENT)));

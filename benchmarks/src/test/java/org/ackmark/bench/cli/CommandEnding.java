@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.command.CommandLines;
 import org.ackmark.bench.command.Terminal;
-import org.ackmark.bench.command.WorkloadOption;
 import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.load.StoredLoad;
 import org.ackmark.bench.session.RecordedSession.Recorded;
@@ -57,7 +56,7 @@ final class CommandEnding {
             losses);
       }
       case "load" -> {
-        LoadPlan plan = (LoadPlan) call(command, "plan", WorkloadOption.Taken.NOTHING);
+        LoadPlan plan = (LoadPlan) call(command, "plan");
         call(command, "ended", StoredLoad.outcome(plan, files));
       }
       case "tune" -> call(command, "ended", recorded(files), TuneResult.read(files), List.of());

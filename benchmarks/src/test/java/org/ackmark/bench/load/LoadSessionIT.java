@@ -20,6 +20,7 @@ import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.Worker;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.process.Interruption;
+import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.run.DiskFolder;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.Floors;
@@ -244,7 +245,8 @@ class LoadSessionIT {
         plan.bound(),
         plan.seed(),
         /* cleansAll= */ true,
-        Scenario.PLAIN);
+        Scenario.PLAIN,
+        /* store= */ false);
   }
 
   @Test
@@ -285,7 +287,11 @@ class LoadSessionIT {
             true,
             List.of("load")),
         LoadSubjects.named(
-            variants, List.of("log.segmentBytes=1MiB"), replication, List.of(), Optional.empty()),
+            variants,
+            Change.parse(List.of("log.segmentBytes=1MiB")),
+            Change.parse(replication),
+            List.of(),
+            Optional.empty()),
         List.of("log.segmentBytes=1MiB"),
         Arrival.POISSON,
         rates,
@@ -297,7 +303,8 @@ class LoadSessionIT {
         64,
         1,
         /* cleansAll= */ true,
-        Scenario.PLAIN);
+        Scenario.PLAIN,
+        /* store= */ false);
   }
 
   private static LoadOutcome run(

@@ -82,7 +82,8 @@ class LoadTextTest {
         4096,
         1,
         /* cleansAll= */ true,
-        Scenario.PLAIN);
+        Scenario.PLAIN,
+        /* store= */ false);
   }
 
   private RateTrial trial(long rate, long acknowledged, Latency response, List<Double> perSecond) {

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.SessionOptions;
@@ -76,7 +77,11 @@ class PastTrialsTest {
             true,
             List.of("load")),
         LoadSubjects.named(
-            List.of("group"), List.of(), List.of(replication), List.of(), Optional.empty()),
+            List.of("group"),
+            List.of(),
+            Change.parse(List.of(replication)),
+            List.of(),
+            Optional.empty()),
         List.of(),
         Arrival.POISSON,
         List.of(),
@@ -88,6 +93,7 @@ class PastTrialsTest {
         64,
         1,
         /* cleansAll= */ true,
-        Scenario.PLAIN);
+        Scenario.PLAIN,
+        /* store= */ false);
   }
 }

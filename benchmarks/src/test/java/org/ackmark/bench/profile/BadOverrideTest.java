@@ -44,9 +44,9 @@ class BadOverrideTest {
             "workloads.keys=5",
             "-p workloads.keys=5: no workload of this profile uses 'keys'"),
         Refusals.of(
-            "benchmark of every workload",
-            "workloads.benchmark=append",
-            "-p workloads.benchmark=append: unknown key 'workloads.benchmark'; valid values: "
+            "key that is like no other",
+            "nothing.of.the.kind=1",
+            "-p nothing.of.the.kind=1: unknown key 'nothing.of.the.kind'; valid values: "
                 + String.join(", ", ProfileReader.overrideKeys())));
   }
 

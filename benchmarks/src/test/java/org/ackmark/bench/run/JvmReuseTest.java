@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
@@ -34,7 +35,7 @@ class JvmReuseTest {
     overrides.add("workloads.placement=processes");
     overrides.add("workloads.quorum=3/2/2");
     overrides.add("workloads.fault=" + fault);
-    Profile profile = KillingFaults.read("quorum", overrides, List.of());
+    Profile profile = KillingFaults.read("quorum", Change.parse(overrides), List.of());
     return profile.blocks() + " of " + profile.limits().timeNs() / 1_000_000 + " ms";
   }
 

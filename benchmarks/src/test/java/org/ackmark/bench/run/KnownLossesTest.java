@@ -17,6 +17,7 @@ import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.measure.SampleCosts;
+import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.bench.session.SessionOptions;
@@ -125,7 +126,7 @@ class KnownLossesTest {
             SessionOptions.in(folder),
             "quick",
             List.of("async", "buffered"),
-            List.of(overrides),
+            Change.parse(List.of(overrides)),
             List.of(),
             ArmChoice.ONE,
             OptionalLong.of(1));

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
@@ -42,7 +43,7 @@ class LogBuildsTest {
         SessionOptions.in(Path.of("data")),
         profile,
         List.of(),
-        overrides,
+        Change.parse(overrides),
         List.of(),
         new ArmChoice(Optional.empty(), List.of(), false, Optional.of(builds)),
         OptionalLong.empty());

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.ackmark.bench.load.LoadPlan;
+import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.answer.ThirdPartyComparison;
@@ -31,7 +32,7 @@ class RaceLoadTest {
             session,
             "peers/peers.yaml",
             List.of(),
-            List.of("openLoadPercent=0"),
+            Change.parse(List.of("openLoadPercent=0")),
             List.of(),
             new ArmChoice(Optional.empty(), List.of(), false),
             OptionalLong.of(1));

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Parameters;
@@ -98,7 +99,7 @@ class RunCommandTest {
         SessionOptions.in(Path.of("data")),
         profile,
         List.of(),
-        List.of(overrides),
+        Change.parse(List.of(overrides)),
         List.of(),
         arms,
         OptionalLong.of(1));

@@ -68,8 +68,10 @@ class TuneSessionIT {
                   64,
                   Optional.empty(),
                   List.of(),
+                  ChosenVariants.ALL,
                   SEED,
-                  Scenario.PLAIN),
+                  Scenario.PLAIN,
+                  /* store= */ false),
               this::elapsedNs);
 
       assertEquals(RunStatus.COMPLETE, run(session, search));

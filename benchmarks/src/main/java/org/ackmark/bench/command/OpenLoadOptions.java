@@ -1,0 +1,91 @@
+package org.ackmark.bench.command;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ackmark.bench.input.Fields;
+import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.profile.Parameter;
+import org.ackmark.bench.scenario.Scenario;
+import org.ackmark.results.BackgroundPlace;
+import org.ackmark.results.ThreadKind;
+import picocli.CommandLine.Option;
+
+/** The options that shape the open loop of {@code load} and {@code tune}. Each takes one value. */
+public final class OpenLoadOptions extends ParameterOptions {
+  private static final int MAX_CALLBACKS = 1 << 20;
+  private static final int MAX_THREADS = 4096;
+
+  @Option(
+      names = "--record-bytes",
+      defaultValue = "1KiB",
+      description = "Size of a record (default: ${DEFAULT-VALUE}).")
+  @Within(min = "1B", max = "16MiB")
+  private long recordBytes;
+
+  @Option(
+      names = "--threads",
+      paramLabel = "KIND",
+      defaultValue = "callbacks",
+      description =
+          "How writers wait for acknowledgements: callbacks, or one virtual or platform thread for"
+              + " each record in flight (default: ${DEFAULT-VALUE}).")
+  public ThreadKind threads;
+
+  @Option(
+      names = "--writers",
+      description =
+          "Maximum number of records in flight. At this limit the sender blocks, and further"
+              + " records are sent late (default: 4096, or 64 with virtual or platform threads).")
+  @Formerly("--outstanding")
+  private Integer writers;
+
+  @Override
+  Stream<Parameter<?>> offered() {
+    List<Parameter<?>> declared = List.of(Parameter.RECORD_BYTES, Parameter.WRITERS);
+    return Parameter.ALL.stream().filter(each -> each.option() != null && !declared.contains(each));
+  }
+
+  public Scenario scenario() {
+    Map<Parameter<?>, Object> values = new HashMap<>();
+    offered()
+        .forEach(each ->
+            change(each)
+                .map(change -> new Fields(Fields.entry(each.key(), each.key(), change.value())))
+                .ifPresent(fields -> each.read(fields).forEach(value -> values.put(each, value))));
+    return Parameter.scenario(
+        values, background.io().isEmpty() ? BackgroundPlace.ALONE : background.place());
+  }
+
+  /** Returns the directory for the background I/O; empty if none was given. */
+  public Optional<Path> secondDirectory() {
+    return background.directory(background.io().isPresent());
+  }
+
+  public int meanRecordBytes() {
+    return scenario().meanRecordBytes(recordBytes);
+  }
+
+  /**
+   * Returns how many records may be in flight.
+   *
+   * @throws UsageException if the number or the kind of threads is not possible in an open load
+   */
+  public int writers() {
+    if (threads == ThreadKind.EVENT_LOOP) {
+      throw new UsageException(
+          "--threads event-loop is only for closed-loop benchmarks; use --threads callbacks, which"
+              + " also sends all records from one thread");
+    }
+    boolean callbacks = threads == ThreadKind.CALLBACKS;
+    if (writers == null) {
+      return callbacks ? 4096 : 64;
+    }
+    Rule<Integer> allowed = Rule.count(1, callbacks ? MAX_CALLBACKS : MAX_THREADS);
+    return OptionValues.read("--writers", writers.toString(), allowed::read);
+  }
+}
