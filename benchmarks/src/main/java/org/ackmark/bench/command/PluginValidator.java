@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.ServiceConfigurationError;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.measure.Watchdog;
+import org.ackmark.bench.process.Tasks;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.Reason;
@@ -96,12 +97,7 @@ final class PluginValidator {
   }
 
   private static void tryOpening(LogProvider log, Path folder) throws InterruptedException {
-    FutureTask<Void> attempt =
-        new FutureTask<>(() -> {
-          log.open(folder).close();
-          return null;
-        });
-    Thread.ofPlatform().daemon().name("ackmark-opening").start(attempt);
+    Future<Void> attempt = Tasks.start("ackmark-opening", () -> log.open(folder).close());
     try {
       attempt.get(Watchdog.timeoutNs(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {

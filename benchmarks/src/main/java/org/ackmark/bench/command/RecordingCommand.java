@@ -17,6 +17,7 @@ import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.report.Report;
+import org.ackmark.results.text.Shell;
 import org.ackmark.wal.spi.LogProvider;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.OptionSpec;
@@ -211,7 +212,7 @@ public abstract class RecordingCommand extends ResultCommand {
       return "";
     }
     boolean plain = logins.matches("[\\w@:,./-]+");
-    return " --ssh " + (plain ? logins : "'" + logins.replace("'", "'\\''") + "'");
+    return " --ssh " + (plain ? logins : Shell.quoted(logins));
   }
 
   /**

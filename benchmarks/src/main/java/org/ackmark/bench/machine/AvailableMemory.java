@@ -24,10 +24,7 @@ public final class AvailableMemory {
                         "memory.limit_in_bytes",
                         "memory.usage_in_bytes",
                         "total_inactive_file ")));
-    long ofMachine =
-        value(files.proc().resolve("meminfo"), "MemAvailable:")
-            .map(kib -> kib * 1024)
-            .orElse(Long.MAX_VALUE);
+    long ofMachine = files.memoryBytes("MemAvailable:").orElse(Long.MAX_VALUE);
     return ofGroups.flatMap(Optional::stream).reduce(ofMachine, Math::min);
   }
 
@@ -35,14 +32,7 @@ public final class AvailableMemory {
   private static Optional<Long> left(Path group, String limit, String usage, String cache) {
     long used =
         KernelFiles.number(group.resolve(usage)).orElse(0L)
-            - value(group.resolve("memory.stat"), cache).orElse(0L);
+            - KernelFiles.value(group.resolve("memory.stat"), cache).orElse(0L);
     return KernelFiles.number(group.resolve(limit)).map(max -> max - Math.clamp(used, 0, max));
-  }
-
-  private static Optional<Long> value(Path file, String key) {
-    return KernelFiles.lines(file).stream()
-        .filter(line -> line.startsWith(key))
-        .flatMap(line -> KernelFiles.parse(line.replaceAll("[^0-9]", "")).stream())
-        .findFirst();
   }
 }

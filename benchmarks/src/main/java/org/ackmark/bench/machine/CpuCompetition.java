@@ -1,5 +1,7 @@
 package org.ackmark.bench.machine;
 
+import static org.ackmark.bench.machine.TaskStat.TICK_NS;
+
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -17,8 +19,6 @@ import java.util.stream.Stream;
  * <p>A reading opens one file for each thread, so take it outside timed code. Immutable.
  */
 public final class CpuCompetition {
-  private static final long NS_PER_TICK = 10_000_000; // proc(5), like the positions of the fields
-  private static final int USER_TIME = 11; // after the name of the process
   private static final String ALLOWED = "Cpus_allowed_list:";
 
   private final KernelFiles files;
@@ -88,9 +88,9 @@ public final class CpuCompetition {
     double saturatedShare = Math.max(0, 1 - (now.idleTicks - before.idleTicks) / elapsedTicks);
     // Each counter is rounded to ticks. This is 2.4 standard deviations of their sum.
     double roundingTicks = Math.sqrt(now.cpus + pids.size());
-    double othersNs = (now.othersTicks - before.othersTicks - roundingTicks) * NS_PER_TICK;
+    double othersNs = (now.othersTicks - before.othersTicks - roundingTicks) * TICK_NS;
     double takenNs = saturatedShare * Math.max(0, Math.min(othersNs, (double) waitingNs));
-    return 100 * takenNs / Math.max(runningNs + takenNs, elapsedTicks * NS_PER_TICK);
+    return 100 * takenNs / Math.max(runningNs + takenNs, elapsedTicks * TICK_NS);
   }
 
   private Optional<Reading> read() {
@@ -113,11 +113,11 @@ public final class CpuCompetition {
       }
     }
     for (long pid : pids) {
-      String stat = files.proc(pid + "/stat").orElse("");
+      Optional<TaskStat> stat = TaskStat.of(files.proc().resolve(Long.toString(pid)));
       if (stat.isEmpty()) {
         return Optional.empty();
       }
-      userTicks -= number(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1), USER_TIME);
+      userTicks -= stat.get().ticks(TaskStat.USER_TIME);
     }
     return Optional.of(new Reading(allTicks, idleTicks, userTicks, counted, threads()))
         .filter(it -> !it.threads.isEmpty());
@@ -126,9 +126,7 @@ public final class CpuCompetition {
   private Map<String, Scheduled> threads() {
     Map<String, Scheduled> threads = new HashMap<>();
     for (long pid : pids) {
-      // Unlike a stream of the entries, this does not throw if the process ends meanwhile.
-      String[] ids = files.proc().resolve(pid + "/task").toFile().list();
-      for (String id : ids == null ? new String[0] : ids) {
+      for (String id : KernelFiles.names(files.proc().resolve(pid + "/task"))) {
         files
             .proc(pid + "/task/" + id + "/schedstat")
             .map(line -> line.split(" ", -1))

@@ -25,7 +25,7 @@ record CpuInfo(List<String> lines) {
         threads > 0 ? threads : Runtime.getRuntime().availableProcessors(),
         KernelFiles.text(files.sys().resolve(GOVERNOR)).orElse(null),
         first("microcode").orElse(null),
-        first("bogomips").map(CpuInfo::decimal).orElse(null));
+        first("bogomips").map(KernelFiles::decimal).orElse(null));
   }
 
   /** Returns whether the CPU reports a hypervisor; absent on architectures without such a flag. */
@@ -64,13 +64,5 @@ record CpuInfo(List<String> lines) {
 
   private static Integer positive(long count) {
     return count > 0 ? Math.toIntExact(count) : null;
-  }
-
-  private static Double decimal(String text) {
-    try {
-      return Double.valueOf(text);
-    } catch (NumberFormatException e) {
-      return null;
-    }
   }
 }

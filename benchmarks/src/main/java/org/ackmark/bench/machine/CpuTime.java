@@ -2,7 +2,6 @@ package org.ackmark.bench.machine;
 
 import java.util.Optional;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * CPU time since boot in ticks (proc(5), {@code /proc/stat}).
@@ -16,24 +15,13 @@ record CpuTime(long totalTicks, long stealTicks, long idleTicks) {
   private static final int STEAL = 8; // after "cpu", user, nice, system, idle, iowait, irq, softirq
 
   static Optional<CpuTime> read(KernelFiles files) {
-    try {
-      long[] ticks =
-          files.proc("stat").stream()
-              .flatMap(text -> text.lines().limit(1))
-              .filter(line -> line.startsWith("cpu "))
-              .flatMap(line -> Stream.of(line.split("\\s+", -1)).skip(1).limit(STEAL))
-              .mapToLong(Long::parseLong)
-              .toArray();
-      return ticks.length < STEAL
-          ? Optional.empty()
-          : Optional.of(
-              new CpuTime(
-                  LongStream.of(ticks).sum(),
-                  ticks[STEAL - 1],
-                  ticks[IDLE - 1] + ticks[WAITING - 1]));
-    } catch (NumberFormatException e) {
+    String line = files.proc("stat").flatMap(text -> text.lines().findFirst()).orElse("");
+    long[] ticks = KernelFiles.numbers(line.replaceFirst("^cpu ", ""));
+    if (ticks.length < STEAL) {
       return Optional.empty();
     }
+    long total = LongStream.of(ticks).limit(STEAL).sum();
+    return Optional.of(new CpuTime(total, ticks[STEAL - 1], ticks[IDLE - 1] + ticks[WAITING - 1]));
   }
 
   /**

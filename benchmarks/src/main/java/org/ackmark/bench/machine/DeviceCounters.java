@@ -2,7 +2,6 @@ package org.ackmark.bench.machine;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A block device's I/O counters since boot, read from its sysfs {@code stat} file (kernel:
@@ -16,24 +15,13 @@ record DeviceCounters(
   private static final int SECTOR_BYTES = 512; // the kernel's unit, regardless of the device
 
   static Optional<DeviceCounters> read(Path stat) {
-    try {
-      long[] fields =
-          KernelFiles.text(stat).stream()
-              .flatMap(text -> Stream.of(text.split("\\s+", -1)))
-              .mapToLong(Long::parseLong)
-              .toArray();
-      return fields.length < 11
-          ? Optional.empty()
-          : Optional.of(
-              new DeviceCounters(
-                  fields[0],
-                  fields[4],
-                  fields[6] * SECTOR_BYTES,
-                  fields[9],
-                  fields.length > 15 ? Optional.of(fields[15]) : Optional.empty()));
-    } catch (NumberFormatException e) {
+    long[] fields = KernelFiles.numbers(KernelFiles.text(stat).orElse(""));
+    if (fields.length < 11) {
       return Optional.empty();
     }
+    Optional<Long> flushes = fields.length > 15 ? Optional.of(fields[15]) : Optional.empty();
+    return Optional.of(
+        new DeviceCounters(fields[0], fields[4], fields[6] * SECTOR_BYTES, fields[9], flushes));
   }
 
   /** Returns the sum over two devices; time in which both were busy counts twice. */

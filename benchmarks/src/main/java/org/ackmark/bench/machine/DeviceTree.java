@@ -1,6 +1,5 @@
 package org.ackmark.bench.machine;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +34,7 @@ record DeviceTree(KernelFiles files, MountTable mounts) {
   }
 
   Optional<Path> folder(Mount mount) {
-    return real(files.sys().resolve("dev/block").resolve(mount.device()))
+    return KernelFiles.real(files.sys().resolve("dev/block").resolve(mount.device()))
         .or(() -> bySource(mount.source()));
   }
 
@@ -58,7 +57,7 @@ record DeviceTree(KernelFiles files, MountTable mounts) {
   }
 
   Optional<Path> byName(String name) {
-    return real(files.sys().resolve("class/block").resolve(name));
+    return KernelFiles.real(files.sys().resolve("class/block").resolve(name));
   }
 
   private Optional<BlockDevice> device(Path folder, int depth) {
@@ -165,13 +164,5 @@ record DeviceTree(KernelFiles files, MountTable mounts) {
     int from = schedulers.indexOf('[');
     int to = schedulers.indexOf(']');
     return from >= 0 && to > from ? schedulers.substring(from + 1, to) : schedulers;
-  }
-
-  private static Optional<Path> real(Path link) {
-    try {
-      return Optional.of(link.toRealPath());
-    } catch (IOException | SecurityException e) {
-      return Optional.empty();
-    }
   }
 }

@@ -70,11 +70,7 @@ public final class EnvironmentReader {
   }
 
   private static Double leadingNumber(KernelFiles files, String name) {
-    try {
-      return files.proc(name).map(t -> Double.valueOf(t.split(" ", -1)[0])).orElse(null);
-    } catch (NumberFormatException e) {
-      return null;
-    }
+    return files.proc(name).map(text -> KernelFiles.decimal(text.split(" ", -1)[0])).orElse(null);
   }
 
   /**
@@ -142,16 +138,8 @@ public final class EnvironmentReader {
 
   private static Memory memory(KernelFiles files) {
     return new Memory(
-        memoryBytes(files, "MemTotal:").orElseGet(EnvironmentReader::memoryBytes),
-        memoryBytes(files, "MemAvailable:").orElse(null));
-  }
-
-  private static Optional<Long> memoryBytes(KernelFiles files, String key) {
-    return KernelFiles.lines(files.proc().resolve("meminfo")).stream()
-        .filter(line -> line.startsWith(key))
-        .flatMap(line -> KernelFiles.parse(line.replaceAll("[^0-9]", "")).stream())
-        .map(kib -> kib * 1024)
-        .findFirst();
+        files.memoryBytes("MemTotal:").orElseGet(EnvironmentReader::memoryBytes),
+        files.memoryBytes("MemAvailable:").orElse(null));
   }
 
   private static long memoryBytes() {

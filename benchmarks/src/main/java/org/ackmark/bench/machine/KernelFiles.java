@@ -3,6 +3,7 @@ package org.ackmark.bench.machine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -78,7 +79,7 @@ public record KernelFiles(Path proc, Path sys) {
   public static List<String> names(Path folder) {
     try (Stream<Path> entries = Files.list(folder)) {
       return entries.map(p -> p.getFileName().toString()).sorted().toList();
-    } catch (IOException | SecurityException e) {
+    } catch (IOException | UncheckedIOException e) { // the latter if a process ends meanwhile
       return List.of();
     }
   }
@@ -97,6 +98,55 @@ public record KernelFiles(Path proc, Path sys) {
       return Path.of(text);
     } catch (InvalidPathException e) {
       return Path.of("/");
+    }
+  }
+
+  /** Returns the number in the first line that begins with the key, as in meminfo and cpu.stat. */
+  public static Optional<Long> value(Path file, String key) {
+    return lines(file).stream()
+        .filter(line -> line.startsWith(key))
+        .flatMap(line -> parse(line.substring(key.length()).replace("kB", "").strip()).stream())
+        .findFirst();
+  }
+
+  /** Returns a line of /proc/meminfo, such as "MemTotal:". */
+  Optional<Long> memoryBytes(String key) {
+    return value(proc.resolve("meminfo"), key).map(kib -> kib * 1024);
+  }
+
+  /** Returns the numbers in a line of them; none if it holds anything else. */
+  static long[] numbers(String line) {
+    try {
+      return Stream.of(line.strip().split("\\s+", -1)).mapToLong(Long::parseLong).toArray();
+    } catch (NumberFormatException e) {
+      return new long[0];
+    }
+  }
+
+  /** Returns the target of a symbolic link; empty if it is gone, as a closed descriptor is. */
+  public static Optional<Path> link(Path link) {
+    try {
+      return Optional.of(Files.readSymbolicLink(link));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the path without symbolic links; empty if it does not exist. */
+  static Optional<Path> real(Path link) {
+    try {
+      return Optional.of(link.toRealPath());
+    } catch (IOException | SecurityException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns null if the text is no number. */
+  static Double decimal(String text) {
+    try {
+      return Double.valueOf(text);
+    } catch (NumberFormatException e) {
+      return null;
     }
   }
 }

@@ -1,5 +1,7 @@
 package org.ackmark.bench.machine;
 
+import static org.ackmark.bench.machine.TaskStat.TICK_NS;
+
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +15,6 @@ import java.util.stream.Stream;
  * files. Thread-safe.
  */
 public final class LostCpu {
-  private static final long NS_PER_TICK = 10_000_000; // proc(5): 100 ticks a second
   private static final long NS_PER_US = 1_000;
 
   private final KernelFiles files;
@@ -63,8 +64,8 @@ public final class LostCpu {
   public Optional<Reading> read() {
     return CpuTime.read(files)
         .map(cpu -> {
-          long usedNs = (cpu.totalTicks() - cpu.idleTicks() - cpu.stealTicks()) * NS_PER_TICK;
-          return new Reading(new Times(usedNs, cpu.stealTicks() * NS_PER_TICK), groupTimes(usedNs));
+          long usedNs = (cpu.totalTicks() - cpu.idleTicks() - cpu.stealTicks()) * TICK_NS;
+          return new Reading(new Times(usedNs, cpu.stealTicks() * TICK_NS), groupTimes(usedNs));
         });
   }
 
@@ -89,8 +90,7 @@ public final class LostCpu {
     Path name = groups.of("cpu").getLast().relativize(group);
     return accounts.isEmpty()
         ? Optional.empty()
-        : KernelFiles.text(accounts.getLast().resolve(name).resolve("cpuacct.usage"))
-            .flatMap(KernelFiles::parse);
+        : KernelFiles.number(accounts.getLast().resolve(name).resolve("cpuacct.usage"));
   }
 
   /** Returns the share lost since {@code earlier}; null if one of the readings is missing. */
@@ -116,13 +116,10 @@ public final class LostCpu {
   }
 
   private static Optional<Long> value(Path folder, String name) {
-    return values(List.of(folder), name).findFirst();
+    return KernelFiles.value(folder.resolve("cpu.stat"), name);
   }
 
   private static Stream<Long> values(List<Path> folders, String name) {
-    return folders.stream()
-        .flatMap(folder -> KernelFiles.lines(folder.resolve("cpu.stat")).stream())
-        .filter(line -> line.startsWith(name))
-        .flatMap(line -> KernelFiles.parse(line.substring(name.length()).strip()).stream());
+    return folders.stream().flatMap(folder -> value(folder, name).stream());
   }
 }

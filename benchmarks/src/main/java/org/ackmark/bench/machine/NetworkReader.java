@@ -1,6 +1,5 @@
 package org.ackmark.bench.machine;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,11 +58,9 @@ final class NetworkReader {
   }
 
   private static String driver(Path folder) {
-    try {
-      return folder.resolve("device/driver").toRealPath().getFileName().toString();
-    } catch (IOException | SecurityException e) {
-      return null;
-    }
+    return KernelFiles.real(folder.resolve("device/driver"))
+        .map(driver -> driver.getFileName().toString())
+        .orElse(null);
   }
 
   /** Returns the PCI ids of vendor and model, because names would need a table. */

@@ -1,7 +1,7 @@
 package org.ackmark.bench.machine;
 
 import java.lang.management.ManagementFactory;
-import java.util.stream.Stream;
+import java.util.stream.LongStream;
 
 /**
  * How long a thread has had work: it ran, or waited for a CPU. Immutable.
@@ -11,12 +11,8 @@ import java.util.stream.Stream;
 public record ThreadTime(long atNs, long busyNs) {
   /** Reads the calling platform thread's time. Not every kernel counts the wait for a CPU. */
   public static ThreadTime ofThisThread() {
-    long busyNs =
-        KernelFiles.live().proc("thread-self/schedstat").stream()
-            .flatMap(line -> Stream.of(line.split(" ", -1)).limit(2))
-            .flatMap(field -> KernelFiles.parse(field).stream())
-            .mapToLong(Long::longValue)
-            .sum();
+    String line = KernelFiles.live().proc("thread-self/schedstat").orElse("");
+    long busyNs = LongStream.of(KernelFiles.numbers(line)).limit(2).sum();
     return new ThreadTime(
         System.nanoTime(),
         busyNs > 0 ? busyNs : ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());

@@ -25,7 +25,7 @@ public final class BuildTrees implements AutoCloseable {
   private static final String INTO_FILE = "exec sh -c \"$1\" >\"$2\" 2>&1";
 
   private final PrintStream err;
-  private final Thread hook = new Thread(this::stop, "ackmark-build-trees");
+  private final ExitHook hook = new ExitHook("ackmark-build-trees", this::stop);
   private volatile Path scratch; // null until it is needed
 
   /** Creates no file yet. Progress and the output of a failed build go to {@code err}. */
@@ -90,7 +90,7 @@ public final class BuildTrees implements AutoCloseable {
       // Inside the working tree, a build would find the files of the other build.
       Path outside = temporary.startsWith(repository.top()) ? Path.of("/var/tmp") : temporary;
       scratch = Files.createTempDirectory(outside, "ackmark-builds-").toRealPath();
-      Runtime.getRuntime().addShutdownHook(hook);
+      hook.add();
     }
     return scratch;
   }
@@ -117,11 +117,7 @@ public final class BuildTrees implements AutoCloseable {
   public void close() {
     if (scratch != null) {
       remove();
-      try {
-        Runtime.getRuntime().removeShutdownHook(hook);
-      } catch (IllegalStateException e) {
-        // the JVM is ending, and the hook finds nothing left
-      }
+      hook.remove();
     }
   }
 }

@@ -17,7 +17,7 @@ public final class Interruption implements AutoCloseable {
 
   private final Thread runner = Thread.currentThread();
   private final CountDownLatch written = new CountDownLatch(1);
-  private final Thread hook = new Thread(this::stop, "ackmark-interruption");
+  private final ExitHook hook = new ExitHook("ackmark-interruption", this::stop);
   private final boolean forceful;
   private boolean requested; // guarded by this
 
@@ -39,7 +39,7 @@ public final class Interruption implements AutoCloseable {
     } catch (ClassNotFoundException | LinkageError e) {
       // not on the class path: the variants that need it report that
     }
-    Runtime.getRuntime().addShutdownHook(hook);
+    hook.add();
   }
 
   private void stop() {
@@ -70,10 +70,6 @@ public final class Interruption implements AutoCloseable {
   @Override
   public void close() {
     written.countDown();
-    try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException e) {
-      // the JVM is ending: the hook is running, and has been released
-    }
+    hook.remove();
   }
 }

@@ -1,10 +1,12 @@
 package org.ackmark.bench.process;
 
+import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Builds the command line for a child JVM that uses the same Java installation, class path and
@@ -53,6 +55,13 @@ public final class JavaCommand {
   private static List<String> own(Predicate<String> wanted) {
     return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(wanted)
+        .toList();
+  }
+
+  /** Returns the jars and directories from which this JVM loads its classes. */
+  public static List<Path> classPath() {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        .map(Path::of)
         .toList();
   }
 }

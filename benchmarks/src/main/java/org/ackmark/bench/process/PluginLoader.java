@@ -1,13 +1,11 @@
 package org.ackmark.bench.process;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.Enumeration;
-import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.wal.spi.LogProvider;
 
@@ -34,7 +32,7 @@ public final class PluginLoader extends URLClassLoader {
 
   public PluginLoader(Plugin plugin) {
     super(
-        urls(Stream.concat(plugin.places().stream(), classPath().stream())),
+        urls(Stream.concat(plugin.places().stream(), JavaCommand.classPath().stream())),
         getPlatformClassLoader());
     this.plugin = plugin;
     this.own = new URLClassLoader(urls(plugin.own().stream()), null);
@@ -61,12 +59,6 @@ public final class PluginLoader extends URLClassLoader {
   public Enumeration<URL> findResources(String name) throws IOException {
     Enumeration<URL> found = own.findResources(name);
     return found.hasMoreElements() || name.equals(SERVICE) ? found : super.findResources(name);
-  }
-
-  private static List<Path> classPath() {
-    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-        .map(Path::of)
-        .toList();
   }
 
   private static URL[] urls(Stream<Path> places) {

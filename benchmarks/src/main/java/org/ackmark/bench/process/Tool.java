@@ -6,11 +6,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.process.ToolException.Reason;
 
@@ -158,7 +161,7 @@ public final class Tool {
   }
 
   /** Kills each parent before its children, so that it can't replace them. */
-  private static void killTree(ProcessHandle parent) {
+  public static void killTree(ProcessHandle parent) {
     List<ProcessHandle> children = parent.children().toList();
     parent.destroyForcibly();
     children.forEach(Tool::killTree);
@@ -166,5 +169,18 @@ public final class Tool {
 
   private String name() {
     return "'" + String.join(" ", builder.command()) + "'";
+  }
+
+  /** Returns the directories in which a shell looks for programs, separated by colons. */
+  public static String searchPath() {
+    return System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
+  }
+
+  /** Returns the first executable file of this name in such directories. */
+  public static Optional<Path> find(String program, String searchPath) {
+    return Stream.of(searchPath.split(":", -1))
+        .map(folder -> Path.of(folder, program))
+        .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+        .findFirst();
   }
 }

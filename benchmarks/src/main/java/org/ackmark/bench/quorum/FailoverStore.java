@@ -16,10 +16,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
+import org.ackmark.bench.process.Closing;
 import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.replicas.LocalNodes;
 import org.ackmark.bench.replicas.Replicas;
-import org.ackmark.bench.replicas.node.Closing;
 import org.ackmark.bench.replicas.node.ReplicaConfig;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.quorum.Quorum;
@@ -293,7 +293,7 @@ public final class FailoverStore implements KeyValue {
       }
       all.add(nodes);
       all.add(timer);
-      Closing.all(all);
+      Closing.all("a replica", all);
     } finally {
       gate.writeLock().unlock();
     }

@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import org.ackmark.bench.process.Tasks;
 import org.ackmark.quorum.check.History;
 import org.ackmark.quorum.check.HistoryRecorder;
 import org.ackmark.quorum.check.Kind;
@@ -58,23 +58,20 @@ public record RecordedClients(int clients, int keys, long operations, int getPer
       for (int i = 0; i < clients; i++) {
         Client client = new Client(i);
         running.add(
-            threads.submit(() -> {
-              while (left.getAndDecrement() > 0) {
-                client.operate();
-              }
-              return null;
-            }));
+            Tasks.start(
+                threads,
+                () -> {
+                  while (left.getAndDecrement() > 0) {
+                    client.operate();
+                  }
+                }));
       }
     }
 
     /** Blocks until all operations are done. */
     History await() throws IOException, InterruptedException {
       for (Future<Void> one : running) {
-        try {
-          one.get();
-        } catch (ExecutionException e) {
-          throw new IOException("a client failed: " + e.getCause(), e.getCause());
-        }
+        Tasks.result(one, "a client failed");
       }
       return recorder.history();
     }

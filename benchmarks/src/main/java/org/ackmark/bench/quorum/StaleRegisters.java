@@ -19,11 +19,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.ackmark.bench.machine.RandomBytes;
+import org.ackmark.bench.process.Closing;
 import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.replicas.Nodes;
 import org.ackmark.bench.replicas.ReplicaStarter;
 import org.ackmark.bench.replicas.Replicas;
-import org.ackmark.bench.replicas.node.Closing;
 import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.bench.replicas.node.ReplicaConfig;
 import org.ackmark.bench.replicas.node.StampMessage;
@@ -211,7 +211,7 @@ final class StaleRegisters implements AutoCloseable {
   public void close() throws IOException {
     List<AutoCloseable> all = List.copyOf(opened);
     opened.clear();
-    Closing.all(all);
+    Closing.all("a replica", all);
   }
 
   /**

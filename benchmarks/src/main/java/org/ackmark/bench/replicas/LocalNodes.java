@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.process.Closing;
 import org.ackmark.bench.replicas.node.Names;
 import org.ackmark.bench.replicas.node.ReplicaConfig;
 import org.ackmark.bench.replicas.node.RunningReplica;
@@ -73,7 +73,7 @@ public final class LocalNodes implements Nodes {
 
   @Override
   public void close() throws IOException {
-    AutoCloseable together = () -> Closing.together(parts.values());
-    Closing.all(List.of(network, together));
+    AutoCloseable together = () -> Closing.together("a replica", parts.values());
+    Closing.all("a replica", List.of(network, together));
   }
 }

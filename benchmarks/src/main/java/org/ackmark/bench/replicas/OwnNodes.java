@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.process.Closing;
 import org.ackmark.bench.replicas.node.NodeProcess;
 import org.ackmark.bench.replicas.node.NodeServer;
 import org.ackmark.quorum.net.NodeId;
@@ -79,6 +79,6 @@ final class OwnNodes implements AutoCloseable {
   public synchronized void close() throws IOException {
     List<AutoCloseable> all = new ArrayList<>(processes.values());
     all.addAll(places);
-    Closing.all(all);
+    Closing.all("a replica", all);
   }
 }

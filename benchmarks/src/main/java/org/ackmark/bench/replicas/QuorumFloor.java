@@ -2,10 +2,10 @@ package org.ackmark.bench.replicas;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.ackmark.bench.process.Tasks;
 import org.ackmark.bench.replicas.node.ControlMessage;
 import org.ackmark.bench.replicas.node.SyncProbe;
 
@@ -49,10 +49,8 @@ public final class QuorumFloor implements AutoCloseable {
               .toList();
       syncNs = here.meanNs((SHARES - 1) * shareNs);
       for (Future<ControlMessage> answer : answers) {
-        answer.get();
+        Tasks.result(answer, "a replica could not sync");
       }
-    } catch (ExecutionException e) {
-      throw new IOException("a replica could not sync: " + e.getCause().getMessage(), e);
     }
     double roundTripNs = 1e9 / network.point(bytes, 1, shareNs).opsPerSecond();
     return new Minimum(syncNs, roundTripNs);

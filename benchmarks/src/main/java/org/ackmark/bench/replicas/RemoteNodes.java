@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.ackmark.bench.machine.CompilerTime;
-import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.process.Closing;
 import org.ackmark.bench.replicas.node.ControlMessage;
 import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.bench.replicas.node.NodeServer;
@@ -293,6 +293,6 @@ final class RemoteNodes implements Nodes {
     if (own != null && !own.kept) {
       endings.add(own);
     }
-    Closing.all(endings);
+    Closing.all("a replica", endings);
   }
 }

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import org.ackmark.bench.machine.CompilerTime;
+import org.ackmark.bench.process.Closing;
 import org.ackmark.bench.replicas.etcd.EtcdCluster;
 import org.ackmark.bench.replicas.etcd.EtcdProgram;
-import org.ackmark.bench.replicas.node.Closing;
 import org.ackmark.bench.replicas.node.Names;
 import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.bench.replicas.node.RatisGroupConfig;
@@ -422,6 +422,6 @@ public final class Replicas implements AutoCloseable {
   public void close() throws IOException {
     List<AutoCloseable> all = List.copyOf(opened);
     opened.clear();
-    Closing.all(all);
+    Closing.all("a replica", all);
   }
 }

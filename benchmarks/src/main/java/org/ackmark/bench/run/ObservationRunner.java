@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -17,6 +16,7 @@ import org.ackmark.bench.measure.Trial;
 import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.process.Tasks;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
@@ -138,7 +138,7 @@ record ObservationRunner(
       table.play(windowNs);
     }
     recording.settle(ready.stream().map(Preparation::folder).toList());
-    return ended(running);
+    return Tasks.results(running);
   }
 
   /** Arms that take turns can't extend their windows, so the probe says how long a p99 takes. */
@@ -169,22 +169,6 @@ record ObservationRunner(
     }
     long maxNs = profile.limits().bytes() / 2 / io.bytes() * io.periodNs();
     return io.windowNs(Math.max(timeNs, Math.min(windowInTurnsNs(point, floors), maxNs)));
-  }
-
-  private static List<ObservationAttempt> ended(List<Future<ObservationAttempt>> jvms)
-      throws IOException, InterruptedException {
-    List<ObservationAttempt> attempts = new ArrayList<>();
-    for (Future<ObservationAttempt> jvm : jvms) {
-      try {
-        attempts.add(jvm.get());
-      } catch (ExecutionException e) {
-        if (e.getCause() instanceof IOException cause) {
-          throw cause;
-        }
-        throw new IllegalStateException("an observation failed: " + e.getCause(), e);
-      }
-    }
-    return attempts;
   }
 
   private record Preparation(Path folder, LogSpec log, long logBytes, Instant startedAt) {}

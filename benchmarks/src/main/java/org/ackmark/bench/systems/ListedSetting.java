@@ -19,6 +19,7 @@ import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.systems.DocumentedLoss;
 import org.ackmark.results.systems.Setup;
+import org.ackmark.results.text.Shell;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
@@ -99,7 +100,7 @@ record ListedSetting(
   String repeat(CrashClass crashClass, String fileSystem) {
     String what =
         switch (kind) {
-          case EXEC -> "--exec '%s'".formatted(command.replace("'", "'\\''"));
+          case EXEC -> "--exec " + Shell.quoted(command);
           case VARIANT -> "--variant " + command;
           case LOG -> "--log " + command;
         };

@@ -2,11 +2,11 @@ package org.ackmark.bench.tune;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.ackmark.bench.machine.probe.Floor;
+import org.ackmark.bench.process.Tasks;
 import org.ackmark.results.Quartiles;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.wal.io.Disk;
@@ -72,13 +72,11 @@ record SyncProbe(Disk disk) implements FloorCheck.Device {
         Future<Sync> inProgress = other.submit(() -> sync(first));
         Thread.sleep(Duration.ofNanos(syncNs / 3));
         Sync later = sync(second);
-        Sync earlier = inProgress.get();
+        Sync earlier = Tasks.result(inProgress, "could not measure sync latency");
         if (later.beganDuring(earlier, syncNs)) { // a busy machine may wake either thread late
           lead += later.waitedFor(earlier, syncNs) ? 1 : -1;
         }
       }
-    } catch (ExecutionException e) {
-      throw new IOException("could not measure sync latency: " + e.getCause().getMessage(), e);
     }
     return lead == SAMPLES;
   }

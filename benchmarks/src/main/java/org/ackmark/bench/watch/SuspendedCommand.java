@@ -1,18 +1,15 @@
 package org.ackmark.bench.watch;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.TaskStat;
 import org.ackmark.bench.process.Tool;
 
 /**
@@ -35,12 +32,7 @@ final class SuspendedCommand implements AutoCloseable {
 
   /** Throws a {@link UsageException} unless a shell would find the program. */
   static void requireProgram(String program) {
-    Stream<Path> places =
-        program.contains("/")
-            ? Stream.of(Path.of(program))
-            : Arrays.stream(System.getenv().getOrDefault("PATH", "/usr/bin:/bin").split(":", -1))
-                .map(folder -> Path.of(folder, program));
-    if (places.noneMatch(file -> Files.isRegularFile(file) && Files.isExecutable(file))) {
+    if (Tool.find(program, program.contains("/") ? "" : Tool.searchPath()).isEmpty()) {
       throw new UsageException(
           "program '%s' not found; specify its path, or use sh -c 'LINE' for a shell command"
               .formatted(program));
@@ -75,7 +67,7 @@ final class SuspendedCommand implements AutoCloseable {
   }
 
   private boolean isStopped() {
-    return KernelFiles.live().proc(pid() + "/stat").filter(s -> s.contains(") T ")).isPresent();
+    return TaskStat.of(Path.of("/proc/" + pid())).filter(stat -> stat.isIn("T")).isPresent();
   }
 
   int pid() {

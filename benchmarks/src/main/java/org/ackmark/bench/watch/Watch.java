@@ -6,6 +6,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.ackmark.bench.machine.BusyCpus;
 import org.ackmark.bench.machine.trace.ProgramTrace;
+import org.ackmark.bench.process.Tasks.Task;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.watch.WatchResult;
 import org.ackmark.results.watch.WatchResult.Ending;
@@ -25,13 +26,8 @@ record Watch(
   /** Left to itself, the JVM would fill its whole heap with old garbage before it collects any. */
   private static final long COLLECT_EVERY_S = 10;
 
-  /** What is done as soon as the trace is running. */
-  interface Start {
-    void run() throws IOException, InterruptedException;
-  }
-
   /** Blocks until the watch has ended. On return, also by an exception, nothing is traced. */
-  WatchResult run(Start start, Redactor redactor) throws IOException, InterruptedException {
+  WatchResult run(Task start, Redactor redactor) throws IOException, InterruptedException {
     CallAggregator ledger = new CallAggregator(redactor);
     WatchResultBuilder.End end;
     try (ProgramTrace trace = ProgramTrace.attach(pid, ledger)) {

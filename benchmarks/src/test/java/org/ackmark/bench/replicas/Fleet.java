@@ -11,7 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.process.Closing;
 import org.ackmark.bench.replicas.node.Names;
 import org.ackmark.bench.replicas.node.Namespace;
 import org.ackmark.bench.replicas.node.NodeProcess;
@@ -202,7 +202,7 @@ final class Fleet implements AutoCloseable {
   private void loseWhatIsHere() {
     nodes.serve((_, _, _) -> {});
     try {
-      Closing.all(opened);
+      Closing.all("a replica", opened);
     } catch (IOException e) {
       System.out.println("as it has lost its quorum: " + e.getMessage());
     }
@@ -231,7 +231,7 @@ final class Fleet implements AutoCloseable {
         own;
         timer;
         RemoteNodes _ = nodes) {
-      Closing.all(opened);
+      Closing.all("a replica", opened);
     }
   }
 }

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.process.Build;
-import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.process.Closing;
 import org.ackmark.bench.replicas.node.NodeServer;
 import org.ackmark.quorum.tcp.Secret;
 import org.ackmark.quorum.tcp.TcpOptions;
@@ -65,6 +65,6 @@ public record TwoNodes(NodeServer first, NodeServer second) implements AutoClose
 
   @Override
   public void close() throws IOException {
-    Closing.all(List.of(first, second));
+    Closing.all("a replica", List.of(first, second));
   }
 }

@@ -17,6 +17,7 @@ import org.ackmark.results.compare.SessionComparison;
 import org.ackmark.results.compare.SetupChange;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.text.Phrases;
+import org.ackmark.results.text.Shell;
 
 /**
  * Judges a run by a stored baseline. It only reads, and throws a {@code ResultsException} if the
@@ -147,7 +148,7 @@ public final class BaselineGate {
     Path home = Path.of(System.getProperty("user.home"));
     boolean atHome = home.getNameCount() > 0 && path.startsWith(home);
     String text = (atHome ? home.relativize(path) : path).toString();
-    String quoted = text.matches("[\\w./+-]*") ? text : "'" + text.replace("'", "'\\''") + "'";
+    String quoted = text.matches("[\\w./+-]*") ? text : Shell.quoted(text);
     return (atHome ? "~/" : text.startsWith("-") ? "./" : "") + quoted;
   }
 }

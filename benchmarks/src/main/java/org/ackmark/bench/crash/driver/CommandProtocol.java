@@ -12,6 +12,7 @@ import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.results.text.Shell;
 
 /**
  * Crash-tests the shell command given with {@code --run}. The command counts as a single operation,
@@ -49,9 +50,9 @@ record CommandProtocol(Driver driver) implements Protocol {
     long cutAfterNs = commands().cutAfterNs();
     return "%s--run %s --check %s%s"
         .formatted(
-            prepare.isEmpty() ? "" : "--prepare " + Words.quoted(prepare) + " ",
-            Words.quoted(driver.command()),
-            Words.quoted(commands().check()),
+            prepare.isEmpty() ? "" : "--prepare " + Shell.quoted(prepare) + " ",
+            Shell.quoted(driver.command()),
+            Shell.quoted(commands().check()),
             !commands().cutChosen() ? "" : " --cut-after " + Quantity.ofNs(cutAfterNs));
   }
 

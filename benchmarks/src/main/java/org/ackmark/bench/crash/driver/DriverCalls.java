@@ -12,6 +12,7 @@ import org.ackmark.bench.crash.lab.HangTimer;
 import org.ackmark.bench.crash.lab.TooSlowException;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.bench.process.ExitHook;
 
 /**
  * Invokes a crash test driver on one directory, as the configured user and in separate Linux
@@ -71,7 +72,7 @@ record DriverCalls(Driver driver, Path directory) {
           driver.recoveryNs() == Driver.UNLESS_HUNG
               ? finish(call, HangTimer.LIMIT_NS, /* fixed= */ false)
               : finish(call, driver.recoveryNs(), /* fixed= */ true);
-      if (isJvmEnding()) { // which kills the driver, too
+      if (ExitHook.isJvmEnding()) { // which kills the driver, too
         throw new InterruptedIOException(
             "Ackmark was shut down during the driver's recovery check");
       }
@@ -95,18 +96,6 @@ record DriverCalls(Driver driver, Path directory) {
       process.kill();
       String said = ended ? process.said(directory) : saidInTime;
       return new DriverCallResult(!ended, process.exitCode(), lines, said, tookNs);
-    }
-  }
-
-  /** Returns whether the JVM is shutting down, in which case it rejects new shutdown hooks. */
-  private static boolean isJvmEnding() {
-    Thread hook = new Thread(() -> {});
-    try {
-      Runtime.getRuntime().addShutdownHook(hook);
-      Runtime.getRuntime().removeShutdownHook(hook);
-      return false;
-    } catch (IllegalStateException e) {
-      return true;
     }
   }
 }

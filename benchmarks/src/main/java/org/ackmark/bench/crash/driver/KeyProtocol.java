@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.results.text.Shell;
 
 /**
  * The driver protocol of {@code crash --exec}. The driver prints each key-value operation and its
@@ -17,7 +18,7 @@ record KeyProtocol(Driver driver) implements Protocol {
 
   @Override
   public String options() {
-    return "--exec " + Words.quoted(driver.command());
+    return "--exec " + Shell.quoted(driver.command());
   }
 
   private List<String> call(String name, Path directory) {

@@ -24,9 +24,4 @@ final class Words {
   static String shortened(String text, int characters) {
     return text.length() <= characters ? text : text.substring(0, characters) + "...";
   }
-
-  /** Returns a text as one word of a shell. */
-  static String quoted(String text) {
-    return "'" + text.replace("'", "'\\''") + "'";
-  }
 }

@@ -1,6 +1,5 @@
 package org.ackmark.bench.crash.killed;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,10 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
@@ -23,6 +18,8 @@ import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.process.DirectoryTrees;
+import org.ackmark.bench.process.JavaCommand;
+import org.ackmark.bench.process.Tasks;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashRow;
@@ -161,29 +158,16 @@ public record KillLab(
   private static void work(List<KilledLogs> groups, List<KillResults> kills, LongPredicate enough)
       throws IOException, InterruptedException {
     AtomicLong crashes = new AtomicLong();
-    List<Future<Void>> working = new ArrayList<>();
-    try (ExecutorService threads = Executors.newFixedThreadPool(groups.size())) {
-      try {
-        for (KilledLogs group : groups) {
-          working.add(
-              threads.submit(() -> {
-                do {
-                  group.runAndKill();
-                  kills.forEach(each -> each.tally().addRun()); // logs in one process count once
-                } while (!enough.test(crashes.addAndGet(COPIES)));
-                group.recoverLastCrashes();
-                return null;
-              }));
-        }
-        for (Future<Void> each : working) {
-          each.get();
-        }
-      } catch (ExecutionException e) {
-        throw new IOException(e.getCause().getMessage(), e);
-      } finally {
-        threads.shutdownNow();
-      }
-    }
+    Tasks.forEach(
+        groups.size(),
+        groups,
+        group -> {
+          do {
+            group.runAndKill();
+            kills.forEach(each -> each.tally().addRun()); // logs in one process count once
+          } while (!enough.test(crashes.addAndGet(COPIES)));
+          group.recoverLastCrashes();
+        });
   }
 
   /**
@@ -233,12 +217,7 @@ public record KillLab(
     }
 
     private static boolean isOfJars() {
-      for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
-        if (Files.isDirectory(Path.of(entry))) {
-          return false;
-        }
-      }
-      return true;
+      return JavaCommand.classPath().stream().noneMatch(Files::isDirectory);
     }
 
     private static final class Part implements VictimListener {

@@ -9,6 +9,7 @@ import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.RunningProgram;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.input.Quantity;
+import org.ackmark.bench.process.Tasks.Task;
 
 /**
  * Starts child JVMs (victims) that write to a log while the caller injects a crash, such as a power
@@ -30,12 +31,6 @@ public final class VictimRunner implements AutoCloseable {
    */
   public record Load(
       long records, int incarnations, int outstanding, long snapshotEvery, long paceNs) {}
-
-  /** Causes the lab's crash. */
-  @FunctionalInterface
-  public interface Crash {
-    void cause() throws IOException, InterruptedException;
-  }
 
   /** Thrown if a log fails, or can't be opened, on a working device. This is a finding. */
   public static final class LogFailedException extends IOException {
@@ -93,7 +88,7 @@ public final class VictimRunner implements AutoCloseable {
       AcknowledgementTimes acks,
       Load load,
       boolean mayFail,
-      Crash crash)
+      Task crash)
       throws IOException, InterruptedException {
     long crashNs = 0;
     for (int incarnation = 1; incarnation <= load.incarnations(); incarnation++) {
@@ -111,7 +106,7 @@ public final class VictimRunner implements AutoCloseable {
         }
         if (incarnation == load.incarnations()) {
           crashNs = System.nanoTime();
-          crash.cause();
+          crash.run();
         }
         victim.kill();
       }

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.ackmark.results.Reason;
+import org.ackmark.bench.process.Tasks;
+import org.ackmark.bench.process.Tasks.Task;
 import org.ackmark.wal.Level;
 
 /**
@@ -152,24 +153,10 @@ public final class CrashWorkload {
    */
   public static void close(ScriptedLog log, Ledger ledger)
       throws IOException, InterruptedException {
-    FutureTask<Void> closing =
-        new FutureTask<>(() -> {
-          log.close();
-          return null;
-        });
-    join(
-        Thread.ofPlatform().daemon().name("closing").start(closing),
-        ledger,
-        () -> 0,
-        "close() is blocked");
-    try {
-      closing.get();
-    } catch (ExecutionException e) {
-      switch (e.getCause()) {
-        case IOException failed -> throw failed;
-        case Throwable fault -> throw new IllegalStateException(fault);
-      }
-    }
+    FutureTask<Void> closing = Tasks.future(log::close);
+    Thread thread = Thread.ofPlatform().daemon().name("closing").start(closing);
+    join(thread, ledger, () -> 0, "close() is blocked");
+    Tasks.result(closing);
   }
 
   private static void join(Thread thread, Ledger ledger, LongSupplier progress, String who)
@@ -183,11 +170,6 @@ public final class CrashWorkload {
   }
 
   private record Written(RecordScript script, long lsn) {}
-
-  @FunctionalInterface
-  private interface Work {
-    void run() throws IOException, InterruptedException;
-  }
 
   /**
    * Writes this many records. Blocks until all callbacks have been called.
@@ -233,7 +215,7 @@ public final class CrashWorkload {
     return written.get() + notified.get();
   }
 
-  private Thread start(String name, Work work) {
+  private Thread start(String name, Task work) {
     return Thread.ofPlatform()
         .daemon()
         .name(name)

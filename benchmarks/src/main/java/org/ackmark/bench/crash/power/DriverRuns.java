@@ -19,6 +19,7 @@ import org.ackmark.bench.machine.trace.CallTracer;
 import org.ackmark.bench.machine.trace.DirectoryListing;
 import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.RecordedCalls;
+import org.ackmark.bench.process.Tasks.Task;
 import org.ackmark.results.crash.CrashedLog;
 
 /**
@@ -74,12 +75,8 @@ record DriverRuns(
         new AtomicInteger());
   }
 
-  private interface Call {
-    void run() throws IOException, InterruptedException;
-  }
-
   /** Makes a call, and adds advice to its error if the driver's disk is full. */
-  private static void explained(Path directory, Call call)
+  private static void explained(Path directory, Task call)
       throws IOException, InterruptedException {
     try {
       call.run();

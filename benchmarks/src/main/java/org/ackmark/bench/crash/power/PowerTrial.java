@@ -10,6 +10,7 @@ import java.util.function.ToIntFunction;
 import org.ackmark.bench.crash.killed.VictimRunner.LogFailedException;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.process.Tasks.Task;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashedLog;
@@ -71,19 +72,15 @@ final class PowerTrial {
     this.tally = new PowerTally(harness, failures, random);
   }
 
-  private interface Work {
-    void run() throws IOException, InterruptedException;
-  }
-
   /** Records and crashes runs until the budget is spent, or several recoveries have hung. */
   void run(Runs runs, StateBudget budget, CrashNotes notes)
       throws IOException, InterruptedException {
     long startNs = System.nanoTime();
     long commits =
         Math.max(CrashesBetweenSteps.MAX_COMMITS, budget.byClock() ? 0 : budget.states());
-    Work sample = () -> sample(runs, budget, startNs, notes);
-    Work step = () -> step(runs, commits, () -> budget.isOverdue(startNs), notes);
-    Work minimum = () -> sample(runs, budget.forAVerdict(), startNs, notes);
+    Task sample = () -> sample(runs, budget, startNs, notes);
+    Task step = () -> step(runs, commits, () -> budget.isOverdue(startNs), notes);
+    Task minimum = () -> sample(runs, budget.forAVerdict(), startNs, notes);
     // The whole sample would leave nothing of a fixed time.
     run(runs, notes, budget.byClock() ? List.of(minimum, step, sample) : List.of(sample, step));
   }
@@ -131,14 +128,14 @@ final class PowerTrial {
     // One state may repeat a suspicious one.
     ToIntFunction<CrashableRun> spread =
         each -> Math.max(states / 2, states - each.suspicious().size()) + 1;
-    Work sample =
+    Task sample =
         () -> {
           CrashableRun run;
           do {
             run = judgeNext(runs, spread, () -> false, () -> true, notes);
           } while (!run.reachedTheDevice() && !tally.isHopeless());
         };
-    Work step =
+    Task step =
         stepped
             ? () -> step(runs, CrashesBetweenSteps.MAX_COMMITS, () -> false, notes)
             : () -> gap = Optional.empty();
@@ -182,7 +179,7 @@ final class PowerTrial {
     }
   }
 
-  private void run(Runs runs, CrashNotes notes, List<Work> parts)
+  private void run(Runs runs, CrashNotes notes, List<Task> parts)
       throws IOException, InterruptedException {
     List<CrashClass> classes = List.of(CrashClass.KERNEL, CrashClass.POWER);
     if (runs.forcesSyncs()) {
@@ -195,7 +192,7 @@ final class PowerTrial {
                     "the test ended before the program was crashed between its system calls",
                     "repeat it"));
     try {
-      for (Work part : parts) {
+      for (Task part : parts) {
         part.run();
       }
     } catch (LogFailedException e) {

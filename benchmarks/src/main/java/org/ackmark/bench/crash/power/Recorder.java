@@ -10,6 +10,7 @@ import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.lab.WakeUpDelay;
 import org.ackmark.bench.machine.device.FuseBlockDevices;
 import org.ackmark.bench.machine.device.MountedFileSystem;
+import org.ackmark.bench.process.Tasks.Task;
 
 /**
  * Records the writes and flushes that other processes send to an emulated block device, and then
@@ -128,11 +129,7 @@ final class Recorder implements AutoCloseable {
    * @return the {@link System#nanoTime} just before the crash
    */
   long runUnrecorded(
-      TestedLog subject,
-      Path directory,
-      AcknowledgementTimes acks,
-      Load load,
-      VictimRunner.Crash crash)
+      TestedLog subject, Path directory, AcknowledgementTimes acks, Load load, Task crash)
       throws IOException, InterruptedException {
     return victims.run(subject, directory, acks, load, false, crash);
   }

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -15,6 +14,8 @@ import java.util.function.Supplier;
 import org.ackmark.bench.crash.lab.Parallelism;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.machine.device.PagedImage;
+import org.ackmark.bench.process.Closing;
+import org.ackmark.bench.process.Tasks;
 
 /**
  * Recovers post-crash disk images in parallel on a pool of {@link RecoveryLane} devices. Not
@@ -62,33 +63,23 @@ final class RecoveryLanes implements AutoCloseable {
     List<Future<Void>> working = new ArrayList<>();
     for (RecoveryLane lane : lanes) {
       working.add(
-          threads.submit(() -> {
-            for (Built next = queue.get();
-                next != null && !enough.getAsBoolean() && !Thread.currentThread().isInterrupted();
-                next = queue.get()) {
-              CrashState state = next.chosen().state();
-              Optional<StateVerdict> verdict = lane.judge(run, state, next.image());
-              if (verdict.isPresent()) {
-                listener.judged(next.chosen(), verdict.get(), lane);
-              }
-            }
-            return null;
-          }));
+          Tasks.start(
+              threads,
+              () -> {
+                for (Built next = queue.get();
+                    next != null
+                        && !enough.getAsBoolean()
+                        && !Thread.currentThread().isInterrupted();
+                    next = queue.get()) {
+                  CrashState state = next.chosen().state();
+                  Optional<StateVerdict> verdict = lane.judge(run, state, next.image());
+                  if (verdict.isPresent()) {
+                    listener.judged(next.chosen(), verdict.get(), lane);
+                  }
+                }
+              }));
     }
-    for (Future<Void> each : working) {
-      await(each);
-    }
-  }
-
-  private static void await(Future<Void> lane) throws IOException, InterruptedException {
-    try {
-      lane.get();
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof IOException io) {
-        throw io;
-      }
-      throw new IllegalStateException("a recovery thread failed: " + e.getCause(), e);
-    }
+    Tasks.results(working);
   }
 
   private record Built(StateSelection.Chosen chosen, PagedImage image) {}
@@ -111,16 +102,6 @@ final class RecoveryLanes implements AutoCloseable {
   public void close() throws IOException {
     threads.shutdownNow();
     threads.close();
-    IOException failure = null;
-    for (RecoveryLane lane : lanes) {
-      try {
-        lane.close();
-      } catch (IOException e) {
-        failure = e;
-      }
-    }
-    if (failure != null) {
-      throw failure;
-    }
+    Closing.all("a test disk", lanes);
   }
 }

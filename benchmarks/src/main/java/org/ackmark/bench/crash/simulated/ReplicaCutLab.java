@@ -8,12 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.ackmark.bench.crash.lab.Parallelism;
+import org.ackmark.bench.process.Tasks;
+import org.ackmark.bench.process.Tasks.Task;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.quorum.Quorum;
@@ -89,7 +86,7 @@ public record ReplicaCutLab(long seed, long timeNs) {
       throws IOException, InterruptedException {
     Collection<ReplicaTally> tallies = tallies(cases);
     SplittableRandom seeds = new SplittableRandom(seed);
-    List<Callable<Void>> cuts = new ArrayList<>();
+    List<Task> cuts = new ArrayList<>();
     for (int round = 0; round < MAX_CUTS; round++) {
       boolean required = round < MIN_CUTS;
       boolean lagging = round % 2 == 0;
@@ -99,11 +96,10 @@ public record ReplicaCutLab(long seed, long timeNs) {
           if (required || System.nanoTime() - endNs < 0) {
             tally.cut(ofRound, lagging, false);
           }
-          return null;
         });
       }
     }
-    run(cuts);
+    Tasks.forEach(Parallelism.simulated(), cuts, Task::run);
     return new ReplicaLosses(tallies.stream().flatMap(tally -> tally.rows().stream()).toList());
   }
 
@@ -116,23 +112,5 @@ public record ReplicaCutLab(long seed, long timeNs) {
       tallies.computeIfAbsent(fresh.log(), _ -> fresh).add(each.failing(), each.fate());
     }
     return tallies.values();
-  }
-
-  /** Runs simulations in parallel, and stops at the first that fails. */
-  static void run(List<Callable<Void>> cuts) throws IOException, InterruptedException {
-    try (ExecutorService threads = Executors.newFixedThreadPool(Parallelism.simulated())) {
-      try {
-        for (Future<Void> each : cuts.stream().map(threads::submit).toList()) {
-          each.get();
-        }
-      } finally {
-        threads.shutdownNow();
-      }
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof IOException failure) {
-        throw failure;
-      }
-      throw new IllegalStateException("internal error in the crash test: " + e.getCause(), e);
-    }
   }
 }

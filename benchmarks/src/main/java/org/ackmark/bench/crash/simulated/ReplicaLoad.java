@@ -7,9 +7,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.process.Tasks;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
@@ -133,11 +133,6 @@ final class ReplicaLoad {
 
   private List<SimDisk> awaitCut() throws IOException, InterruptedException {
     replicas.await(powerless::isDone, "lsn=" + cutLsn + ", at which the power loss was planned");
-    try {
-      return powerless.get();
-    } catch (ExecutionException e) {
-      throw new IOException(
-          "the log failed before the simulated power loss: " + e.getCause().getMessage(), e);
-    }
+    return Tasks.result(powerless, "the log failed before the simulated power loss");
   }
 }

@@ -3,15 +3,10 @@ package org.ackmark.bench.crash.simulated;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.CrashTally;
@@ -20,6 +15,7 @@ import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.Parallelism;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.process.Tasks;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashControl;
 import org.ackmark.results.crash.CrashOutcome;
@@ -120,7 +116,7 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
   }
 
   /** Runs the control: on a disk that ignores syncs, even a correct log must lose records. */
-  private CrashControl control() throws InterruptedException {
+  private CrashControl control() throws IOException, InterruptedException {
     TestedLog group = small(TestedLog.of(WalOptions.of(Variant.GROUP)));
     CrashOutcome outcome =
         crash(group, Failures.forgotten(), StateBudget.ofStates(CONTROL_STATES), true)
@@ -145,7 +141,7 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
    * @param lying whether the disks report syncs without doing them
    */
   CrashTally crash(TestedLog subject, Failures failures, StateBudget enough, boolean lying)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     return crash(subject, failures, enough, lying, new CrashTally(), () -> {});
   }
 
@@ -156,33 +152,24 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
       boolean lying,
       CrashTally tally,
       Runnable afterEach)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     StateChecker checker = new StateChecker(subject, tally, failures);
     FailureSites places = new FailureSites();
     Function<SplittableRandom, RecordSizes> scales = each -> RecordSizes.any(subject, each);
     SplittableRandom random = new SplittableRandom(seed);
     ComputingTime time = new ComputingTime();
-    List<Callable<Void>> tests = new ArrayList<>();
-    for (int i = 0; i < THREADS; i++) {
-      SplittableRandom seeds = random.split();
-      tests.add(() -> {
-        do {
-          tally.addRun();
-          new LogLifetime(subject, scales, places, checker, seeds.nextLong(), lying).run();
-          afterEach.run();
-        } while (!enough.spentAfter(tally, time.tookNs(enough.byClock()))
-            && !Thread.currentThread().isInterrupted());
-        return null;
-      });
-    }
-    try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
-      for (Future<Void> each : threads.invokeAll(tests)) { // interrupts them if it is interrupted
-        each.get();
-      }
-      return tally;
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("internal error in the crash test: " + e.getCause(), e);
-    }
+    Tasks.forEach(
+        THREADS,
+        Stream.generate(random::split).limit(THREADS).toList(),
+        seeds -> {
+          do {
+            tally.addRun();
+            new LogLifetime(subject, scales, places, checker, seeds.nextLong(), lying).run();
+            afterEach.run();
+          } while (!enough.spentAfter(tally, time.tookNs(enough.byClock()))
+              && !Thread.currentThread().isInterrupted());
+        });
+    return tally;
   }
 
   /**

@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.ackmark.bench.crash.lab.StallTimer;
+import org.ackmark.bench.process.Tasks;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.log.LogCluster;
 import org.ackmark.quorum.log.LogOptions;
@@ -104,20 +104,8 @@ final class SimulatedReplicas implements Closeable {
 
   /** On the network's thread, a leader closes without waiting for its followers. */
   private static void closeOn(Executor thread, Wal log) throws IOException {
-    CompletableFuture<Void> closed = new CompletableFuture<>();
-    thread.execute(() -> {
-      try {
-        log.close();
-        closed.complete(null);
-      } catch (IOException | RuntimeException | Error e) {
-        closed.completeExceptionally(e);
-      }
-    });
-    try {
-      closed.join();
-    } catch (CompletionException e) {
-      throw new IOException("the leader could not be closed: " + e.getCause(), e);
-    }
+    Future<Void> closed = Tasks.start(thread, log::close);
+    Uninterrupted.run(() -> Tasks.result(closed, "the leader could not be closed"));
   }
 
   private Wal lead(int leader, Network links, Workers workers) throws IOException {

@@ -7,8 +7,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.ackmark.bench.crash.lab.Parallelism;
+import org.ackmark.bench.process.Tasks;
+import org.ackmark.bench.process.Tasks.Task;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.results.crash.StoreLoss;
@@ -107,16 +109,13 @@ public record StoreCrashLab(long seed) {
 
   List<StoreLoss> crash(TestedStore store) throws IOException, InterruptedException {
     List<Outcome> outcomes = new CopyOnWriteArrayList<>();
-    List<Callable<Void>> runs = new ArrayList<>();
+    List<Task> runs = new ArrayList<>();
     for (int run = 0; run < RUNS; run++) {
       Trial trial = Trial.values()[run % Trial.values().length];
       long ofRun = seed + run;
-      runs.add(() -> {
-        outcomes.addAll(run(store, trial, ofRun));
-        return null;
-      });
+      runs.add(() -> outcomes.addAll(run(store, trial, ofRun)));
     }
-    ReplicaCutLab.run(runs);
+    Tasks.forEach(Parallelism.simulated(), runs, Task::run);
     return store.failures().stream().map(failure -> row(store, failure, outcomes)).toList();
   }
 

@@ -1,11 +1,9 @@
 package org.ackmark.bench.machine.device;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,11 +22,7 @@ final class AdminTools {
 
   /** Returns the path of {@code program}; empty if it isn't installed. */
   static Optional<Path> find(String program) {
-    String folders = System.getenv().getOrDefault("PATH", "/usr/bin:/bin") + ROOT_FOLDERS;
-    return Arrays.stream(folders.split(":", -1))
-        .map(folder -> Path.of(folder, program))
-        .filter(Files::isExecutable)
-        .findFirst();
+    return Tool.find(program, Tool.searchPath() + ROOT_FOLDERS);
   }
 
   /**

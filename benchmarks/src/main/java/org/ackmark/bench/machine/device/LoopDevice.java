@@ -134,13 +134,8 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
 
   /** Returns the kernel's name for the backing file of a loop device; empty if it has none. */
   static String backing(Path device) {
-    try {
-      return Files.readString(
-              Path.of("/sys/block", device.getFileName().toString(), "loop/backing_file"))
-          .strip();
-    } catch (IOException e) {
-      return "";
-    }
+    Path folder = Path.of("/sys/block").resolve(device.getFileName());
+    return KernelFiles.text(folder.resolve("loop/backing_file")).orElse("");
   }
 
   /** Returns a configuration that falls back to the older calls if the kernel lacks the new one. */

@@ -20,10 +20,7 @@ public final class MountId {
       return Optional.empty();
     }
     try {
-      return KernelFiles.lines(Path.of("/proc/self/fdinfo/" + fd)).stream()
-          .filter(line -> line.startsWith(KEY))
-          .map(line -> line.substring(KEY.length()).strip())
-          .findFirst();
+      return KernelFiles.value(Path.of("/proc/self/fdinfo/" + fd), KEY).map(String::valueOf);
     } finally {
       SystemCalls.close(fd);
     }

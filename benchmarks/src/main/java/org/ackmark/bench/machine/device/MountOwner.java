@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.ackmark.bench.machine.TaskStat;
 
 /**
  * Identifies the Ackmark process that created a loop device, mount or kernel trace. The identifier
@@ -54,12 +55,8 @@ public record MountOwner(long pidNamespace, long pid, long startTicks) {
    * has ended.
    */
   private static Optional<Long> startTicks(long pid) {
-    try {
-      String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
-      String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-      return fields[0].equals("Z") ? Optional.empty() : Optional.of(Long.parseLong(fields[19]));
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+    return TaskStat.of(Path.of("/proc/" + pid))
+        .filter(stat -> !stat.isIn("Z"))
+        .map(stat -> stat.ticks(TaskStat.START_TIME));
   }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.process.Closing;
 import org.ackmark.results.Latency;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.wal.io.Disk;
@@ -171,20 +172,6 @@ public final class MixedProbe implements Closeable {
 
   @Override
   public void close() throws IOException {
-    IOException first = null;
-    for (StreamWriter writer : writers()) {
-      try {
-        writer.close();
-      } catch (IOException e) {
-        if (first == null) {
-          first = e;
-        } else {
-          first.addSuppressed(e);
-        }
-      }
-    }
-    if (first != null) {
-      throw first;
-    }
+    Closing.all("a file of the probe", writers());
   }
 }

@@ -4,11 +4,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
+import org.ackmark.bench.process.Tasks;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.wal.io.Joining;
 import org.ackmark.wal.io.LogFile;
+import org.ackmark.wal.io.Uninterrupted;
 
 /**
  * The disk probe's inner loop, which writes blocks sequentially and, if configured, syncs after
@@ -76,31 +79,26 @@ final class WriteLoop {
   Slice run(int depth, long durationNs, long maxOperations, LatencyHistogram latencies)
       throws IOException {
     CountDownLatch go = new CountDownLatch(1);
-    AtomicReference<Exception> failure = new AtomicReference<>();
+    List<Future<Void>> writers = new ArrayList<>();
     List<LatencyHistogram> each = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < depth; i++) {
       WriteLoop loop = new WriteLoop(file, sizeBytes, blocks, callsSync, circular, next);
       LatencyHistogram own = new LatencyHistogram();
       each.add(own);
-      Runnable writer =
-          () -> {
-            try {
-              go.await();
-              loop.run(durationNs, maxOperations / depth, own);
-            } catch (IOException | InterruptedException e) {
-              failure.compareAndSet(null, e);
-            }
-          };
+      FutureTask<Void> writer =
+          Tasks.future(() -> {
+            go.await();
+            loop.run(durationNs, maxOperations / depth, own);
+          });
+      writers.add(writer);
       threads.add(Thread.ofPlatform().name("probe-writer-" + i).start(writer));
     }
     long start = System.nanoTime();
     go.countDown();
     Joining.uninterruptibly(threads); // they use the file until they end
     long elapsedNs = System.nanoTime() - start;
-    if (failure.get() != null) {
-      throw failure.get() instanceof IOException e ? e : new IOException(failure.get());
-    }
+    Uninterrupted.run(() -> Tasks.results(writers));
     each.forEach(latencies::add);
     return new Slice(each.stream().mapToLong(LatencyHistogram::count).sum(), elapsedNs);
   }

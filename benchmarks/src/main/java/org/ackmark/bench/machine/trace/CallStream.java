@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.process.ExitHook;
 
 /**
  * Streams the system calls of traced processes to a listener while the processes run. Owns a
@@ -16,9 +17,9 @@ final class CallStream implements AutoCloseable {
 
   private final ScheduledThreadPoolExecutor reader =
       new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("trace").factory());
-  private final Thread atExit = new Thread(this::removeAtExit, "remove-trace");
 
   // All guarded by this.
+  private Optional<ExitHook> atExit = Optional.empty();
   private TraceInstance instance; // null before the first start
   private CallResolver resolver; // null while nothing is traced
   private Optional<PausedPaths> paths = Optional.empty();
@@ -53,11 +54,7 @@ final class CallStream implements AutoCloseable {
 
   private void open() throws IOException {
     Tracefs tracefs = Tracefs.find();
-    try {
-      Runtime.getRuntime().addShutdownHook(atExit);
-    } catch (IllegalStateException e) {
-      throw new IOException("can't start tracing while Ackmark is shutting down", e);
-    }
+    atExit = Optional.of(OwnedInstance.removeAtExit(this::remove));
     instance = new TraceInstance(tracefs, CallResolver.calls());
     // Its thread starts now, because one that a traced thread starts is traced too.
     var _ =
@@ -125,23 +122,9 @@ final class CallStream implements AutoCloseable {
     }
   }
 
-  private void removeAtExit() {
-    try {
-      remove();
-    } catch (IOException e) {
-      System.err.println(
-          "could not remove the tracefs instance (the next trace will remove it): "
-              + e.getMessage());
-    }
-  }
-
   @Override
-  public void close() throws IOException {
+  public synchronized void close() throws IOException {
     remove();
-    try {
-      Runtime.getRuntime().removeShutdownHook(atExit);
-    } catch (IllegalStateException e) {
-      // This process is ending, and the hook finds nothing left to do.
-    }
+    atExit.ifPresent(ExitHook::remove);
   }
 }

@@ -1,7 +1,5 @@
 package org.ackmark.bench.machine.trace;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -110,12 +108,8 @@ final class LiveMounts {
   }
 
   private static Optional<String> deviceName(String device) {
-    try {
-      return Optional.of(
-          Files.readSymbolicLink(Path.of("/sys/dev/block", device)).getFileName().toString());
-    } catch (IOException e) {
-      return Optional.empty(); // it is no block device
-    }
+    return KernelFiles.link(Path.of("/sys/dev/block", device))
+        .map(to -> to.getFileName().toString());
   }
 
   /** Returns a device as {@code major:minor}, as makedev(3) has packed it. */

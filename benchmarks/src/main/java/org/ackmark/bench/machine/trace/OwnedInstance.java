@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.process.ExitHook;
+import org.ackmark.bench.process.Tasks;
 
 /**
  * Wraps a tracefs instance and removes it on JVM shutdown, including Ctrl-C. The shutdown hook
@@ -13,15 +15,11 @@ final class OwnedInstance implements AutoCloseable {
   private static final long GRACE_S = 5;
 
   private final CountDownLatch closed = new CountDownLatch(1);
-  private final Thread atExit = new Thread(this::removeAtExit, "remove-trace");
+  private final ExitHook atExit;
   private volatile TraceInstance instance;
 
   OwnedInstance(Tracefs tracefs, Set<String> calls) throws IOException {
-    try {
-      Runtime.getRuntime().addShutdownHook(atExit);
-    } catch (IllegalStateException e) {
-      throw new IOException("can't start tracing while Ackmark is shutting down", e);
-    }
+    atExit = removeAtExit(this::removeAfterGrace);
     try {
       instance = new TraceInstance(tracefs, calls);
     } finally {
@@ -35,11 +33,26 @@ final class OwnedInstance implements AutoCloseable {
     return instance;
   }
 
-  private void removeAtExit() {
+  private void removeAfterGrace() throws IOException, InterruptedException {
+    if (!closed.await(GRACE_S, TimeUnit.SECONDS) && instance != null) {
+      instance.close();
+    }
+  }
+
+  /** Arranges for the removal of an instance, which must be created only afterwards. */
+  static ExitHook removeAtExit(Tasks.Task removal) throws IOException {
+    ExitHook hook = new ExitHook("remove-trace", () -> remove(removal));
     try {
-      if (!closed.await(GRACE_S, TimeUnit.SECONDS) && instance != null) {
-        instance.close();
-      }
+      hook.add();
+      return hook;
+    } catch (IllegalStateException e) {
+      throw new IOException("can't start tracing while Ackmark is shutting down", e);
+    }
+  }
+
+  private static void remove(Tasks.Task removal) {
+    try {
+      removal.run();
     } catch (IOException | InterruptedException e) {
       System.err.println(
           "could not remove the tracefs instance (the next trace will remove it): "
@@ -55,11 +68,7 @@ final class OwnedInstance implements AutoCloseable {
       }
     } finally {
       closed.countDown();
-      try {
-        Runtime.getRuntime().removeShutdownHook(atExit);
-      } catch (IllegalStateException e) {
-        // This process is ending, and the hook finds nothing left to do.
-      }
+      atExit.remove();
     }
   }
 }

@@ -1,5 +1,7 @@
 package org.ackmark.bench.machine.trace;
 
+import static org.ackmark.bench.machine.KernelFiles.link;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -11,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.TaskStat;
 
 /**
  * Reads a process's threads, open files and memory mappings from {@code /proc} (proc(5)). The
@@ -68,9 +71,7 @@ record RunningProcess(Path proc, int pid, Path jail) {
   }
 
   private boolean isAlive(int thread) {
-    return KernelFiles.text(folder(thread).resolve("stat"))
-        .filter(stat -> "ZX".indexOf(stat.charAt(stat.lastIndexOf(')') + 2)) < 0)
-        .isPresent();
+    return TaskStat.of(folder(thread)).filter(stat -> !stat.isIn("ZX")).isPresent();
   }
 
   private Path folder(int thread) {
@@ -192,13 +193,5 @@ record RunningProcess(Path proc, int pid, Path jail) {
   /** Returns its mount table, if possible one that is there after it has ended. */
   Path mountinfo() {
     return proc.resolve((root().equals(jail) ? "self" : pid) + "/mountinfo");
-  }
-
-  private static Optional<Path> link(Path link) {
-    try {
-      return Optional.of(Files.readSymbolicLink(link));
-    } catch (IOException e) {
-      return Optional.empty();
-    }
   }
 }

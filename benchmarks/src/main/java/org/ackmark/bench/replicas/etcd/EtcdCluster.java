@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.process.Closing;
 import org.ackmark.bench.replicas.node.Names;
 import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.bench.replicas.node.ReservedPort;
@@ -133,6 +133,6 @@ public final class EtcdCluster implements AutoCloseable {
       all.addFirst(store);
     }
     all.addAll(ports);
-    Closing.all(all);
+    Closing.all("a replica", all);
   }
 }

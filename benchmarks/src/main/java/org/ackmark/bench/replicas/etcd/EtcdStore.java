@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.ackmark.bench.process.Tasks;
 import org.ackmark.wal.store.Batch;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.Change;
@@ -63,7 +63,7 @@ final class EtcdStore implements KeyValue {
 
   @Override
   public Versioned read(Bytes key) throws IOException, InterruptedException {
-    byte[] response = await(call(EtcdCodec.RANGE, EtcdCodec.range(key)));
+    byte[] response = Tasks.result(call(EtcdCodec.RANGE, EtcdCodec.range(key)));
     return new Versioned(Change.UNVERSIONED, EtcdCodec.value(response));
   }
 
@@ -74,7 +74,7 @@ final class EtcdStore implements KeyValue {
 
   @Override
   public boolean write(Batch batch) throws IOException, InterruptedException {
-    return await(writeAsync(batch));
+    return Tasks.result(writeAsync(batch).toCompletableFuture());
   }
 
   @Override
@@ -92,7 +92,7 @@ final class EtcdStore implements KeyValue {
         });
   }
 
-  private CompletionStage<byte[]> call(MethodDescriptor<byte[], byte[]> method, byte[] request) {
+  private CompletableFuture<byte[]> call(MethodDescriptor<byte[], byte[]> method, byte[] request) {
     CallOptions inTime =
         CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
     ClientCall<byte[], byte[]> call = channel.newCall(method, inTime);
@@ -102,14 +102,6 @@ final class EtcdStore implements KeyValue {
     call.sendMessage(request);
     call.halfClose();
     return reply.outcome;
-  }
-
-  private static <T> T await(CompletionStage<T> stage) throws IOException, InterruptedException {
-    try {
-      return stage.toCompletableFuture().get();
-    } catch (ExecutionException e) {
-      throw new IOException(e.getCause().getMessage(), e.getCause());
-    }
   }
 
   /** Refuses later calls, and ends those in progress with an error. */

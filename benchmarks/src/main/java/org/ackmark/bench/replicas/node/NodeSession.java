@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.CompilerTime;
 import org.ackmark.bench.machine.ThreadTime;
+import org.ackmark.bench.process.Closing;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.quorum.net.Codec;
 import org.ackmark.quorum.net.Message;
@@ -250,7 +251,7 @@ final class NodeSession implements Service, AutoCloseable {
     part = null;
     SyncProbe probing = probe;
     probe = null;
-    Closing.all(Stream.of(open, probing).filter(thing -> thing != null).toList());
+    Closing.all("a replica", Stream.of(open, probing).filter(thing -> thing != null).toList());
   }
 
   /** Closes the part but keeps its files, so that a restarted node can open them. */

@@ -1,8 +1,10 @@
 package org.ackmark.bench.replicas.node;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Supplier;
+import org.ackmark.bench.process.Closing;
 import org.ackmark.quorum.net.Service;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
@@ -14,7 +16,7 @@ import org.ackmark.wal.WalCounters;
  */
 public record RunningReplica(
     Service service, Supplier<WalCounters> counting, List<Wal> logs, List<AutoCloseable> opened)
-    implements AutoCloseable {
+    implements Closeable {
 
   public WalCounters counters() {
     return counting.get();
@@ -31,6 +33,6 @@ public record RunningReplica(
 
   @Override
   public void close() throws IOException {
-    Closing.all(opened);
+    Closing.all("a replica", opened);
   }
 }

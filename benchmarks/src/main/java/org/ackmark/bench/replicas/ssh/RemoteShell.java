@@ -1,6 +1,7 @@
 package org.ackmark.bench.replicas.ssh;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.ackmark.results.text.Shell.quoted;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.process.Tool;
 import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.bench.replicas.node.NodeProcess;
 
@@ -91,11 +93,6 @@ final class RemoteShell implements AutoCloseable {
     try (InputStream in = RemoteShell.class.getResourceAsStream("host.sh")) {
       return new String(in.readAllBytes(), UTF_8);
     }
-  }
-
-  /** Quotes a word for {@code sh}. */
-  static String quoted(String word) {
-    return "'" + word.replace("'", "'\\''") + "'";
   }
 
   /** Quotes the name of a program, but leaves {@code ~} or {@code ~user} for the shell. */
@@ -254,9 +251,8 @@ final class RemoteShell implements AutoCloseable {
   }
 
   private void kill() {
-    List<ProcessHandle> helpers = process.descendants().toList();
-    process.destroyForcibly();
-    helpers.forEach(ProcessHandle::destroyForcibly);
+    Tool.killTree(process.toHandle());
+    process.destroyForcibly(); // closes the pipes
   }
 
   /** Ends the input, and blocks until the host has cleaned up, but for at most ten seconds. */

@@ -2,11 +2,12 @@ package org.ackmark.bench.replicas.ssh;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.Optional;
+import org.ackmark.bench.machine.KernelFiles;
 
 /**
  * A new secret, in a file that only this user's processes can read. The workers of the run read it
@@ -35,25 +36,13 @@ final class RunSecret implements AutoCloseable {
 
   /** Returns the path in /proc of an open file, or the file itself if there is none. */
   private static Path descriptorOf(Path file) {
-    try (DirectoryStream<Path> all =
-        Files.newDirectoryStream(Path.of("/proc/self/fd").toRealPath())) {
-      for (Path descriptor : all) {
-        if (leadsTo(descriptor, file)) {
-          return descriptor;
-        }
-      }
-      return file;
-    } catch (IOException e) {
-      return file;
-    }
-  }
-
-  private static boolean leadsTo(Path descriptor, Path file) {
-    try {
-      return Files.readSymbolicLink(descriptor).equals(file);
-    } catch (IOException e) {
-      return false; // another thread has closed it
-    }
+    Path self = Path.of("/proc/self");
+    Path all = KernelFiles.link(self).map(self::resolveSibling).orElse(self).resolve("fd");
+    return KernelFiles.names(all).stream()
+        .map(all::resolve)
+        .filter(descriptor -> KernelFiles.link(descriptor).equals(Optional.of(file)))
+        .findFirst()
+        .orElse(file);
   }
 
   @Override

@@ -10,12 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.ackmark.bench.process.Tasks;
 import org.ackmark.bench.replicas.node.Names;
 import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.bench.replicas.spec.Hosts;
@@ -144,17 +143,7 @@ public final class SshHosts implements AutoCloseable {
     List<Callable<T>> steps =
         IntStream.range(0, count).<Callable<T>>mapToObj(i -> () -> step.on(i)).toList();
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
-      List<T> results = new ArrayList<>();
-      for (Future<T> result : threads.invokeAll(steps)) {
-        results.add(result.get());
-      }
-      return results;
-    } catch (ExecutionException e) {
-      switch (e.getCause()) {
-        case IOException failure -> throw failure;
-        case RuntimeException failure -> throw failure;
-        default -> throw new IllegalStateException(e);
-      }
+      return Tasks.results(threads.invokeAll(steps));
     }
   }
 

@@ -1,7 +1,7 @@
 package org.ackmark.bench.replicas.ssh;
 
 import static org.ackmark.bench.replicas.ssh.RemoteShell.path;
-import static org.ackmark.bench.replicas.ssh.RemoteShell.quoted;
+import static org.ackmark.results.text.Shell.quoted;
 
 import java.io.IOException;
 import java.net.BindException;

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Map;
 import org.ackmark.bench.machine.Compression;
 import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.results.text.Shell;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DriverValuesIT {
   private final Driver driver =
       Driver.of(
-          Words.quoted(Path.of("drivers", "renamed-files").toAbsolutePath().toString()),
+          Shell.quoted(Path.of("drivers", "renamed-files").toAbsolutePath().toString()),
           "",
           DriverGuarantee.POWER,
           Driver.UNLESS_HUNG);

@@ -3,6 +3,7 @@ package org.ackmark.bench.crash.simulated;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +36,7 @@ class SimulatedLabIT {
   }
 
   private CrashOutcome outcome(TestedLog subject, Failures failures, boolean lying, long seed)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     StateBudget budget = StateBudget.ofStates(STATES);
     return new SimulatedLab(seed, budget, folder)
         .crash(subject, failures, budget, lying)

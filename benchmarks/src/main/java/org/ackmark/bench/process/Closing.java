@@ -1,7 +1,8 @@
-package org.ackmark.bench.replicas.node;
+package org.ackmark.bench.process;
 
+import java.io.Closeable;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -15,22 +16,21 @@ public final class Closing {
   private Closing() {}
 
   /** Closes them in parallel, which is faster if they mostly wait. Fails like {@link #all}. */
-  public static void together(Iterable<? extends AutoCloseable> things) throws IOException {
+  public static void together(String what, Collection<? extends Closeable> things)
+      throws IOException {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<Future<Void>> closings = new ArrayList<>();
-      for (AutoCloseable one : things) {
-        closings.add(
-            threads.submit(() -> {
-              one.close();
-              return null;
-            }));
-      }
-      all(closings.stream().<AutoCloseable>map(closing -> closing::get).toList());
+      List<Future<Void>> closings =
+          things.stream().map(one -> Tasks.start(threads, one::close)).toList();
+      all(what, closings.stream().<AutoCloseable>map(closing -> closing::get).toList());
     }
   }
 
-  /** Closes them one after another, and throws after all are closed if one has failed. */
-  public static void all(Iterable<? extends AutoCloseable> things) throws IOException {
+  /**
+   * Closes them one after another, and throws after all are closed if one has failed.
+   *
+   * @param what names one of them in the error, such as "a replica"
+   */
+  public static void all(String what, Iterable<? extends AutoCloseable> things) throws IOException {
     IOException failure = null;
     for (AutoCloseable one : things) {
       try {
@@ -40,7 +40,7 @@ public final class Closing {
           Thread.currentThread().interrupt();
         }
         if (failure == null) {
-          failure = new IOException("a replica could not be closed: " + e.getMessage(), e);
+          failure = new IOException(what + " could not be closed: " + e.getMessage(), e);
         } else {
           failure.addSuppressed(e);
         }
