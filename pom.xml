@@ -51,6 +51,7 @@
 
     <archunit.version>1.5.0</archunit.version>
     <chronicle-bytes.version>2026.4</chronicle-bytes.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <commons-statistics.version>1.2</commons-statistics.version>
     <fray.version>0.9.2</fray.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>

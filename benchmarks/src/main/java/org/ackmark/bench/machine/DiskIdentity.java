@@ -1,22 +1,19 @@
 package org.ackmark.bench.machine;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.results.BackgroundUse;
 import org.ackmark.results.verdict.Verdict;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** Tells whether two directories are on one disk, and recognises a disk later. Blocks briefly. */
 public final class DiskIdentity {
-  private static final int HASH_BYTES = 6;
+  private static final int HASH_DIGITS = 12;
 
   private DiskIdentity() {}
 
@@ -69,16 +66,7 @@ public final class DiskIdentity {
             + files.proc("sys/kernel/hostname").orElse("");
     return files
         .sys("class/block/" + deviceName + "/size")
-        .map(size -> hash(String.join(" ", machine, deviceName, size)));
-  }
-
-  private static String hash(String text) {
-    try {
-      byte[] all =
-          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(all, 0, HASH_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+        .map(size -> DigestUtils.sha256Hex(String.join(" ", machine, deviceName, size)))
+        .map(hash -> hash.substring(0, HASH_DIGITS));
   }
 }

@@ -4,14 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.process.Build;
 import org.ackmark.bench.process.BuildStep;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.DirectoryTrees;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * Builds Ackmark's two distribution archives and holds their paths.
@@ -58,16 +57,12 @@ record Archives(Path withRuntime, Path withoutRuntime) {
     for (Path archive : List.of(withRuntime, withoutRuntime)) {
       Path copy = folder.resolve(archive.getFileName());
       Files.copy(archive, copy, StandardCopyOption.REPLACE_EXISTING);
+      String hash = DigestUtils.sha256Hex(Files.readAllBytes(copy));
       Files.writeString(
-          folder.resolve(copy.getFileName() + ".sha256"),
-          sha256(copy) + "  " + copy.getFileName() + "\n");
+          folder.resolve(copy.getFileName() + ".sha256"), hash + "  " + copy.getFileName() + "\n");
     }
     return new Archives(
         folder.resolve(withRuntime.getFileName()), folder.resolve(withoutRuntime.getFileName()));
-  }
-
-  private static String sha256(Path file) throws IOException {
-    return HexFormat.of().formatHex(Build.newHash().digest(Files.readAllBytes(file)));
   }
 
   /** Names the platform as downloads of Java do, such as {@code linux-x64}. */

@@ -8,7 +8,6 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -17,6 +16,7 @@ import java.util.stream.Stream;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.results.Run;
 import org.ackmark.wal.Wal;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * Identifies a build of Ackmark, which all replicas of a run must share. Immutable.
@@ -51,7 +51,7 @@ public record Build(String version, String commit, String content) {
 
   /** Returns the hash of the classes in jars or directories. */
   static String contentOf(List<Path> places) throws IOException {
-    MessageDigest hash = newHash();
+    MessageDigest hash = DigestUtils.getSha256Digest();
     for (Path place : places) {
       if (Files.isDirectory(place)) {
         addClasses(place, hash);
@@ -73,15 +73,6 @@ public record Build(String version, String commit, String content) {
           hash.update(Files.readAllBytes(root.resolve(name)));
         }
       }
-    }
-  }
-
-  /** Returns a new SHA-256. */
-  public static MessageDigest newHash() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // every Java has it
     }
   }
 

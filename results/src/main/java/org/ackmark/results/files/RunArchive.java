@@ -8,16 +8,16 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.ackmark.results.ResultsException;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.file.PathUtils;
 
 /**
  * Reads benchmark runs from a tar or zip archive. The required result files and any nested archives
@@ -115,10 +115,8 @@ public final class RunArchive implements AutoCloseable {
 
   @Override
   public void close() {
-    try (Stream<Path> files = Files.walk(unpacked)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
+    try {
+      PathUtils.deleteDirectory(unpacked);
     } catch (IOException e) {
       throw ResultsException.unwritable(unpacked, e);
     }
@@ -133,14 +131,8 @@ public final class RunArchive implements AutoCloseable {
     }
     switch (form) {
       case ZIP -> unpackZip(new ZipInputStream(in));
-      case GZIP -> unpackTar(new TarStream(new BufferedInputStream(new GZIPInputStream(in))));
-      default -> unpackTar(new TarStream(in));
-    }
-  }
-
-  private void unpackTar(TarStream tar) throws IOException {
-    for (String name = tar.next(); name != null; name = tar.next()) {
-      unpack(name, tar);
+      case GZIP -> TarFiles.forEach(new BufferedInputStream(new GZIPInputStream(in)), this::unpack);
+      default -> TarFiles.forEach(in, this::unpack);
     }
   }
 
@@ -173,14 +165,10 @@ public final class RunArchive implements AutoCloseable {
 
   private void copy(InputStream content, Path file) throws IOException {
     try (OutputStream out = Files.newOutputStream(file)) {
-      byte[] buffer = new byte[1 << 16];
-      for (int count = content.read(buffer); count >= 0; count = content.read(buffer)) {
-        bytes += count;
-        if (bytes > MAX_BYTES) {
-          throw new ResultsException(archive, "holds more than 1 GiB of results: unpack it first");
-        }
-        out.write(buffer, 0, count);
-      }
+      bytes += IOUtils.copyLarge(content, out, 0, MAX_BYTES - bytes + 1);
+    }
+    if (bytes > MAX_BYTES) {
+      throw new ResultsException(archive, "holds more than 1 GiB of results: unpack it first");
     }
   }
 

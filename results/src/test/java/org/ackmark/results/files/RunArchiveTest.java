@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.ackmark.results.ResultsException;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,6 +120,26 @@ class RunArchiveTest {
   @Test
   void shouldNotTakeATarArchiveForAZipByTheNameOfItsFirstFile() throws Exception {
     requireRun(tar("--transform=s,^a-,PK-,"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(bytes = {'L', 'x'})
+  void shouldNotReadAHugeNameIntoMemory(byte type) throws IOException {
+    refused("damaged", header(type, 1 << 30));
+    refused("the archive is truncated", header(type, 1 << 10));
+  }
+
+  @Test
+  void shouldNotTakeHalfAHeaderForTheEnd() throws IOException {
+    refused("damaged", Arrays.copyOf(header((byte) '0', 0), 300));
+  }
+
+  private static byte[] header(byte type, long sizeBytes) {
+    TarArchiveEntry entry = new TarArchiveEntry("name", type);
+    entry.setSize(sizeBytes);
+    byte[] header = new byte[512];
+    entry.writeEntryHeader(header);
+    return header;
   }
 
   private void refused(String why, byte[] bytes) throws IOException {

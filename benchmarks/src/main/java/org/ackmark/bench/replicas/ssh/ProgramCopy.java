@@ -18,11 +18,13 @@ import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.process.Build;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.process.Tool;
 import org.ackmark.bench.process.ToolException;
+import org.apache.commons.codec.digest.DigestUtils;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /**
  * This program with a Java runtime, laid out as in the archive of {@code ackmark package}. The
@@ -35,6 +37,10 @@ final class ProgramCopy implements AutoCloseable {
           + "jdk.unsupported,jdk.zipfs";
 
   private static final int NAME_DIGITS = 16;
+
+  /** In the past on every host, because tar warns of times in the future. */
+  private static final long FILE_TIME_MS = 1_000_000_000_000L;
+
   private static final Duration JLINK_TIMEOUT = Duration.ofMinutes(5);
 
   /** A hash of the program's files and of the version of Java. */
@@ -53,7 +59,7 @@ final class ProgramCopy implements AutoCloseable {
   ProgramCopy(Map<String, Path> program, Path javaHome) throws IOException {
     this.program = new TreeMap<>(program);
     this.javaHome = javaHome;
-    MessageDigest hash = Build.newHash();
+    MessageDigest hash = DigestUtils.getSha256Digest();
     for (String property : List.of("java.vendor", "java.runtime.version", "os.arch")) {
       hash.update(System.getProperty(property, "").getBytes(UTF_8));
     }
@@ -102,12 +108,26 @@ final class ProgramCopy implements AutoCloseable {
 
   /** Writes the tar archive that {@code install_build} in host.sh expects. */
   void writeTo(OutputStream out) throws IOException, InterruptedException {
-    TarWriter tar = new TarWriter(out);
+    TarArchiveOutputStream tar = new TarArchiveOutputStream(out, UTF_8.name());
+    tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
     for (Map.Entry<String, Path> file : files().entrySet()) {
-      tar.add(name + "/" + file.getKey(), file.getValue());
+      TarArchiveEntry entry = entry(file.getKey());
+      entry.setSize(Files.size(file.getValue()));
+      entry.setMode(Files.isExecutable(file.getValue()) ? 0755 : 0644);
+      tar.putArchiveEntry(entry);
+      Files.copy(file.getValue(), tar);
+      tar.closeArchiveEntry();
     }
-    tar.addEmpty(name + "/checksums"); // shows that nothing was cut off
+    tar.putArchiveEntry(entry("checksums")); // shows that nothing was cut off
+    tar.closeArchiveEntry();
     tar.finish();
+    out.flush();
+  }
+
+  private TarArchiveEntry entry(String path) {
+    TarArchiveEntry entry = new TarArchiveEntry(name + "/" + path);
+    entry.setModTime(FILE_TIME_MS);
+    return entry;
   }
 
   private synchronized SortedMap<String, Path> files() throws IOException, InterruptedException {
