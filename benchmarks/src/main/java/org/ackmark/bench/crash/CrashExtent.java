@@ -1,9 +1,9 @@
 package org.ackmark.bench.crash;
 
 import java.util.EnumSet;
-import java.util.Locale;
 import java.util.Set;
 import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.input.Label;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashOutcome;
 
@@ -11,17 +11,13 @@ import org.ackmark.results.crash.CrashOutcome;
  * The preset lengths of an {@code ackmark crash} run. Each preset determines how many crashes are
  * tested.
  */
-enum CrashExtent {
+enum CrashExtent implements Label {
   /** A short test that takes minutes. */
   QUICK,
   /** A test that takes a night, to find rare losses. */
   NIGHT;
 
   private static final long SECOND_NS = 1_000_000_000;
-
-  String label() {
-    return name().toLowerCase(Locale.ROOT);
-  }
 
   /**
    * Returns the budget for each log in a crash class, on each real file system.

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.wal.format.BadHeaderException;
 import org.ackmark.wal.format.EntryHeader;
 import org.ackmark.wal.format.EntryType;
@@ -68,19 +69,18 @@ public record Dump(
   /**
    * Reads a file. Blocks while it reads, and changes nothing.
    *
-   * @throws NotASegmentException if its first block is not a readable header
+   * @throws UsageException if its first block is not a readable header
    * @throws IOException if the file can't be read
    */
   static Dump of(Path file) throws IOException {
     Path path = file.toAbsolutePath();
     if (!Files.isRegularFile(path)) {
-      throw new NotASegmentException(
-          file + (Files.exists(path) ? " is not a file" : ": no such file"));
+      throw new UsageException(file + (Files.exists(path) ? " is not a file" : ": no such file"));
     }
     Disk disk = new ReadOnlyDisk(path.getParent());
     long sizeBytes = Files.size(path);
     if (sizeBytes < SegmentHeader.BYTES) {
-      throw new NotASegmentException(
+      throw new UsageException(
           "%s is not a segment file: it has %s bytes, but the segment header alone needs %s"
               .formatted(file, sizeBytes, SegmentHeader.BYTES));
     }
@@ -96,7 +96,7 @@ public record Dump(
   public static Optional<String> text(Path file) throws IOException {
     try {
       return Optional.of(DumpText.render(of(file)));
-    } catch (NotASegmentException e) {
+    } catch (UsageException e) {
       return Optional.empty();
     }
   }
@@ -105,7 +105,7 @@ public record Dump(
     try {
       return Recovery.readHeader(disk, name);
     } catch (BadHeaderException e) {
-      throw new NotASegmentException(file + ": " + e.getMessage());
+      throw new UsageException(file + ": " + e.getMessage());
     }
   }
 

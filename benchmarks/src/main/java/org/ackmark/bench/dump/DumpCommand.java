@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.ResultCommand;
-import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.json.JsonText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -25,16 +24,8 @@ public final class DumpCommand extends ResultCommand {
 
   @Override
   protected ExitCode run() throws IOException {
-    Dump dump = read();
+    Dump dump = Dump.of(file);
     print(json ? JsonText.pretty(dump) : DumpText.render(dump));
     return ExitCode.OK;
-  }
-
-  private Dump read() throws IOException {
-    try {
-      return Dump.of(file);
-    } catch (NotASegmentException e) {
-      throw new UsageException(e.getMessage(), e);
-    }
   }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.channels.FileChannel;
@@ -26,22 +27,17 @@ final class CacheCalls {
   private static final int MIN_PAGE_BYTES = 4096;
 
   private final MethodHandle open =
-      function(
+      NativeFunctions.link(
           "open",
           FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT),
           Linker.Option.firstVariadicArg(2));
-  private final MethodHandle close = function("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+  private final MethodHandle close = function("close", JAVA_INT);
   private final MethodHandle fadvise =
-      function(
-          "posix_fadvise",
-          FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
-  private final MethodHandle mincore =
-      function("mincore", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG, ADDRESS));
+      function("posix_fadvise", JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT);
+  private final MethodHandle mincore = function("mincore", ADDRESS, JAVA_LONG, ADDRESS);
 
   private final MethodHandle syncFileRange =
-      function(
-          "sync_file_range",
-          FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
+      function("sync_file_range", JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT);
 
   private CacheCalls() {}
 
@@ -56,23 +52,22 @@ final class CacheCalls {
 
   /** Asks the kernel to drop a file's clean pages. Only {@link #mayBeCached} shows if it did. */
   void drop(Path file) {
-    try (Arena arena = Arena.ofConfined()) {
-      int fd = call(open, arena.allocateFrom(file.toString()), O_RDONLY_CLOEXEC);
-      if (fd >= 0) {
-        call(fadvise, fd, 0L, 0L, POSIX_FADV_DONTNEED);
-        call(close, fd);
-      }
-    }
+    callOnWhole(file, fadvise, POSIX_FADV_DONTNEED);
   }
 
   /** Starts to write a file's dirty pages, and returns whether that worked. */
   boolean startWriteBack(Path file) {
+    return callOnWhole(file, syncFileRange, SYNC_FILE_RANGE_WRITE);
+  }
+
+  /** Calls a function that takes a descriptor, a range and flags; returns whether it succeeded. */
+  private boolean callOnWhole(Path file, MethodHandle function, int flags) {
     try (Arena arena = Arena.ofConfined()) {
       int fd = call(open, arena.allocateFrom(file.toString()), O_RDONLY_CLOEXEC);
       if (fd < 0) {
         return false;
       }
-      int result = call(syncFileRange, fd, 0L, 0L, SYNC_FILE_RANGE_WRITE);
+      int result = call(function, fd, 0L, 0L, flags);
       call(close, fd);
       return result == 0;
     }
@@ -92,22 +87,11 @@ final class CacheCalls {
     }
   }
 
-  @SuppressWarnings("restricted") // links native code
-  private static MethodHandle function(
-      String name, FunctionDescriptor descriptor, Linker.Option... options) {
-    Linker linker = Linker.nativeLinker();
-    MemorySegment symbol =
-        linker.defaultLookup().find(name).orElseThrow(UnsupportedOperationException::new);
-    return linker.downcallHandle(symbol, descriptor, options);
+  private static int call(MethodHandle function, Object... arguments) {
+    return (int) NativeFunctions.call(function, arguments);
   }
 
-  private static int call(MethodHandle function, Object... arguments) {
-    try {
-      return (int) function.invokeWithArguments(arguments);
-    } catch (RuntimeException | Error e) {
-      throw e;
-    } catch (Throwable t) {
-      throw new IllegalStateException(t);
-    }
+  private static MethodHandle function(String name, MemoryLayout... arguments) {
+    return NativeFunctions.link(name, FunctionDescriptor.of(JAVA_INT, arguments));
   }
 }

@@ -49,23 +49,16 @@ public record CompilerTime(long runningNs, long waitingNs) {
     return new CompilerTime(runningNs - earlier.runningNs, waitingNs - earlier.waitingNs);
   }
 
-  // Parsed by hand: strings and streams would give the compiler work each time it is asked.
   private static CompilerTime read(File file) {
     byte[] line = new byte[64];
-    long[] fields = new long[2];
+
     try (InputStream in = new FileInputStream(file)) {
       int length = in.read(line);
-      for (int i = 0, field = 0; i < length && field < fields.length; i++) {
-        if (line[i] == ' ') {
-          field++;
-        } else {
-          fields[field] = 10 * fields[field] + line[i] - '0';
-        }
-      }
+      return new CompilerTime(
+          KernelFiles.field(line, length, 0), KernelFiles.field(line, length, 1));
     } catch (IOException e) {
       throw new UncheckedIOException("read " + file, e);
     }
-    return new CompilerTime(fields[0], fields[1]);
   }
 
   /** The compiler's threads, found on first use (Documentation/scheduler/sched-stats.rst). */

@@ -149,4 +149,21 @@ public record KernelFiles(Path proc, Path sys) {
       return null;
     }
   }
+
+  /**
+   * Returns a number of a line of {@code schedstat}, other than the last. Parsed by hand: strings
+   * and streams would give the compiler and the collector work during a measurement.
+   */
+  public static long field(byte[] text, int length, int index) {
+    long number = 0;
+    int spaces = 0;
+    for (int i = 0; i < length && spaces <= index; i++) {
+      if (text[i] == ' ') {
+        spaces++;
+      } else if (spaces == index) {
+        number = 10 * number + text[i] - '0';
+      }
+    }
+    return number;
+  }
 }

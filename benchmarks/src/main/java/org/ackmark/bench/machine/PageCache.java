@@ -1,13 +1,10 @@
 package org.ackmark.bench.machine;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.ackmark.bench.process.DirectoryTrees;
 
 /**
@@ -50,16 +47,10 @@ public final class PageCache {
       return false;
     }
     boolean gone = !ALWAYS_CACHED.contains(MeasuredDirectory.of(real).fileSystem());
-    for (Path file : files(real)) {
+    for (Path file : DirectoryTrees.files(real, LinkOption.NOFOLLOW_LINKS)) {
       CALLS.get().drop(file);
       gone &= !CALLS.get().mayBeCached(file);
     }
     return gone;
-  }
-
-  private static List<Path> files(Path folder) throws IOException {
-    try (Stream<Path> all = Files.walk(folder)) {
-      return all.filter(each -> Files.isRegularFile(each, LinkOption.NOFOLLOW_LINKS)).toList();
-    }
   }
 }

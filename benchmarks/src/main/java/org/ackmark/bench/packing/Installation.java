@@ -10,7 +10,6 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.BuildStep;
 import org.ackmark.bench.process.DirectoryTrees;
@@ -61,7 +60,7 @@ record Installation(Path prefix) {
         link, command().getParent().relativize(version.resolve(command().getFileName())));
     Files.move(link, command(), StandardCopyOption.ATOMIC_MOVE);
     SharedLinks shared = new SharedLinks(prefix);
-    for (Path old : installed()) {
+    for (Path old : DirectoryTrees.entries(versions())) {
       shared.remove(old);
       if (!old.equals(version) && !old.toRealPath().equals(replaced)) {
         DirectoryTrees.delete(old);
@@ -81,16 +80,10 @@ record Installation(Path prefix) {
       throw new UsageException("ackmark is not installed in " + prefix);
     }
     Files.deleteIfExists(command());
-    for (Path version : installed()) {
+    for (Path version : DirectoryTrees.entries(versions())) {
       new SharedLinks(prefix).remove(version);
     }
     DirectoryTrees.delete(versions());
-  }
-
-  private List<Path> installed() throws IOException {
-    try (Stream<Path> all = Files.list(versions())) {
-      return all.toList();
-    }
   }
 
   private void requireOwnCommand() throws IOException {

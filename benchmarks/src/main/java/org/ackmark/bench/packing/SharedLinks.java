@@ -6,7 +6,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import org.ackmark.bench.process.DirectoryTrees;
 
 /**
  * Manages the symbolic links from an installation prefix's {@code share} directory to Ackmark's
@@ -57,8 +57,6 @@ record SharedLinks(Path prefix) {
     if (!Files.isDirectory(version.resolve(SHARE))) {
       return List.of(); // released archives have none
     }
-    try (Stream<Path> all = Files.walk(version.resolve(SHARE))) {
-      return all.filter(Files::isRegularFile).sorted().toList();
-    }
+    return DirectoryTrees.files(version.resolve(SHARE));
   }
 }

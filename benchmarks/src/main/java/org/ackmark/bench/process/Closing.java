@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.ackmark.results.Reason;
 
 /**
  * Closes several resources, and continues with the remaining resources if one of them fails to
@@ -40,7 +41,7 @@ public final class Closing {
           Thread.currentThread().interrupt();
         }
         if (failure == null) {
-          failure = new IOException(what + " could not be closed: " + e.getMessage(), e);
+          failure = new IOException(what + " could not be closed: " + Reason.of(e), e);
         } else {
           failure.addSuppressed(e);
         }

@@ -1,17 +1,18 @@
 package org.ackmark.bench.process;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
+import java.util.stream.Stream;
 
-/** Recursively syncs or deletes the files in a directory. */
+/** Lists, syncs or deletes the files in a directory. */
 public final class DirectoryTrees {
   private DirectoryTrees() {}
 
@@ -22,31 +23,19 @@ public final class DirectoryTrees {
    * @param metadata whether to sync times of modification too, as {@link FileChannel#force} does
    */
   public static void sync(Path folder, boolean metadata) throws IOException {
-    Files.walkFileTree(
-        folder,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            try {
-              if (attributes.isRegularFile()) {
-                force(file, metadata);
-              }
-              return FileVisitResult.CONTINUE;
-            } catch (IOException e) {
-              return visitFileFailed(file, e);
-            }
-          }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException failure)
-              throws IOException {
-            if (failure instanceof NoSuchFileException && !file.equals(folder)) {
-              return FileVisitResult.CONTINUE;
-            }
-            throw failure;
-          }
-        });
+    BasicFileAttributes kind =
+        Files.readAttributes(folder, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+    if (kind.isRegularFile()) {
+      force(folder, metadata);
+    } else if (kind.isDirectory()) {
+      for (Path entry : entries(folder)) {
+        try {
+          sync(entry, metadata);
+        } catch (NoSuchFileException _) {
+          // deleted meanwhile
+        }
+      }
+    }
   }
 
   private static void force(Path file, boolean metadata) throws IOException {
@@ -57,28 +46,29 @@ public final class DirectoryTrees {
 
   /** Deletes a directory and its contents, if it exists. Does not follow links. */
   public static void delete(Path folder) throws IOException {
-    if (!Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
-      return;
+    if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
+      for (Path entry : entries(folder)) {
+        delete(entry);
+      }
     }
-    Files.walkFileTree(
-        folder,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            Files.delete(file);
-            return FileVisitResult.CONTINUE;
-          }
+    if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
+      Files.delete(folder);
+    }
+  }
 
-          @Override
-          public FileVisitResult postVisitDirectory(Path dir, IOException failure)
-              throws IOException {
-            if (failure != null) {
-              throw failure;
-            }
-            Files.delete(dir);
-            return FileVisitResult.CONTINUE;
-          }
-        });
+  /** Returns what the directory holds, sorted by name. */
+  public static List<Path> entries(Path folder) throws IOException {
+    try (Stream<Path> all = Files.list(folder)) {
+      return all.sorted().toList();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  /** Returns the regular files at any depth, sorted; the option omits the links to such files. */
+  public static List<Path> files(Path folder, LinkOption... option) throws IOException {
+    try (Stream<Path> all = Files.walk(folder)) {
+      return all.filter(each -> Files.isRegularFile(each, option)).sorted().toList();
+    }
   }
 }

@@ -3,7 +3,6 @@ package org.ackmark.bench.process;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -11,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.results.Reason;
 
 /** Runs work on other threads, and throws its failure in the thread that waits for it. */
 public final class Tasks {
@@ -82,7 +82,8 @@ public final class Tasks {
       switch (e.getCause()) {
         case IOException failure -> throw failure;
         case UsageException mistake -> throw mistake;
-        default -> throw new IllegalStateException("a thread failed: " + e.getCause(), e);
+        default ->
+            throw new IllegalStateException("a thread failed: " + e.getCause(), e.getCause());
       }
     }
   }
@@ -95,8 +96,8 @@ public final class Tasks {
     try {
       return future.get();
     } catch (ExecutionException e) {
-      String why = Objects.requireNonNullElse(e.getCause().getMessage(), e.getMessage());
-      throw new IOException(whatFailed + ": " + why, e.getCause());
+
+      throw new IOException(whatFailed + ": " + Reason.of(e.getCause()), e.getCause());
     }
   }
 }

@@ -1,5 +1,7 @@
 package org.ackmark.bench.process;
 
+import org.ackmark.results.text.Wrapping;
+
 /** Determines the line width for terminal output. */
 public final class TerminalWidth {
   private static final int UNKNOWN = 80;
@@ -20,5 +22,10 @@ public final class TerminalWidth {
     return columns != null && columns.matches("[1-9][0-9]{0,4}")
         ? Math.clamp(Integer.parseInt(columns), MIN_COLUMNS, MAX_COLUMNS)
         : UNKNOWN;
+  }
+
+  /** Returns whole lines, with the text wrapped to this width beside its beginning. */
+  public static String beside(String begin, String text) {
+    return String.join("\n", Wrapping.beside(begin, text, columns())) + "\n";
   }
 }

@@ -13,7 +13,6 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.json.Redactor;
-import org.ackmark.results.text.Wrapping;
 
 /**
  * What the doctor and a short probe of the disk found on the host of each follower. Immutable.
@@ -80,10 +79,6 @@ public record HostDiagnoses(List<Finding> findings) {
             .filter(finding -> finding.id().equals(PROBE))
             .map(finding -> finding.node() + " " + finding.evidence())
             .collect(Collectors.joining(", "));
-    return times.isEmpty()
-        ? ""
-        : Wrapping.beside("write and sync of 4 KiB: ", times, TerminalWidth.columns()).stream()
-            .map(line -> line + System.lineSeparator())
-            .collect(Collectors.joining());
+    return times.isEmpty() ? "" : TerminalWidth.beside("write and sync of 4 KiB: ", times);
   }
 }

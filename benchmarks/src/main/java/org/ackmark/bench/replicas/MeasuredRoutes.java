@@ -43,11 +43,6 @@ public record MeasuredRoutes(List<ToHost> routes) {
     public ToHost {
       atLeast = atLeast == null || atLeast;
     }
-
-    /** Creates a route whose bandwidth is that of the link. */
-    public ToHost(String node, String zone, Route route) {
-      this(node, zone, route, false);
-    }
   }
 
   public MeasuredRoutes {

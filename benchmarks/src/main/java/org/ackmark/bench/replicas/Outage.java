@@ -2,7 +2,9 @@ package org.ackmark.bench.replicas;
 
 import java.io.IOException;
 import java.util.OptionalLong;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
+import org.ackmark.bench.process.Tasks;
 import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.quorum.net.NodeId;
 
@@ -21,12 +23,12 @@ public final class Outage {
   private final NodeId victim;
   private final Fault fault;
   private final long durationNs;
+  private final FutureTask<Void> acting = Tasks.future(this::act);
   private final Thread thread;
   private volatile boolean ending;
   private volatile long startNs;
   private volatile OptionalLong faultAtNs = OptionalLong.empty();
   private volatile OptionalLong backAtNs = OptionalLong.empty();
-  private volatile Exception failure;
 
   /** Creates a fault that has not begun, for a measurement of this length. */
   Outage(RemoteNodes nodes, Fault fault, long durationNs) {
@@ -34,7 +36,7 @@ public final class Outage {
     this.victim = nodes.all().getLast();
     this.fault = fault;
     this.durationNs = durationNs;
-    this.thread = Thread.ofPlatform().daemon().name("ackmark-outage").unstarted(this::act);
+    this.thread = Thread.ofPlatform().daemon().name("ackmark-outage").unstarted(acting);
   }
 
   public void begin() {
@@ -42,18 +44,14 @@ public final class Outage {
     thread.start();
   }
 
-  private void act() {
-    try {
-      if (sleptUntil(durationNs / 3)) {
-        setFault(true);
-        faultAtNs = OptionalLong.of(System.nanoTime() - startNs);
-      }
-      if (fault != Fault.DOWN && sleptUntil(durationNs * 2 / 3)) {
-        setFault(false);
-        backAtNs = OptionalLong.of(System.nanoTime() - startNs);
-      }
-    } catch (IOException | InterruptedException e) {
-      failure = e;
+  private void act() throws IOException, InterruptedException {
+    if (sleptUntil(durationNs / 3)) {
+      setFault(true);
+      faultAtNs = OptionalLong.of(System.nanoTime() - startNs);
+    }
+    if (fault != Fault.DOWN && sleptUntil(durationNs * 2 / 3)) {
+      setFault(false);
+      backAtNs = OptionalLong.of(System.nanoTime() - startNs);
     }
   }
 
@@ -95,8 +93,8 @@ public final class Outage {
     ending = true;
     LockSupport.unpark(thread);
     thread.join();
-    if (failure != null) {
-      throw new IOException("replica " + victim + ": " + failure.getMessage(), failure);
+    if (acting.isDone()) { // else it has never begun
+      Tasks.result(acting, "replica " + victim);
     }
     if (faultAtNs.isPresent() && backAtNs.isEmpty()) {
       setFault(false);

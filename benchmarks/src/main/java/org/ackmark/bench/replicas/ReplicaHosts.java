@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.process.Build;
@@ -24,7 +23,6 @@ import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.environment.Environment;
 import org.ackmark.results.json.JsonReader;
-import org.ackmark.results.text.Wrapping;
 
 /**
  * Represents the replica nodes of a multi-host benchmark. Each node reports its Ackmark version,
@@ -92,17 +90,12 @@ public record ReplicaHosts(
 
   /** Returns a line for each link, and a paragraph for each warning. */
   public String text() {
-    return routes.text()
-        + findings.stream()
-            .flatMap(finding ->
-                Wrapping.beside(
-                    "warning  " + finding.id() + " ",
-                    "%s (%s). Fix: %s."
-                        .formatted(finding.title(), finding.evidence(), finding.fix()),
-                    TerminalWidth.columns())
-                    .stream())
-            .map(line -> line + System.lineSeparator())
-            .collect(Collectors.joining());
+    StringBuilder text = new StringBuilder(routes.text());
+    for (Finding each : findings) {
+      String words = "%s (%s). Fix: %s.".formatted(each.title(), each.evidence(), each.fix());
+      text.append(TerminalWidth.beside("warning  " + each.id() + " ", words));
+    }
+    return text.toString();
   }
 
   /**

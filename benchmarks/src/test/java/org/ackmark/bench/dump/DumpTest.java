@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
@@ -72,7 +73,7 @@ class DumpTest {
   void shouldRejectADamagedSegmentHeader() throws Exception {
     Path file = segment();
     flip(file, 20);
-    NotASegmentException e = assertThrows(NotASegmentException.class, () -> Dump.of(file));
+    UsageException e = assertThrows(UsageException.class, () -> Dump.of(file));
     assertTrue(e.getMessage().contains("checksum"), e.getMessage());
   }
 
@@ -80,7 +81,7 @@ class DumpTest {
   void shouldRejectAHeaderOfALaterVersion() throws Exception {
     Path file = segment();
     flip(file, 8);
-    NotASegmentException e = assertThrows(NotASegmentException.class, () -> Dump.of(file));
+    UsageException e = assertThrows(UsageException.class, () -> Dump.of(file));
     assertTrue(e.getMessage().contains("version"), e.getMessage());
   }
 
@@ -103,7 +104,7 @@ class DumpTest {
     Path file = segment();
     for (int bytes : new int[] {SegmentHeader.BYTES - 1, 0}) {
       cut(file, bytes);
-      NotASegmentException e = assertThrows(NotASegmentException.class, () -> Dump.of(file));
+      UsageException e = assertThrows(UsageException.class, () -> Dump.of(file));
       assertTrue(e.getMessage().contains("it has " + bytes + " bytes"), e.getMessage());
     }
   }
@@ -119,11 +120,11 @@ class DumpTest {
   @Test
   void shouldRejectAFileThatIsNoSegment() throws Exception {
     Path file = Files.writeString(directory.resolve("text"), "x".repeat(5000));
-    NotASegmentException e = assertThrows(NotASegmentException.class, () -> Dump.of(file));
+    UsageException e = assertThrows(UsageException.class, () -> Dump.of(file));
     assertTrue(e.getMessage().contains("not a segment"), e.getMessage());
     assertEquals(Optional.empty(), Dump.text(file));
-    assertThrows(NotASegmentException.class, () -> Dump.of(directory));
-    assertThrows(NotASegmentException.class, () -> Dump.of(directory.resolve("none/at/all")));
+    assertThrows(UsageException.class, () -> Dump.of(directory));
+    assertThrows(UsageException.class, () -> Dump.of(directory.resolve("none/at/all")));
   }
 
   private static List<Long> records(Dump dump) {

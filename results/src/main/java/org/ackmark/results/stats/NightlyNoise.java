@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ackmark.results.Checks;
-import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
  * The noise between the runs of a series, estimated so that a step or a drift in the series does
@@ -68,18 +67,12 @@ public record NightlyNoise(double deviation, double degrees) {
 
   /** Returns the two-sided p value of a difference between the means of so many runs. */
   public double pValue(double difference, int before, int after) {
-    if (deviation == 0) {
-      return difference == 0 ? 1 : 0;
-    }
-    double t = Math.abs(difference) / (deviation * weight(before, after));
-    return 2 * TDistribution.of(degrees).survivalProbability(t);
+    return Student.pValue(difference, deviation * weight(before, after), degrees);
   }
 
   private double reach() {
     return deviation
-        * QUANTILES.computeIfAbsent(
-            degrees,
-            _ -> TDistribution.of(degrees).inverseSurvivalProbability((1 - CONFIDENCE) / 2));
+        * QUANTILES.computeIfAbsent(degrees, _ -> Student.critical(degrees, CONFIDENCE));
   }
 
   private static double weight(int before, int after) {

@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import org.ackmark.results.Quantities;
-import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
  * The ratio of two quantities that were measured in the same blocks, with its 95 % confidence
@@ -59,9 +58,7 @@ public record PairedRatio(double estimate, Double low, Double high, int blocks, 
     int n = values.length;
     double mean = Arrays.stream(values).average().orElseThrow();
     double variance = Arrays.stream(values).map(it -> (it - mean) * (it - mean)).sum() / (n - 1);
-    double half =
-        TDistribution.of(n - 1.0).inverseSurvivalProbability((1 - CONFIDENCE) / 2)
-            * Math.sqrt(variance / n);
+    double half = Student.critical(n - 1.0, CONFIDENCE) * Math.sqrt(variance / n);
     return new Interval(mean - half, mean + half);
   }
 

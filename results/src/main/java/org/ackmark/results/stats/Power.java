@@ -29,7 +29,7 @@ public final class Power {
     check(sd, n, confidence);
     Checks.share("power", power);
     double missed = TDistribution.of(n - 1).inverseCumulativeProbability(power);
-    return (critical(n, confidence) + missed) * sd / Math.sqrt(n);
+    return (Student.critical(n - 1.0, confidence) + missed) * sd / Math.sqrt(n);
   }
 
   /**
@@ -49,7 +49,7 @@ public final class Power {
     if (sd == 0) {
       return beyond > 0 ? 1 : 0;
     }
-    double t = beyond / sd * Math.sqrt(n) - critical(n, confidence);
+    double t = beyond / sd * Math.sqrt(n) - Student.critical(n - 1.0, confidence);
     return TDistribution.of(n - 1).cumulativeProbability(t);
   }
 
@@ -64,26 +64,13 @@ public final class Power {
       double sd, double effect, double margin, double confidence, double power, int max) {
     Checks.share("power", power);
     Checks.between("max", max, MIN_BLOCKS, MAX_BLOCKS);
-    int low = MIN_BLOCKS;
-    int high = max + 1;
-    while (low < high) {
-      int middle = (low + high) / 2;
-      if (power(sd, middle, confidence, effect, margin) >= power) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low;
+    return Bisection.first(
+        MIN_BLOCKS, max + 1, n -> power(sd, n, confidence, effect, margin) >= power);
   }
 
   private static void check(double sd, int n, double confidence) {
     Checks.quantity("sd", sd);
     Checks.atLeast(MIN_BLOCKS, "n", n);
     Checks.share("confidence", confidence);
-  }
-
-  private static double critical(int n, double confidence) {
-    return TDistribution.of(n - 1).inverseSurvivalProbability((1 - confidence) / 2);
   }
 }

@@ -5,12 +5,7 @@ package org.ackmark.results.stats;
  * overflow nor underflow. The scale factor is a power of two, so scaling adds no rounding error.
  * Immutable.
  */
-final class PowerOfTwoScale {
-  private final int exponent;
-
-  private PowerOfTwoScale(int exponent) {
-    this.exponent = exponent;
-  }
+record PowerOfTwoScale(int exponent) {
 
   static PowerOfTwoScale of(double[]... samples) {
     double greatest = 0;

@@ -2,7 +2,6 @@ package org.ackmark.results.stats;
 
 import java.util.Arrays;
 import org.ackmark.results.Checks;
-import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
  * Compares two small sets of benchmark runs (sessions), a base and a candidate, with Student's t
@@ -33,9 +32,7 @@ public final class SessionSpread {
     Checks.share("confidence", confidence);
     PowerOfTwoScale scale = PowerOfTwoScale.of(baseSessions, candidateSessions);
     Comparison scaled = compared(scale.down(baseSessions), scale.down(candidateSessions));
-    double reach =
-        TDistribution.of(scaled.degrees).inverseSurvivalProbability((1 - confidence) / 2)
-            * scaled.error;
+    double reach = Student.critical(scaled.degrees, confidence) * scaled.error;
     return new Interval(scale.up(scaled.difference - reach), scale.up(scaled.difference + reach));
   }
 
@@ -55,11 +52,7 @@ public final class SessionSpread {
   /** A difference of means with its standard error and degrees of freedom. */
   private record Comparison(double difference, double error, int degrees) {
     double pValue() {
-      if (error == 0) {
-        return difference == 0 ? 1 : 0;
-      }
-      double t = Math.abs(difference) / error;
-      return 2 * TDistribution.of(degrees).survivalProbability(t);
+      return Student.pValue(difference, error, degrees);
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.ackmark.bench.machine.device.Extent;
 import org.ackmark.bench.machine.trace.FileCall;
+import org.ackmark.results.stats.Bisection;
 
 /**
  * Finds the directory operations (such as create, rename and unlink) lost in a crash. A file system
@@ -41,18 +42,11 @@ final class MissingNames {
     // A file that is replaced again and again leaves the same names each time.
     List<Integer> replacements =
         IntStream.range(0, kept).filter(i -> takesAFoundName(changes.get(i))).boxed().toList();
-    int low = 0;
-    int high = replacements.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (leftTheOldFile(changes.get(replacements.get(middle)))) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    if (low < replacements.size()) {
-      kept = matching(replacements.get(low));
+    int undone =
+        Bisection.first(
+            0, replacements.size(), i -> leftTheOldFile(changes.get(replacements.get(i))));
+    if (undone < replacements.size()) {
+      kept = matching(replacements.get(undone));
     }
     Set<Change> missing = new HashSet<>(changes.subList(kept, changes.size()));
     correct(missing, kept);

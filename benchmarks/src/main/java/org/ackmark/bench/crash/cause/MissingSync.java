@@ -78,7 +78,7 @@ record MissingSync(CallModel model, long cutNs) {
         "%s was not synced after %s".formatted(Sentences.folder(folder), Sentences.change(change));
     return model
         .calls(ack.beganNs(), ack.ackedNs())
-        .filter(sync -> sync.kind() == Kind.SYNC && isFolder(sync))
+        .filter(sync -> sync.kind() == Kind.SYNC && Names.isFolder(sync))
         .filter(sync -> sync.path().equals(folder) || sync.startNs() > call.startNs())
         .reduce((_, last) -> last)
         .map(sync ->
@@ -89,10 +89,6 @@ record MissingSync(CallModel model, long cutNs) {
                 sync))
         .orElseGet(() -> afterwards(next, ack))
         .after(sentence);
-  }
-
-  private static boolean isFolder(FileCall call) {
-    return call.has(FileCall.Flag.FOLDER) || call.path().equals(Names.TOP);
   }
 
   /** Describes a sync that began before an acknowledgement, and failed or was not awaited. */
@@ -147,7 +143,7 @@ record MissingSync(CallModel model, long cutNs) {
                 "; the %s was called on %s"
                     .formatted(
                         quoted(sync.name()),
-                        isFolder(sync)
+                        Names.isFolder(sync)
                             ? Sentences.folder(sync.path())
                             : sync.path().equals(write.path())
                                 ? "an earlier file of that name"

@@ -94,4 +94,8 @@ final class Names {
     });
     return names;
   }
+
+  static boolean isFolder(FileCall call) {
+    return call.has(FileCall.Flag.FOLDER) || call.path().equals(TOP);
+  }
 }

@@ -10,6 +10,7 @@ import org.ackmark.bench.crash.driver.OperationHistory.Line;
 import org.ackmark.bench.crash.lab.Acknowledgement;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.machine.trace.FileCall;
+import org.ackmark.results.stats.Bisection;
 
 /**
  * The times at which a crash-tested program started and acknowledged its operations. The program
@@ -96,17 +97,8 @@ final class Operations {
 
   /** Returns the first acknowledgement after a time. */
   Optional<Ack> after(long atNs) {
-    int low = 0;
-    int high = acks.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (acks.get(middle).ackedNs < atNs) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low < acks.size() ? Optional.of(acks.get(low)) : Optional.empty();
+    int next = Bisection.first(0, acks.size(), i -> acks.get(i).ackedNs >= atNs);
+    return next < acks.size() ? Optional.of(acks.get(next)) : Optional.empty();
   }
 
   /** Returns the first acknowledgement after a call, if it was read before the cut. */

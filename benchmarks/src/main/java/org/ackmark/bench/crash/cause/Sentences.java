@@ -24,7 +24,7 @@ final class Sentences {
     if (call.path().isEmpty()) {
       return quoted(call.name());
     }
-    boolean folder = call.has(FileCall.Flag.FOLDER) || call.path().equals(Names.TOP);
+    boolean folder = Names.isFolder(call);
     return "the %s of %s"
         .formatted(quoted(call.name()), folder ? folder(call.path()) : quoted(call.path()));
   }

@@ -13,6 +13,7 @@ import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.DirectoryTrees;
+import org.ackmark.bench.process.Tasks.Action;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.crash.CrashClass;
@@ -77,16 +78,10 @@ public record Driver(
    */
   public record Prepared(Driver driver, Map<String, String> held) {}
 
-  /** An action on the files in a directory. */
-  @FunctionalInterface
-  public interface Action {
-    void in(Path directory) throws IOException, InterruptedException;
-  }
-
   /** Gives each action its own copy of the prepared files, and discards it afterwards. */
   @FunctionalInterface
   public interface Copies {
-    void lend(Action action) throws IOException, InterruptedException;
+    void lend(Action<Path> action) throws IOException, InterruptedException;
   }
 
   /** Creates a driver whose processes are isolated as well as is possible here. */
@@ -190,10 +185,10 @@ public record Driver(
   }
 
   /** Prepares the files in a new directory, and deletes it after the action. */
-  Driver preparedFor(Action action, Path folder) throws IOException, InterruptedException {
+  Driver preparedFor(Action<Path> action, Path folder) throws IOException, InterruptedException {
     try {
       Prepared prepared = prepare(Files.createDirectories(folder));
-      action.in(folder);
+      action.on(folder);
       return prepared.driver();
     } finally {
       DirectoryTrees.delete(folder);

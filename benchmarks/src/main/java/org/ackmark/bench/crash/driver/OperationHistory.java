@@ -9,6 +9,7 @@ import org.ackmark.bench.crash.lab.Acknowledgement;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.stats.Bisection;
 
 /**
  * The operations of one crash test run, parsed from the driver's output. An acknowledgement is
@@ -171,17 +172,7 @@ public final class OperationHistory {
 
   /** Returns the number of operations whose acknowledgement had been read at that time. */
   public synchronized long acknowledged(long atNs) {
-    int low = 0;
-    int high = acks.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (acks.get(middle).atNs() - atNs <= 0) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    return Bisection.first(0, acks.size(), i -> acks.get(i).atNs() - atNs > 0);
   }
 
   /** Compares the content after a crash with the acknowledgements before it. */

@@ -5,8 +5,8 @@ import static org.ackmark.bench.crash.killed.KillPoint.Moment.BEFORE;
 import static org.ackmark.bench.crash.killed.KillPoint.Moment.HALFWAY;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.SplittableRandom;
+import org.ackmark.bench.input.Label;
 import org.ackmark.wal.sim.Operation;
 
 /**
@@ -14,7 +14,7 @@ import org.ackmark.wal.sim.Operation;
  * operation. Files are identified by name prefix: {@code new-} for a segment being prepared, {@code
  * segment-} for a segment in use, and {@code spare-} for a segment awaiting reuse.
  */
-enum KillPoint {
+enum KillPoint implements Label {
   /** A segment in preparation exists and is empty. */
   AFTER_CREATE(AFTER, Operation.Kind.CREATE, "new-", 1),
   /** A segment in preparation has only a part of its zeros or of its header. */
@@ -100,10 +100,5 @@ enum KillPoint {
         && (kind == null || kind == operation)
         && name.startsWith(namePrefix)
         && recovering == (this == MID_RECOVERY);
-  }
-
-  /** Returns the name for tables, such as {@code mid-roll}. */
-  String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

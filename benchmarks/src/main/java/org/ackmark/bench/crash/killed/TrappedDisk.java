@@ -10,6 +10,7 @@ import org.ackmark.wal.io.ForwardingDisk;
 import org.ackmark.wal.io.ForwardingFile;
 import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.sim.Operation;
+import org.apache.commons.io.function.IORunnable;
 
 /**
  * A disk wrapper that runs a callback when the log reaches a chosen {@link KillPoint}. The callback
@@ -43,11 +44,7 @@ final class TrappedDisk extends ForwardingDisk {
     return trap.point().isAt(now, kind, name, recovering) && visits.incrementAndGet() == trap.nth();
   }
 
-  private interface Call {
-    void run() throws IOException;
-  }
-
-  private void around(Operation.Kind kind, String name, Call call) throws IOException {
+  private void around(Operation.Kind kind, String name, IORunnable call) throws IOException {
     at(Moment.BEFORE, kind, name);
     call.run();
     at(Moment.AFTER, kind, name);

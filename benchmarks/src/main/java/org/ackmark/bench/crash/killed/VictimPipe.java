@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.apache.commons.io.function.IOConsumer;
 
 /**
  * Sends messages from a crash test's child JVM to its parent through a pipe, with one write per
@@ -31,10 +32,6 @@ final class VictimPipe {
   /** Creates a sender. The pipe must not buffer. */
   VictimPipe(OutputStream pipe) {
     this.pipe = pipe;
-  }
-
-  private interface Content {
-    void write(DataOutputStream out) throws IOException;
   }
 
   void acknowledged(int log, long lsn, long ackedNs, long tookNs) {
@@ -67,12 +64,12 @@ final class VictimPipe {
     return text.substring(0, Math.min(text.length(), MAX_CHARACTERS));
   }
 
-  private void send(Kind kind, int log, Content content) {
+  private void send(Kind kind, int log, IOConsumer<DataOutputStream> content) {
     ByteArrayOutputStream message = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(message)) {
       out.writeByte(KINDS.indexOf(kind));
       out.writeInt(log);
-      content.write(out);
+      content.accept(out);
       pipe.write(message.toByteArray());
     } catch (IOException e) {
       Runtime.getRuntime().halt(1); // the parent has closed the pipe

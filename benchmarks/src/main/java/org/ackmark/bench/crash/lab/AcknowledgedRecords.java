@@ -2,6 +2,7 @@ package org.ackmark.bench.crash.lab;
 
 import java.util.Arrays;
 import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
+import org.ackmark.results.stats.Bisection;
 
 /**
  * Tracks which log records were acknowledged, and when. The recorded time may be later than the
@@ -50,17 +51,8 @@ public final class AcknowledgedRecords {
 
   /** Returns the last record that was acknowledged at or before {@code atNs}. */
   public synchronized long ackedLsn(long atNs) {
-    int low = 0;
-    int high = (int) (ackedLsn + 1 - firstLsn);
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (ackNs[middle] - atNs <= 0) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return firstLsn - 1 + low;
+    int count = (int) (ackedLsn + 1 - firstLsn);
+    return firstLsn - 1 + Bisection.first(0, count, i -> ackNs[i] - atNs > 0);
   }
 
   /**

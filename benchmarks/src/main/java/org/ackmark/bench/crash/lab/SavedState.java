@@ -8,10 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
@@ -27,12 +27,7 @@ public record SavedState(TestedLog subject, RecordScript script, long neededLsn,
   private static final String FILES = "files";
 
   public void save(Path folder, Map<String, byte[]> files) throws IOException {
-    Files.createDirectories(folder.resolve(FILES));
-    for (Map.Entry<String, byte[]> file : files.entrySet()) {
-      Path target = folder.resolve(FILES).resolve(file.getKey());
-      Files.createDirectories(target.getParent());
-      Files.write(target, file.getValue());
-    }
+    new Contents(files).writeTo(Files.createDirectories(folder.resolve(FILES)));
     Files.write(folder.resolve(DESCRIPTION), JSON.writeValueAsBytes(this));
   }
 
@@ -61,11 +56,7 @@ public record SavedState(TestedLog subject, RecordScript script, long neededLsn,
    * @param scratch empty directory for the copy
    */
   public RecoveryFinding again(Path folder, Path scratch) throws IOException {
-    for (Map.Entry<String, byte[]> file : Contents.of(folder.resolve(FILES)).files().entrySet()) {
-      Path target = scratch.resolve(file.getKey());
-      Files.createDirectories(target.getParent());
-      Files.write(target, file.getValue());
-    }
+    Contents.of(folder.resolve(FILES)).writeTo(scratch);
     RecoveryFinding again = ScriptedLog.inspect(() -> subject.open(scratch), script);
     return again.reaching(
         neededLsn,
@@ -89,10 +80,8 @@ public record SavedState(TestedLog subject, RecordScript script, long neededLsn,
     /** Copies the files in a directory, with their relative paths. */
     public static Contents of(Path directory) throws IOException {
       Map<String, byte[]> files = new TreeMap<>();
-      try (Stream<Path> all = Files.walk(directory)) {
-        for (Path file : all.filter(Files::isRegularFile).toList()) {
-          files.put(directory.relativize(file).toString(), Files.readAllBytes(file));
-        }
+      for (Path file : DirectoryTrees.files(directory)) {
+        files.put(directory.relativize(file).toString(), Files.readAllBytes(file));
       }
       return new Contents(files);
     }
@@ -107,6 +96,14 @@ public record SavedState(TestedLog subject, RecordScript script, long neededLsn,
         hash = (hash ^ hash >>> Integer.SIZE ^ bytes) * MIX;
       }
       return hash;
+    }
+
+    private void writeTo(Path directory) throws IOException {
+      for (Map.Entry<String, byte[]> file : files.entrySet()) {
+        Path target = directory.resolve(file.getKey());
+        Files.createDirectories(target.getParent());
+        Files.write(target, file.getValue());
+      }
     }
 
     private static long sum(Checksum checksum, byte[] bytes) {

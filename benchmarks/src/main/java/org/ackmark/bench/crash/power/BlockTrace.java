@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.ackmark.bench.machine.device.PagedImage;
+import org.ackmark.results.stats.Bisection;
 
 /**
  * The initial content of a block device, and all its writes and flushes up to a simulated power
@@ -71,17 +72,7 @@ final class BlockTrace {
 
   /** Returns the first event at or after a time; the cut if there is none. */
   int firstAfter(long atNs) {
-    int low = 0;
-    int high = events.size() - 1;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (atNs(middle) - atNs < 0) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    return Bisection.first(0, events.size() - 1, i -> atNs(i) - atNs >= 0);
   }
 
   /** Returns the indexes of the writes among the events {@code from} to {@code cut}. */

@@ -1,5 +1,6 @@
 package org.ackmark.bench.crash.power;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +28,7 @@ import org.ackmark.results.crash.Diagnosis;
  * @param calls the driver's system calls on files in the test directory, including calls made
  *     shortly after the simulated power loss
  */
+@RecordBuilder
 record DriverRun(
     Driver driver,
     TestedFileSystem testedFs,
@@ -35,7 +37,7 @@ record DriverRun(
     Delays delays,
     BlockTrace trace,
     RecordedCalls calls)
-    implements CrashableRun {
+    implements CrashableRun, DriverRunBuilder.With {
   private static final long MAX_KEPT_BYTES = 256 << 20; // before it is compressed
   private static final long PATIENCE_NS = 4_000_000_000L;
 
@@ -46,8 +48,7 @@ record DriverRun(
 
   /** Returns a copy whose losses may be longer by the time for which the test paused the driver. */
   DriverRun pausedFor(long ns) {
-    return new DriverRun(
-        driver, testedFs, held, history, new Delays(delays.intervals(), ns), trace, calls);
+    return withDelays(new Delays(delays.intervals(), ns));
   }
 
   @Override
@@ -81,7 +82,7 @@ record DriverRun(
     RecoveryFinding found = verdict.found();
     long usualNs = found.fault() == RecoveryFinding.ContentFault.LATE ? 0 : found.recoveryNs();
     Driver hasty = driver.recoveringWithin(PATIENCE_NS + 2 * usualNs);
-    DriverRun run = new DriverRun(hasty, testedFs, held, history, delays, trace, calls);
+    DriverRun run = withDriver(hasty);
     Optional<StoredTruncation> stored = StoredTruncation.of(state, trace, calls.list());
     return stored.isPresent()
         ? stored.get().diagnosis()

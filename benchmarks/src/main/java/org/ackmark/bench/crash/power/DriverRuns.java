@@ -63,7 +63,7 @@ record DriverRuns(
                     harness.folder().resolve("rehearsed"),
                     volume -> {
                       Path directory = volume.resolve(TestedFileSystem.DIRECTORY);
-                      explained(directory, () -> action.in(directory));
+                      explained(directory, () -> action.on(directory));
                     }));
     return new DriverRuns(
         rehearsed,

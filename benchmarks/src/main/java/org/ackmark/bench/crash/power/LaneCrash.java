@@ -81,7 +81,7 @@ final class LaneCrash implements Crash {
   @Override
   public <T> Optional<T> mount(Visit<T> visit) throws IOException {
     try {
-      return Optional.of(lane.visit(player.image(state), visit::at));
+      return Optional.of(lane.visit(player.image(state), visit));
     } catch (RecoveryLane.UnmountableException e) {
       return Optional.empty();
     }
@@ -94,11 +94,7 @@ final class LaneCrash implements Crash {
 
   @Override
   public Crash at(long atNs) {
-    int cut = 0;
-    while (cut < run.trace().events().size() - 1 && run.trace().atNs(cut) < atNs) {
-      cut++;
-    }
-    return keptUntil(cut);
+    return keptUntil(run.trace().firstAfter(atNs));
   }
 
   @Override

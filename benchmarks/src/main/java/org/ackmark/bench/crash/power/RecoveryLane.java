@@ -6,6 +6,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.ackmark.bench.crash.cause.Crash.Visit;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
@@ -40,11 +41,6 @@ final class RecoveryLane implements AutoCloseable {
     private UnmountableException(IOException cause) {
       super(cause.getMessage(), cause);
     }
-  }
-
-  @FunctionalInterface
-  interface Visit<T> {
-    T at(Path directory) throws IOException;
   }
 
   /**

@@ -24,6 +24,7 @@ import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.device.PagedImage;
 import org.ackmark.results.crash.FailingState;
+import org.apache.commons.io.function.IOConsumer;
 
 /**
  * A compressed file that reproduces a failed crash test. The file contains the flushed contents of
@@ -156,22 +157,16 @@ public record Reproducer(Note note, BlockTrace trace) {
         new Note(note.type(), note.mountOptions(), state, note.found(), printed), trace);
   }
 
-  /** An action on the files of a crash state. */
-  @FunctionalInterface
-  public interface Action {
-    void at(Path directory) throws IOException;
-  }
-
   /**
    * Mounts the state at {@code folder}, which must not exist, until the action returns. Changes to
    * the files are discarded.
    */
-  public void mount(Path folder, Action action) throws IOException {
+  public void mount(Path folder, IOConsumer<Path> action) throws IOException {
     try (RecoveryLane lane = new RecoveryLane(testedFs(), folder)) {
       lane.visit(
           image(),
           directory -> {
-            action.at(directory);
+            action.accept(directory);
             return null;
           });
     }

@@ -15,6 +15,7 @@ import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.machine.device.PagedImage;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.FailingState;
+import org.ackmark.results.text.Phrases;
 
 /**
  * Saves reproducers for the first few crashes in which a log violated its guarantee. Each crash is
@@ -168,13 +169,11 @@ final class SmallestFailures {
     }
     List<String> parts =
         state.dropped().stream()
-            .limit(SHOWN_PARTS)
             .map(p ->
                 "%s bytes at offset %s"
                     .formatted(p.to() - p.from(), trace.write(p.event()).offset() + p.from()))
             .toList();
-    int more = state.dropped().size() - parts.size();
-    return String.join(", ", parts) + (more > 0 ? " and " + more + " more" : "");
+    return Phrases.first(SHOWN_PARTS, ", ", parts);
   }
 
   synchronized List<FailingState> kept() {

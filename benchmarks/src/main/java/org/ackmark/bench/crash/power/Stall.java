@@ -82,10 +82,7 @@ final class Stall implements DiskFault {
 
   @Override
   public synchronized List<CrashState> states(BlockTrace trace) {
-    int cut = 0;
-    while (cut < trace.events().size() - 1 && trace.atNs(cut) - endNs < 0) {
-      cut++;
-    }
+    int cut = trace.firstAfter(endNs);
     return List.of(
         new CrashState(CrashState.Shape.KEPT, trace.durable(cut), cut, List.of()),
         CrashState.atEnd(trace, CrashState.Shape.UNMOUNTED));

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.ackmark.bench.dump.Dump;
+import org.ackmark.bench.process.DirectoryTrees;
 
 /** Lists the files on disk after a crash and before recovery, as an aid to debugging. */
 final class StateFiles {
@@ -28,23 +28,21 @@ final class StateFiles {
   static String describe(Path directory) {
     StringBuilder text = new StringBuilder();
     Map<Path, List<Listed>> folders = new TreeMap<>();
-    try (Stream<Path> all = Files.walk(directory)) {
-      all.filter(Files::isRegularFile)
-          .sorted()
-          .forEach(file -> {
-            Path name = directory.relativize(file);
-            try {
-              Optional<String> dump = Dump.text(file);
-              dump.ifPresent(segment -> text.append(segment).append('\n'));
-              if (dump.isEmpty()) {
-                folders
-                    .computeIfAbsent(name.resolveSibling(""), _ -> new ArrayList<>())
-                    .add(new Listed(name, Files.size(file), Files.getLastModifiedTime(file)));
-              }
-            } catch (IOException e) {
-              text.append(unreadable(name, e));
-            }
-          });
+    try {
+      for (Path file : DirectoryTrees.files(directory)) {
+        Path name = directory.relativize(file);
+        try {
+          Optional<String> dump = Dump.text(file);
+          dump.ifPresent(segment -> text.append(segment).append('\n'));
+          if (dump.isEmpty()) {
+            folders
+                .computeIfAbsent(name.resolveSibling(""), _ -> new ArrayList<>())
+                .add(new Listed(name, Files.size(file), Files.getLastModifiedTime(file)));
+          }
+        } catch (IOException e) {
+          text.append(unreadable(name, e));
+        }
+      }
     } catch (IOException | UncheckedIOException e) {
       text.append(unreadable(directory.getFileName(), e));
     }

@@ -11,6 +11,7 @@ import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.device.MemoryDevice;
 import org.ackmark.bench.machine.device.MountedFileSystem;
 import org.ackmark.bench.machine.device.PagedImage;
+import org.ackmark.bench.process.Tasks.Action;
 
 /**
  * The file system on which a crash test runs: its type, mount options and initial disk image.
@@ -47,17 +48,13 @@ record TestedFileSystem(FileSystemType type, String mountOptions, PagedImage emp
     return MountedFileSystem.mount(device, folder, type, mountOptions);
   }
 
-  @FunctionalInterface
-  interface Change {
-    void in(Path volume) throws IOException, InterruptedException;
-  }
-
   /** Returns a copy with changed files, all of them synced. Mounts it at {@code folder}. */
-  TestedFileSystem changed(Path folder, Change change) throws IOException, InterruptedException {
+  TestedFileSystem changed(Path folder, Action<Path> change)
+      throws IOException, InterruptedException {
     try (MemoryDevice device = MemoryDevice.open("changed", empty.sizeBytes())) {
       device.load(empty);
       try (MountedFileSystem volume = mount(device.path(), folder)) {
-        change.in(volume.folder());
+        change.on(volume.folder());
       }
       return holding(device.contents());
     }

@@ -1,10 +1,8 @@
 package org.ackmark.bench.crash.simulated;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -17,6 +15,7 @@ import org.ackmark.wal.format.SegmentName;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.segment.EntryCursor;
 import org.ackmark.wal.segment.Recovery;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Scans a log's segment files for missing records after a simulated crash. The scan is about twenty
@@ -34,18 +33,10 @@ final class SegmentEntries {
   /** Reads a disk that does not change. */
   SegmentEntries(Disk disk) {
     Map<String, SegmentHeader> segments = new TreeMap<>();
-    for (String name : names(disk)) {
+    for (String name : Uncheck.get(disk::list)) {
       header(disk, name).ifPresent(header -> segments.put(name, header));
     }
     segments.forEach((name, header) -> read(disk, name, header, keptOf(header, segments.values())));
-  }
-
-  private static List<String> names(Disk disk) {
-    try {
-      return disk.list();
-    } catch (IOException e) {
-      throw new UncheckedIOException("could not list the files of the simulated disk", e);
-    }
   }
 
   /** Returns the header of a readable segment. Recovery will check the others. */

@@ -15,6 +15,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.ackmark.bench.crash.lab.StallTimer;
 import org.ackmark.bench.process.Tasks;
+import org.ackmark.bench.replicas.node.ReplicaConfig;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.log.LogCluster;
 import org.ackmark.quorum.log.LogOptions;
@@ -58,11 +59,7 @@ final class SimulatedReplicas implements Closeable {
 
   /** Opens a replica with what its disk holds, and connects it. */
   void open(int number, SimDisk disk) throws IOException {
-    LogOpener remembering =
-        (own, knownDurableLsn) -> {
-          logs.add(LogOpener.of(options).open(own, knownDurableLsn));
-          return logs.getLast();
-        };
+    LogOpener remembering = ReplicaConfig.counting(LogOpener.of(options), logs);
     Workers workers = Workers.threads(node(number).name());
     opened.add(workers::close);
     Replica replica = Replica.open(disk, remembering, false, workers);

@@ -1,7 +1,6 @@
 package org.ackmark.bench.crash.simulated;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -23,6 +22,7 @@ import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.format.EntryHeader;
 import org.ackmark.wal.sim.CrashClass;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Recovers a log after each simulated crash and verifies its records. Sometimes simulates a further
@@ -100,7 +100,7 @@ final class StateChecker {
     List<String> names = whole.files().keySet().stream().filter(n -> n.startsWith("seg")).toList();
     String name = names.get(random.nextInt(names.size()));
     int offset = random.nextInt(whole.files().get(name).length);
-    corrupt(state, name, offset, random.nextInt(Byte.SIZE));
+    Uncheck.run(() -> state.disk().corrupt(name, offset, random.nextInt(Byte.SIZE)));
     RecoveryFinding found =
         ScriptedLog.inspect(() -> recovering.open(state.disk()), state.script());
     if (found.fault() != ContentFault.REFUSED
@@ -110,14 +110,6 @@ final class StateChecker {
               "%s was damaged at offset=%s, but the log opened without an error and ends at lsn=%s of %s %s"
                   .formatted(name, offset, found.lsn(), state.safeLsn(), found.detail()));
       addFault(state, cut);
-    }
-  }
-
-  private static void corrupt(CrashedDisk state, String name, int offset, int bit) {
-    try {
-      state.disk().corrupt(name, offset, bit);
-    } catch (IOException e) {
-      throw new UncheckedIOException("could not inject corruption into a simulated file", e);
     }
   }
 
@@ -134,11 +126,7 @@ final class StateChecker {
   }
 
   private static Contents contents(CrashedDisk state) {
-    try {
-      return Contents.of(state.disk());
-    } catch (IOException e) {
-      throw new UncheckedIOException("could not read the simulated disk", e);
-    }
+    return Uncheck.get(() -> Contents.of(state.disk()), () -> "could not read the simulated disk");
   }
 
   private RecoveryFinding recovered(CrashedDisk state, SplittableRandom random) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.Mount;
+import org.apache.commons.io.function.IOPredicate;
 
 /**
  * Cleans up the mounts and loop devices left behind by terminated Ackmark processes.
@@ -23,10 +24,6 @@ final class LeftoverMounts {
 
   private LeftoverMounts() {}
 
-  interface Choice {
-    boolean test(MountOwner owner) throws IOException;
-  }
-
   /**
    * Removes the mounts of the owners that {@code choice} accepts, which frees their devices.
    *
@@ -34,7 +31,7 @@ final class LeftoverMounts {
    * fails, instead of waiting for a process that is ending. A process that was killed while it
    * waited for its own answer can exit only then.
    */
-  static void remove(Choice choice) throws IOException {
+  static void remove(IOPredicate<MountOwner> choice) throws IOException {
     List<Mount> mounts = Mount.all(KernelFiles.live());
     Set<String> devices = devices(choice);
     for (Mount mount : mounts) {
@@ -49,7 +46,7 @@ final class LeftoverMounts {
     }
   }
 
-  private static Set<String> devices(Choice choice) throws IOException {
+  private static Set<String> devices(IOPredicate<MountOwner> choice) throws IOException {
     Set<String> devices = new HashSet<>();
     for (String name : KernelFiles.names(Path.of("/sys/block"))) {
       if (name.startsWith("loop") && isChosen(LoopDevice.backing(Path.of(name)), choice)) {
@@ -73,7 +70,7 @@ final class LeftoverMounts {
     }
   }
 
-  private static boolean isChosen(String text, Choice choice) throws IOException {
+  private static boolean isChosen(String text, IOPredicate<MountOwner> choice) throws IOException {
     MountOwner owner = MountOwner.in(text).orElse(null);
     return owner != null && choice.test(owner);
   }

@@ -15,6 +15,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
 import java.util.List;
+import org.ackmark.bench.machine.NativeFunctions;
 import org.ackmark.wal.io.NoSpaceException;
 
 /**
@@ -25,7 +26,7 @@ import org.ackmark.wal.io.NoSpaceException;
  * an exception. Calls that perform I/O block. See section 2 of the man pages for their semantics.
  * Thread-safe.
  */
-@SuppressWarnings("restricted") // links native code
+@SuppressWarnings("restricted") // reads a string of the C library
 public final class SystemCalls {
   static final int O_RDONLY = 0;
   static final int O_RDWR = 2;
@@ -59,54 +60,39 @@ public final class SystemCalls {
   private static final int POLLIN = 1;
   private static final int POLLERR = 8;
 
+  private static final Linker.Option WITH_ERRNO = Linker.Option.captureCallState("errno");
   private static final StructLayout STATE = Linker.Option.captureStateLayout();
   private static final VarHandle ERRNO =
       STATE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
   private static final ThreadLocal<MemorySegment> CALL_STATE =
       ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(STATE));
 
-  private static final MethodHandle OPEN =
-      link("open", 2, FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT));
-  private static final MethodHandle CLOSE =
-      link("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
-  private static final MethodHandle READ =
-      link("read", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG));
-  private static final MethodHandle WRITE =
-      link("write", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG));
+  private static final MethodHandle OPEN = link("open", 2, JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT);
+  private static final MethodHandle CLOSE = link("close", JAVA_INT, JAVA_INT);
+  private static final MethodHandle READ = link("read", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG);
+  private static final MethodHandle WRITE = link("write", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG);
   private static final MethodHandle IOCTL =
-      link("ioctl", 2, FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG));
+      link("ioctl", 2, JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG);
   private static final MethodHandle FILE_GETATTR =
-      link(
-          "syscall",
-          1,
-          FunctionDescriptor.of(
-              JAVA_LONG, JAVA_LONG, JAVA_LONG, ADDRESS, ADDRESS, JAVA_LONG, JAVA_LONG));
-  private static final MethodHandle LSEEK =
-      link("lseek", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_INT));
+      link("syscall", 1, JAVA_LONG, JAVA_LONG, JAVA_LONG, ADDRESS, ADDRESS, JAVA_LONG, JAVA_LONG);
+
+  private static final MethodHandle LSEEK = link("lseek", JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_INT);
   private static final MethodHandle FALLOCATE =
-      link("fallocate", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG));
+      link("fallocate", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG);
   private static final MethodHandle MEMFD_CREATE =
-      link("memfd_create", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
+      link("memfd_create", JAVA_INT, ADDRESS, JAVA_INT);
   private static final MethodHandle MOUNT =
-      link("mount", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG, ADDRESS));
-  private static final MethodHandle UMOUNT =
-      link("umount2", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
+      link("mount", JAVA_INT, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG, ADDRESS);
+  private static final MethodHandle UMOUNT = link("umount2", JAVA_INT, ADDRESS, JAVA_INT);
   private static final MethodHandle PRCTL =
-      link(
-          "prctl",
-          1,
-          FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG));
+      link("prctl", 1, JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG);
   private static final MethodHandle SYSCALL =
       link(
-          "syscall",
-          1,
-          FunctionDescriptor.of(
-              JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG));
-  private static final MethodHandle POLL =
-      link("poll", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT));
+          "syscall", 1, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG,
+          JAVA_LONG);
+  private static final MethodHandle POLL = link("poll", JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT);
   private static final MethodHandle STRERROR =
-      Linker.nativeLinker()
-          .downcallHandle(symbol("strerror"), FunctionDescriptor.of(ADDRESS, JAVA_INT));
+      NativeFunctions.link("strerror", FunctionDescriptor.of(ADDRESS, JAVA_INT));
 
   private SystemCalls() {}
 
@@ -130,10 +116,8 @@ public final class SystemCalls {
       for (Object argument : arguments) {
         all.add(argument instanceof String text ? arena.allocateFrom(text) : argument);
       }
-      long result = ((Number) function.invokeWithArguments(all)).longValue();
+      long result = ((Number) NativeFunctions.call(function, all.toArray())).longValue();
       return result < 0 ? -(int) ERRNO.get(state, 0L) : result;
-    } catch (Throwable t) {
-      throw unexpected(t);
     }
   }
 
@@ -219,41 +203,18 @@ public final class SystemCalls {
   }
 
   private static String describe(int errno) {
-    try {
-      MemorySegment text = (MemorySegment) STRERROR.invokeExact(errno);
-      return text.reinterpret(256).getString(0) + " (errno=" + errno + ")";
-    } catch (Throwable t) {
-      throw unexpected(t);
-    }
+    MemorySegment text = (MemorySegment) NativeFunctions.call(STRERROR, errno);
+    return text.reinterpret(256).getString(0) + " (errno=" + errno + ")";
   }
 
-  private static MemorySegment symbol(String name) {
-    return Linker.nativeLinker()
-        .defaultLookup()
-        .find(name)
-        .orElseThrow(
-            () -> new UnsupportedOperationException("the C library has no function " + name));
+  private static MethodHandle link(String name, MemoryLayout result, MemoryLayout... arguments) {
+    return NativeFunctions.link(name, FunctionDescriptor.of(result, arguments), WITH_ERRNO);
   }
 
-  private static MethodHandle link(String name, FunctionDescriptor descriptor) {
-    return Linker.nativeLinker()
-        .downcallHandle(symbol(name), descriptor, Linker.Option.captureCallState("errno"));
-  }
-
-  private static MethodHandle link(String name, int fixedArguments, FunctionDescriptor descriptor) {
-    return Linker.nativeLinker()
-        .downcallHandle(
-            symbol(name),
-            descriptor,
-            Linker.Option.captureCallState("errno"),
-            Linker.Option.firstVariadicArg(fixedArguments));
-  }
-
-  /** Wraps an exception of a downcall, which declares Throwable but is not expected to throw. */
-  private static IllegalStateException unexpected(Throwable t) {
-    if (t instanceof Error e) {
-      throw e;
-    }
-    return new IllegalStateException(t);
+  private static MethodHandle link(
+      String name, int fixedArguments, MemoryLayout result, MemoryLayout... arguments) {
+    Linker.Option variadic = Linker.Option.firstVariadicArg(fixedArguments);
+    return NativeFunctions.link(
+        name, FunctionDescriptor.of(result, arguments), WITH_ERRNO, variadic);
   }
 }

@@ -5,6 +5,7 @@ import java.io.InterruptedIOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.apache.commons.io.function.IORunnable;
 
 /**
  * A shutdown hook that unmounts all file systems mounted by this process and rejects further
@@ -22,16 +23,12 @@ final class UnmountAtExit {
 
   private UnmountAtExit() {}
 
-  interface Mounting {
-    void run() throws IOException;
-  }
-
   /**
    * Runs {@code mounting}.
    *
    * @throws InterruptedIOException if this process is ending
    */
-  static void orMount(Mounting mounting) throws IOException {
+  static void orMount(IORunnable mounting) throws IOException {
     if (!RUNNING.readLock().tryLock()) {
       throw new InterruptedIOException("can't mount a file system while Ackmark is shutting down");
     }

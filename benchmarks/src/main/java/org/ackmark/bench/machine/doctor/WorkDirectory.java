@@ -17,6 +17,7 @@ import org.ackmark.bench.machine.DiskIdentity;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.device.FuseBlockDevices;
+import org.ackmark.bench.process.DirectoryTrees;
 
 /**
  * The data directory of a benchmark run, locked by this process until closed. A marker file
@@ -156,9 +157,7 @@ public final class WorkDirectory implements AutoCloseable {
 
   private static void refuseForeign(Path path, List<String> folders) throws IOException {
     List<String> foreign = new ArrayList<>();
-    try (var entries = Files.list(path)) {
-      entries.map(p -> p.getFileName().toString()).sorted().forEach(foreign::add);
-    }
+    DirectoryTrees.entries(path).forEach(entry -> foreign.add(entry.getFileName().toString()));
     foreign.removeIf(name -> ours(name) || folders.contains(name));
     if (!foreign.isEmpty()) {
       throw new DirectoryException(

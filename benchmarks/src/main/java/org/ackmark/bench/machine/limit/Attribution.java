@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ackmark.results.stats.Bisection;
 
 /**
  * Attributes each slow commit to a cause, such as a process pause, a log segment switch or disk
@@ -110,17 +111,7 @@ final class Attribution {
     }
 
     private int firstEndingAfter(long ns) {
-      int low = 0;
-      int high = apart.size();
-      while (low < high) {
-        int middle = (low + high) >>> 1;
-        if (apart.get(middle).endNs() <= ns) {
-          low = middle + 1;
-        } else {
-          high = middle;
-        }
-      }
-      return low;
+      return Bisection.first(0, apart.size(), i -> apart.get(i).endNs() > ns);
     }
   }
 }

@@ -8,6 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.LostCpu;
 
 /**
@@ -77,23 +78,10 @@ final class SystemClocks implements PauseMeter.Clocks, AutoCloseable {
     }
     try {
       scheduler.seek(0);
-      return secondNumber(line, scheduler.read(line));
+      return KernelFiles.field(line, scheduler.read(line), 1);
     } catch (IOException e) {
       throw new UncheckedIOException("read " + SCHEDULER_FILE, e);
     }
-  }
-
-  static long secondNumber(byte[] text, int length) {
-    long number = 0;
-    int spaces = 0;
-    for (int i = 0; i < length && spaces < 2; i++) {
-      if (text[i] == ' ') {
-        spaces++;
-      } else if (spaces == 1) {
-        number = 10 * number + text[i] - '0';
-      }
-    }
-    return number;
   }
 
   @Override

@@ -6,6 +6,7 @@ import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
+import org.apache.commons.io.IOUtils;
 
 /**
  * Measures a disk's raw write-and-sync latency, called the device floor F(b): the mean time to
@@ -62,7 +63,7 @@ public final class Floor implements AutoCloseable {
       return new Floor(
           disk, name, file, new WriteLoop(file, sizeBytes, fileBytes, callsSync, true));
     } catch (IOException e) {
-      discard(disk, name, e);
+      IOUtils.closeQuietly(() -> disk.delete(name), e::addSuppressed);
       throw e;
     }
   }
@@ -74,14 +75,6 @@ public final class Floor implements AutoCloseable {
       number++;
     }
     return NAME_PREFIX + number;
-  }
-
-  private static void discard(Disk disk, String name, IOException cause) {
-    try {
-      disk.delete(name);
-    } catch (IOException e) {
-      cause.addSuppressed(e);
-    }
   }
 
   /** Writes and syncs for this long, at least once. Continues where the last slice ended. */

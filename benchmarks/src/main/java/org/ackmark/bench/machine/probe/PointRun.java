@@ -1,6 +1,7 @@
 package org.ackmark.bench.machine.probe;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -48,6 +49,9 @@ final class PointRun {
    * @throws IOException if a write or a sync failed
    */
   void slice(ProbeFiles files, long sliceNs, long sliceBytes) throws IOException {
+    if (Thread.interrupted()) {
+      throw new InterruptedIOException("the probe was interrupted");
+    }
     boolean direct = setting.method().fileMethod().direct();
     if (direct && setting.sizeBytes() % files.blockBytes() != 0) {
       skipped = "O_DIRECT write sizes must be multiples of " + files.blockBytes() + " B";

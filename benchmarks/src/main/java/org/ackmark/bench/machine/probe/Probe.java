@@ -1,7 +1,6 @@
 package org.ackmark.bench.machine.probe;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.machine.MeasuredDirectory;
@@ -12,12 +11,9 @@ import org.ackmark.wal.io.PosixDisk;
  * Measures the raw write-and-sync latency of the disk that holds a directory. Methods block while
  * writing, and delete their test files before they return or throw.
  */
-public final class Probe {
+public record Probe(MeasuredDirectory directory, ProbePlan plan) {
   /** Long enough to compile the code and to wake the device. */
   private static final long WARM_UP_NS = 20_000_000;
-
-  private final MeasuredDirectory directory;
-  private final ProbePlan plan;
 
   public interface Progress {
     /** Called when {@code done} of {@code total} slices have ended, the last for this setting. */
@@ -26,11 +22,6 @@ public final class Probe {
     static Progress none() {
       return (setting, done, total) -> {};
     }
-  }
-
-  public Probe(MeasuredDirectory directory, ProbePlan plan) {
-    this.directory = directory;
-    this.plan = plan;
   }
 
   /**
@@ -72,7 +63,7 @@ public final class Probe {
       if (!seen.contains(setting.method())) {
         seen.add(setting.method());
         long warmUpNs = Math.min(WARM_UP_NS, plan.sliceNs());
-        slice(new PointRun(setting, directory), files, warmUpNs);
+        new PointRun(setting, directory).slice(files, warmUpNs, plan.sliceBytes());
       }
     }
   }
@@ -82,17 +73,10 @@ public final class Probe {
     int done = 0;
     for (int round = 0; round < plan.rounds(); round++) {
       for (PointRun run : round % 2 == 0 ? runs : runs.reversed()) {
-        slice(run, files, plan.sliceNs());
+        run.slice(files, plan.sliceNs(), plan.sliceBytes());
         done++;
         progress.sliced(run.setting(), done, runs.size() * plan.rounds());
       }
     }
-  }
-
-  private void slice(PointRun run, ProbeFiles files, long durationNs) throws IOException {
-    if (Thread.interrupted()) {
-      throw new InterruptedIOException("the probe was interrupted");
-    }
-    run.slice(files, durationNs, plan.sliceBytes());
   }
 }

@@ -1,7 +1,6 @@
 package org.ackmark.bench.machine.probe;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.machine.MeasuredDirectory;
@@ -65,9 +64,7 @@ final class SustainedProbe {
 
   private void round(ProbeFiles files, Probe.Progress progress) throws IOException {
     for (PointRun run : runs) {
-      if (Thread.interrupted()) {
-        throw new InterruptedIOException("the probe was interrupted");
-      }
+
       run.slice(files, plan.sliceNs(), plan.sliceBytes());
     }
     long nowNs = System.nanoTime() - startNs;

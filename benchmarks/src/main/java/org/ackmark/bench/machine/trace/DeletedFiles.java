@@ -10,21 +10,11 @@ import java.util.OptionalInt;
  * An answer therefore counts only when a later call finds the descriptor unchanged. Not
  * thread-safe.
  */
-final class DeletedFiles {
+record DeletedFiles(RunningProcess program, NameTree names, ProgramListener listener) {
   private static final long INTERVAL_NS = 50_000_000;
 
   /** The answer of {@link RunningProcess#linksIfDeleted} at a time. */
   record Check(DescriptorTable table, long descriptor, OptionalInt links, long ns) {}
-
-  private final RunningProcess program;
-  private final NameTree names;
-  private final ProgramListener listener;
-
-  DeletedFiles(RunningProcess program, NameTree names, ProgramListener listener) {
-    this.program = program;
-    this.names = names;
-    this.listener = listener;
-  }
 
   /** Takes a write or a sync that began at this time, on a descriptor that is known. */
   void used(int thread, DescriptorTable table, int descriptor, long ns) {

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.ackmark.bench.machine.KernelFiles;
+import org.apache.commons.io.IOUtils;
 
 /**
  * A private tracefs instance, with its own ring buffers, enabled events and thread filter. Starting
@@ -137,11 +138,7 @@ final class TraceInstance implements AutoCloseable {
       enableEvents();
       set("tracing_on", 1);
     } catch (IOException e) {
-      try {
-        stop();
-      } catch (IOException again) {
-        e.addSuppressed(again);
-      }
+      IOUtils.closeQuietly(this::stop, e::addSuppressed);
       throw e;
     }
   }

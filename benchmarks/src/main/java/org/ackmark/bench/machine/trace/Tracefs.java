@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.Mount;
 import org.ackmark.bench.machine.device.MountOwner;
+import org.apache.commons.io.function.IOSupplier;
 
 /**
  * Provides access to the kernel's tracing file system (tracefs). Only its {@code instances}
@@ -21,11 +22,6 @@ record Tracefs(Path root, Architecture architecture) {
   private static final String OPEN = "syscalls/sys_enter_openat";
   private static final String HOST_PIDS = "pid:[4026531836]"; // PROC_PID_INIT_INO is fixed
   private static final AtomicInteger INSTANCES = new AtomicInteger();
-
-  /** Mounts tracefs, and returns its root directory. */
-  interface Mounter {
-    Path mount() throws IOException;
-  }
 
   /**
    * Returns a mounted tracefs that this process can write to, or else a private one.
@@ -40,7 +36,8 @@ record Tracefs(Path root, Architecture architecture) {
         Mount.all(KernelFiles.live()), System.getProperty("os.arch"), PrivateTracefs::root);
   }
 
-  static Tracefs among(List<Mount> mounts, String processor, Mounter fallback) throws IOException {
+  static Tracefs among(List<Mount> mounts, String processor, IOSupplier<Path> fallback)
+      throws IOException {
     Optional<Architecture> architecture = Architecture.named(processor);
     if (architecture.isEmpty()) {
       throw new NoTraceException(
@@ -54,7 +51,8 @@ record Tracefs(Path root, Architecture architecture) {
     return tracefs;
   }
 
-  private static Path writableRoot(List<Mount> mounts, Mounter fallback) throws NoTraceException {
+  private static Path writableRoot(List<Mount> mounts, IOSupplier<Path> fallback)
+      throws NoTraceException {
     for (Mount mount : mounts) {
       if (mount.type().equals("tracefs") && Files.isWritable(mount.point().resolve("instances"))) {
         return mount.point();
@@ -62,7 +60,7 @@ record Tracefs(Path root, Architecture architecture) {
     }
     Path root;
     try {
-      root = fallback.mount();
+      root = fallback.get();
     } catch (IOException e) {
       throw new NoTraceException(
           "tracing system calls needs root with the right to mount tracefs, or write access to a"

@@ -2,6 +2,7 @@ package org.ackmark.bench.replicas.node;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.jsontype.NamedType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.ackmark.quorum.net.BadMessageException;
@@ -9,6 +10,7 @@ import org.ackmark.quorum.net.Codec;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.WireIn;
 import org.ackmark.quorum.net.WireOut;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * Encodes the control messages between the benchmark process and the replica nodes. Most message
@@ -21,6 +23,12 @@ final class ControlCodec implements Codec {
   private static final int PROBE = 1;
   private static final int PROBE_SYNCED = 2;
   private static final JsonMapper JSON = new JsonMapper();
+
+  static { // a message's kind is the name of its record, so renaming one changes the protocol
+    for (Class<?> kind : ControlMessage.class.getPermittedSubclasses()) {
+      JSON.registerSubtypes(new NamedType(kind, StringUtils.uncapitalize(kind.getSimpleName())));
+    }
+  }
 
   @Override
   public int protocol() {
@@ -43,7 +51,7 @@ final class ControlCodec implements Codec {
     }
   }
 
-  private static String json(Message message) {
+  static String json(Message message) {
     try {
       return JSON.writerFor(ControlMessage.class).writeValueAsString(message);
     } catch (JsonProcessingException e) {

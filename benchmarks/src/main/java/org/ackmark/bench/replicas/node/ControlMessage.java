@@ -1,6 +1,5 @@
 package org.ackmark.bench.replicas.node;
 
-import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -16,28 +15,6 @@ import org.ackmark.wal.WalCounters;
  * part of the replication protocol. Immutable.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
-@JsonSubTypes({
-  @JsonSubTypes.Type(value = ControlMessage.Describe.class, name = "describe"),
-  @JsonSubTypes.Type(value = ControlMessage.Description.class, name = "description"),
-  @JsonSubTypes.Type(value = ControlMessage.Open.class, name = "open"),
-  @JsonSubTypes.Type(value = ControlMessage.Count.class, name = "count"),
-  @JsonSubTypes.Type(value = ControlMessage.Counted.class, name = "counted"),
-  @JsonSubTypes.Type(value = ControlMessage.TimeCompiler.class, name = "timeCompiler"),
-  @JsonSubTypes.Type(value = ControlMessage.Compiled.class, name = "compiled"),
-  @JsonSubTypes.Type(value = ControlMessage.ReadUse.class, name = "readUse"),
-  @JsonSubTypes.Type(value = ControlMessage.Used.class, name = "used"),
-  @JsonSubTypes.Type(value = ControlMessage.SyncAll.class, name = "syncAll"),
-  @JsonSubTypes.Type(value = ControlMessage.Probed.class, name = "probed"),
-  @JsonSubTypes.Type(value = ControlMessage.Slow.class, name = "slow"),
-  @JsonSubTypes.Type(value = ControlMessage.Release.class, name = "release"),
-  @JsonSubTypes.Type(value = ControlMessage.End.class, name = "end"),
-  @JsonSubTypes.Type(value = ControlMessage.Done.class, name = "done"),
-  @JsonSubTypes.Type(value = ControlMessage.Failed.class, name = "failed"),
-  @JsonSubTypes.Type(value = ControlMessage.Examine.class, name = "examine"),
-  @JsonSubTypes.Type(value = ControlMessage.Examined.class, name = "examined"),
-  @JsonSubTypes.Type(value = ControlMessage.TimeNetwork.class, name = "timeNetwork"),
-  @JsonSubTypes.Type(value = ControlMessage.NetworkTimed.class, name = "networkTimed")
-})
 public sealed interface ControlMessage extends Message {
 
   /** Casts a message. Throws IllegalArgumentException if it belongs to another protocol. */

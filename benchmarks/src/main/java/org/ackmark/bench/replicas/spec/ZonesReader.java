@@ -1,9 +1,7 @@
 package org.ackmark.bench.replicas.spec;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
@@ -23,6 +21,8 @@ import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.input.YamlNode.Scalar;
 import org.ackmark.bench.input.YamlReader;
 import org.ackmark.quorum.Quorum;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Parses and validates the YAML file that defines availability zones. Errors are thrown as a {@link
@@ -100,11 +100,8 @@ final class ZonesReader {
   }
 
   private static String example(String name) {
-    try (InputStream in = ZonesReader.class.getResourceAsStream(name + ".yaml")) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Uncheck.get(
+        () -> IOUtils.toString(ZonesReader.class.getResource(name + ".yaml"), UTF_8));
   }
 
   private static Zones zones(Mapping mapping) {

@@ -23,6 +23,7 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Tool;
 import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.bench.replicas.node.NodeProcess;
+import org.apache.commons.io.IOUtils;
 
 /**
  * One ssh session, in which {@code sh} runs one function of the resource {@code host.sh}. Output of
@@ -90,9 +91,7 @@ final class RemoteShell implements AutoCloseable {
   }
 
   private static String script() throws IOException {
-    try (InputStream in = RemoteShell.class.getResourceAsStream("host.sh")) {
-      return new String(in.readAllBytes(), UTF_8);
-    }
+    return IOUtils.toString(RemoteShell.class.getResource("host.sh"), UTF_8);
   }
 
   /** Quotes the name of a program, but leaves {@code ~} or {@code ~user} for the shell. */
@@ -243,11 +242,7 @@ final class RemoteShell implements AutoCloseable {
 
   /** Ends the function's input. */
   void endInput() {
-    try {
-      input().close();
-    } catch (IOException e) {
-      // the session has ended already
-    }
+    IOUtils.closeQuietly(input()); // fails if the session has ended already
   }
 
   private void kill() {

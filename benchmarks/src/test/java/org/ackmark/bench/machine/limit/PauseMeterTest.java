@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.ackmark.bench.machine.KernelFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -102,6 +103,6 @@ class PauseMeterTest {
   @Test
   void shouldReadTheTimeInTheRunQueue() {
     byte[] line = "812 79750 31\n".getBytes(StandardCharsets.US_ASCII);
-    assertEquals(79_750, SystemClocks.secondNumber(line, line.length));
+    assertEquals(79_750, KernelFiles.field(line, line.length, 1));
   }
 }
