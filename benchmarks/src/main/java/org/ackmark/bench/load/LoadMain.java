@@ -32,7 +32,6 @@ import org.ackmark.results.latency.Quantile;
 import org.ackmark.results.latency.Timing;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.io.PosixDisk;
-import org.ackmark.wal.store.StoreOptions;
 
 /**
  * Main class of the worker JVM for open-loop load tests. Runs one trial per request from the parent
@@ -99,9 +98,7 @@ final class LoadMain {
       disk = watched;
     }
     Disks disks = each -> each.equals(own) ? watched : new PosixDisk(each);
-    return request.puts()
-        ? OpenedLog.store(log, disks, StoreOptions.DEFAULTS)
-        : OpenedLog.log(log, disks);
+    return OpenedLog.of(log, disks, request.puts());
   }
 
   /** Runs the load while monitoring the machine, to find the causes of slow commits. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.ackmark.bench.measure.StoreKeys;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Limit;
@@ -32,8 +33,9 @@ final class LoadText {
   static String announcement(LoadPlan plan) {
     int rates = plan.ratesPerVariant();
     boolean open = plan.ratesPerSecond().isEmpty();
-    return "open loop: %s, %s%s for %s%s, about %s%s"
+    return "open loop%s: %s, %s%s for %s%s, about %s%s"
         .formatted(
+            plan.store() ? " of puts" : "",
             Quantities.count(
                 Set.copyOf(plan.subjects()).size(),
                 plan.replicated() ? "replicated log" : "variant"),
@@ -135,11 +137,16 @@ final class LoadText {
       text.paragraph(
           String.join(
               style.dot(),
-              "records of "
+              (plan.store() ? "puts of " : "records of ")
                   + (plan.scenario().sizes() == null ? "" : "on average ")
                   + Quantities.size(plan.recordBytes()),
               plan.arrival().label() + " arrivals",
               "at most " + Quantities.number(plan.bound()) + inFlight()));
+      if (plan.store()) {
+        text.paragraph(
+            "into a store of "
+                + Quantities.count(StoreKeys.ofLoad(plan.recordBytes()).count(), "key"));
+      }
       Optional.ofNullable(plan.scenario().bursts())
           .ifPresent(bursts -> text.paragraph("bursts: " + bursts));
       plan.scenario()

@@ -28,6 +28,12 @@ import org.ackmark.wal.store.StoreOptions;
  */
 public record OpenedLog(Wal log, KeyValue store, Replicas replicas, Supplier<WalCounters> counters)
     implements AutoCloseable {
+  /** Opens a bare log, or a store that takes snapshots only on request. */
+  public static OpenedLog of(MeasuredLog measured, Disks disks, boolean store)
+      throws IOException, InterruptedException {
+    return store ? store(measured, disks, StoreOptions.DEFAULTS) : log(measured, disks);
+  }
+
   /** Opens a log. Starts its replicas where they belong; closing the result ends them. */
   public static OpenedLog log(MeasuredLog measured, Disks disks)
       throws IOException, InterruptedException {

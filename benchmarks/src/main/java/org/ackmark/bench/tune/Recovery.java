@@ -3,11 +3,16 @@ package org.ackmark.bench.tune;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.ackmark.bench.machine.PageCache;
-import org.ackmark.bench.machine.RandomBytes;
+import org.ackmark.bench.measure.Records;
+import org.ackmark.bench.measure.StoreKeys;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.bench.subject.OpenedLog;
 import org.ackmark.results.Quantities;
 import org.ackmark.wal.Variant;
-import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.io.PosixDisk;
+import org.ackmark.wal.store.LogStore;
 
 /**
  * Estimates crash recovery time from the speed at which this machine replays a log. Replay starts
@@ -23,26 +28,37 @@ import org.ackmark.wal.WalOptions;
  */
 record Recovery(long withinNs, double bytesPerSecond, int recordBytes, boolean cold) {
   private static final long SAMPLE_BYTES = 64L << 20;
-  private static final long MAX_RECORDS = 500_000;
+  private static final int MAX_RECORDS = 500_000;
   private static final int BESIDE_RECORD_BYTES = 48;
 
-  /** Writes a log to an empty directory, drops it from the page cache, and replays it. Blocks. */
-  static Recovery measured(Path folder, long withinNs, int payloadBytes)
+  /**
+   * Writes a log or a store to an empty directory, drops it from the page cache, and replays it.
+   * Blocks.
+   */
+  static Recovery measured(Path folder, long withinNs, int payloadBytes, boolean store)
       throws IOException, InterruptedException {
     int recordBytes = payloadBytes + BESIDE_RECORD_BYTES;
-    long records = Math.clamp(SAMPLE_BYTES / recordBytes, 1, MAX_RECORDS);
+    int records = Math.clamp(SAMPLE_BYTES / recordBytes, 1, MAX_RECORDS);
     WalOptions options = WalOptions.of(Variant.GROUP);
-    try (Wal wal = Wal.open(folder, options)) {
-      RandomBytes payloads = new RandomBytes(payloadBytes);
-      for (long i = 0; i < records; i++) {
-        wal.append(payloads.next());
+    MeasuredLog log = MeasuredLog.of(LogSpec.of(options), folder, payloadBytes, null, null, null);
+    try (OpenedLog opened = OpenedLog.of(log, PosixDisk::new, store)) {
+      Records payloads = new Records(payloadBytes, false);
+      if (store) {
+        StoreKeys.ofLoad(payloadBytes).overwrite(opened, records, payloads, () -> {});
+      } else {
+        for (int i = 0; i < records; i++) {
+          opened.log().append(payloads.next());
+        }
+        opened.log().commit(records);
       }
-      wal.commit(wal.appendedLsn());
     }
-    boolean cold = PageCache.evict(folder);
+    boolean cold = PageCache.evict(log.folder());
     long startNs = System.nanoTime();
-    try (Wal wal = Wal.open(folder, options)) {
-      long last = wal.replay(wal.firstLsn(), (_, _) -> {});
+    try (OpenedLog opened = OpenedLog.of(log, PosixDisk::new, store)) {
+      long last =
+          opened.store() instanceof LogStore replayed
+              ? replayed.visibleLsn()
+              : opened.log().replay(1, (_, _) -> {});
       if (last != records) {
         throw new IOException(
             "replay of the test log ended at lsn="
@@ -52,7 +68,7 @@ record Recovery(long withinNs, double bytesPerSecond, int recordBytes, boolean c
       }
     }
     double seconds = (System.nanoTime() - startNs) / 1e9;
-    return new Recovery(withinNs, records * recordBytes / seconds, recordBytes, cold);
+    return new Recovery(withinNs, (double) records * recordBytes / seconds, recordBytes, cold);
   }
 
   /** Returns why a setting can't recover in time, however often it is truncated; null if it can. */

@@ -11,6 +11,7 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.load.RateObserver;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.probe.ProbeMethod;
+import org.ackmark.bench.measure.StoreKeys;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.profile.TunedFile;
@@ -120,7 +121,7 @@ final class TuneSession implements Experiment {
                 .formatted(candidates.ruledOut().getLast().reason()));
       }
       TimeBudget budget = plan.budget();
-      LossCheck losses = new LossCheck(recording, false);
+      LossCheck losses = new LossCheck(recording, plan.store());
       TimedTrials trials =
           new TimedTrials(new LoadTrials(observer, budget, recording.results()), budget, elapsedNs);
       Optional<SyncFloor> floor =
@@ -190,6 +191,9 @@ final class TuneSession implements Experiment {
   }
 
   private ExperimentEnd stored(Recording recording) {
+    if (plan.store()) {
+      result = result.withStoreKeys(StoreKeys.ofLoad(plan.recordBytes()).count());
+    }
     result.write(recording.results());
     TunedFile.write(recording.results().path(), result);
     return ExperimentEnd.COMPLETE.with(List.of(objective()));
@@ -231,7 +235,8 @@ final class TuneSession implements Experiment {
     recording.console().overwrite("measuring log replay speed");
     Path folder = recording.folder("replayed");
     try {
-      return Optional.of(Recovery.measured(folder, withinNs.getAsLong(), plan.recordBytes()));
+      return Optional.of(
+          Recovery.measured(folder, withinNs.getAsLong(), plan.recordBytes(), plan.store()));
     } finally {
       DirectoryTrees.delete(folder);
     }

@@ -66,6 +66,7 @@ class TunedFileTest {
             null,
             List.of(best),
             null,
+            null,
             null));
     return TunedFile.in(run).isPresent();
   }

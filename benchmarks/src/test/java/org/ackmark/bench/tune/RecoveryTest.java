@@ -22,9 +22,10 @@ class RecoveryTest {
   void shouldNotReplayZerosOrFromThePageCache(@TempDir Path folder)
       throws IOException, InterruptedException {
     assumeTrue(PageCache.evict(folder), "this file system keeps its files in memory");
-    String note = Recovery.measured(folder, WITHIN_NS, 4096).note(1000);
+    String note = Recovery.measured(folder, WITHIN_NS, 4096, false).note(1000);
     assertTrue(note.contains("with a cold page cache"), note);
-    try (Stream<Path> files = Files.list(folder).filter(f -> f.toFile().length() > 1 << 20);
+    try (Stream<Path> files =
+            Files.list(folder.resolve("log")).filter(f -> f.toFile().length() > 1 << 20);
         InputStream first = Files.newInputStream(files.sorted().findFirst().orElseThrow())) {
       assertFalse(Compression.shrinks(first.readNBytes(1 << 20)));
     }
@@ -36,7 +37,7 @@ class RecoveryTest {
     assumeTrue(memory.toFile().getUsableSpace() > 512 << 20, "no room on tmpfs");
     Path folder = Files.createTempDirectory(memory, "recovery-test-");
     try {
-      String note = Recovery.measured(folder, WITHIN_NS, 4096).note(1000);
+      String note = Recovery.measured(folder, WITHIN_NS, 4096, true).note(1000);
       assertTrue(note.contains("could not be evicted from the page cache"), note);
     } finally {
       DirectoryTrees.delete(folder);

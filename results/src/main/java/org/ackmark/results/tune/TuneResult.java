@@ -30,6 +30,7 @@ import org.ackmark.results.tune.TunedSetting.Place;
  * @param curves the response times for each tuned parameter; absent in files of earlier versions
  * @param skippedKnobs the parameters that were not tuned because they are irrelevant here, each
  *     with the reason; absent in files of earlier versions
+ * @param storeKeys the number of keys in the store whose puts were timed; absent for a bare log
  */
 @RecordBuilder
 public record TuneResult(
@@ -45,7 +46,8 @@ public record TuneResult(
     List<String> notes,
     List<TunedSetting> settings,
     List<KnobCurve> curves,
-    List<String> skippedKnobs)
+    List<String> skippedKnobs,
+    Integer storeKeys)
     implements TuneResultBuilder.With {
   private static final String FILE = "tune.json";
 

@@ -22,11 +22,12 @@ public final class TuneWords {
     TunedSetting best = result.best();
     return switch (result.outcome()) {
       case MET ->
-          "%s: %s%s; when %s it %s (%s)."
+          "%s%s: %s%s; when %s it %s (%s)."
               .formatted(
                   best.inUse()
                       ? "Keep the setting in use, " + best.setting()
                       : "Take " + best.setting(),
+                  subject(),
                   measurements(best),
                   margin(best),
                   result.crash(),
@@ -47,7 +48,7 @@ public final class TuneWords {
         best.quotedTimes().stream()
             .map(time -> "a " + time.statistic() + " of " + Quantities.time(time.ns()))
             .collect(Collectors.joining(" and "));
-    String with = times.isEmpty() ? "" : ", with " + times;
+    String with = subject() + (times.isEmpty() ? "" : ", with " + times);
     return switch (result.outcome()) {
       case MET -> best.setting() + " meets the requirement" + with;
       case NOT_MET ->
@@ -84,16 +85,21 @@ public final class TuneWords {
     return times.isEmpty() ? setting.reason() : setting.reason() + ": " + times;
   }
 
+  private String subject() {
+    return result.storeKeys() == null ? "" : " for puts into the store";
+  }
+
   private String asked() {
     String rate =
         result.ratePerSecond() == null ? "" : Quantities.number(result.ratePerSecond()) + "/s";
     String times = result.bounds() == null ? "" : result.bounds();
     LossBound loss = result.tolerated();
-    return "%s%s%s and loses %s when %s"
+    return "%s%s%s%s and loses %s when %s"
         .formatted(
             times,
             times.isEmpty() || rate.isEmpty() ? "" : " at ",
             rate,
+            subject(),
             (loss.isNothing() ? "" : "at most ") + loss.inWords(),
             result.crash());
   }

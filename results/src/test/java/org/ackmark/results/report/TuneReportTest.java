@@ -74,7 +74,8 @@ class TuneReportTest {
                     new Point("0", 0L, 300_000, 14_000_000, 1, false, false),
                     new Point("500us", 500_000L, 600_000, 900_000, 3, true, true),
                     new Point("2ms", 2_000_000L, 1_400_000, 2_600_000, 1, true, false)))),
-        List.of());
+        List.of(),
+        null);
   }
 
   private ParsedPage page(TuneResult result) {
