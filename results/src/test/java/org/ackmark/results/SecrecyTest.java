@@ -15,14 +15,16 @@ import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Margins;
 import org.ackmark.results.compare.PairedComparison;
 import org.ackmark.results.compare.Runs;
-import org.ackmark.results.export.Document;
+import org.ackmark.results.export.ExportFile;
 import org.ackmark.results.export.ExportedRun;
 import org.ackmark.results.export.Format;
 import org.ackmark.results.files.ObservationLog;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.json.Redactor;
+import org.ackmark.results.report.Printout;
 import org.ackmark.results.report.Report;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -115,8 +117,12 @@ class SecrecyTest {
                 .filter(o -> "base".equals(o.arm()) && o.status() == Status.OK)
                 .toList());
     for (Format format : Format.values()) {
-      if (format != Format.JMH) { // made from what JMH wrote, which other tests redact
-        for (Document document : format.export(List.of(exported))) {
+      if (format.prints()) {
+        ExportFile file =
+            format.print(List.of(Printout.read(stored.path(), true)), TableStyle.plain());
+        Files.writeString(path.resolve(file.name()), file.text());
+      } else if (format != Format.JMH) { // made from what JMH wrote, which other tests redact
+        for (ExportFile document : format.export(List.of(exported))) {
           Files.writeString(path.resolve(format.label() + "-" + document.name()), document.text());
         }
       }

@@ -95,7 +95,7 @@ public final class ComparisonOptions {
       return;
     }
     for (Comparison comparison : comparisons) {
-      terminal.out().println(ComparisonTable.render(comparison, terminal.style()));
+      terminal.out().println(ComparisonTable.document(comparison).render(terminal.style()));
     }
   }
 

@@ -1,9 +1,5 @@
 package org.ackmark.bench.analysis;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,14 +10,12 @@ import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.ResultsException;
+import org.ackmark.bench.process.Checkout;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
-import org.ackmark.results.export.Document;
 import org.ackmark.results.export.ExportedRun;
 import org.ackmark.results.export.Format;
 import org.ackmark.results.export.Selection;
-import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.jmh.JmhRun;
 import picocli.CommandLine.Command;
@@ -34,11 +28,14 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "export",
-    description = "Write the results of a run in the format of another tool.",
+    description = "Write a run as text, Markdown or CSV, or in the format of another tool.",
     exitCodeList = {"0:written", "3:nothing can be exported, or the runs can't be compared"},
     footer = {
       "",
       "Formats:",
+      "  text      the tables and the answer, as at the end of the run",
+      "  markdown  the same for a pull request or a wiki",
+      "  csv       the main table with exact values, for a spreadsheet",
       "  jmh       JMH's JSON, for its viewers and plugins (ops/s; a fork per block)",
       "  benchfmt  for benchstat: benchstat -col /variant FILE",
       "  bmf       Bencher Metric Format: bencher run --adapter json --file FILE",
@@ -46,8 +43,9 @@ import picocli.CommandLine.Parameters;
       "            list, so a file without entries is left out, with a message.",
       "  otava     CSV for Apache Otava, a row per run",
       "",
-      "Measurements are left out if they failed, were skipped, suffered outside interference or"
-          + " fell short of their target rate. Their number is printed on standard error.",
+      "The formats of other tools leave out measurements that failed, were skipped, suffered"
+          + " outside interference or fell short of their target rate. Their number is printed on"
+          + " standard error.",
       "",
       "Example: ackmark export results/runs/nightly --format benchfmt --out quick.txt",
       "         ackmark export runs/* --format otava --arm base --out history.csv"
@@ -55,18 +53,18 @@ import picocli.CommandLine.Parameters;
 final class ExportCommand extends AckmarkCommand {
 
   @Parameters(
-      arity = "1..*",
+      arity = "0..*",
       paramLabel = "RUN",
       description =
-          "The directory of a run, or a JSON file of JMH. The formats benchfmt and otava accept"
-              + " several.")
+          "The directory of a run, or a JSON file of JMH (default: the latest run). All formats but"
+              + " jmh, bmf and gha accept several.")
   private List<Path> runs = new ArrayList<>();
 
   @Option(
       names = "--format",
       required = true,
       paramLabel = "FORMAT",
-      description = "Format to write: jmh, benchfmt, bmf, gha or otava.")
+      description = "Format to write: text, markdown, csv, jmh, benchfmt, bmf, gha or otava.")
   @Formerly("--to")
   private Format to;
 
@@ -94,7 +92,25 @@ final class ExportCommand extends AckmarkCommand {
           "--format %s takes one run, not %s: this format can't distinguish results from different runs"
               .formatted(to.label(), runs.size()));
     }
-    boolean folder = writesFolder();
+    if (runs.isEmpty()) {
+      runs = List.of(LatestRun.in(Checkout.runs(), terminal));
+    }
+    ExportTarget target = new ExportTarget(runs, to, out, terminal);
+    if (!to.prints()) {
+      return convert(target);
+    }
+    if (arm != null) {
+      terminal.note("--arm has no effect here: --format " + to.label() + " shows every build.");
+    }
+    if (includeUnreliable) {
+      terminal.note("--include-doubtful has no effect here: doubtful rows are shown, and marked.");
+    }
+    target.print(verbose);
+    return ExitCode.OK;
+  }
+
+  private ExitCode convert(ExportTarget target) {
+    boolean folder = target.writesFolder();
     List<ExportedRun> exported = runs.stream().flatMap(run -> read(run).stream()).toList();
     if (exported.isEmpty()) {
       terminal.error("nothing to export: the runs have no usable measurement");
@@ -111,7 +127,7 @@ final class ExportCommand extends AckmarkCommand {
     if (exported.stream().anyMatch(run -> JmhRun.isProfile(run.run().profile()))) {
       terminal.note(JmhRun.CAVEAT + ".");
     }
-    write(to.export(exported), folder);
+    target.write(to.export(exported), folder);
     return ExitCode.OK;
   }
 
@@ -171,85 +187,6 @@ final class ExportCommand extends AckmarkCommand {
     if (!selection.leftOut().isEmpty()) {
       String hint = selection.leftOutUnreliable() ? " (see --include-doubtful)" : "";
       terminal.err().println(run.id() + ": left out " + selection.leftOutText() + hint);
-    }
-  }
-
-  /** Returns whether {@code --out} is a directory. Fails if the format can't be written there. */
-  private boolean writesFolder() {
-    boolean severalFiles = to == Format.GHA;
-    if (severalFiles && out == null) {
-      throw new UsageException("--format gha writes two files; specify a directory with --out");
-    }
-    if (severalFiles && Files.exists(out) && !Files.isDirectory(out)) {
-      throw new UsageException(
-          "--out " + out + " is not a directory; --format gha writes two files");
-    }
-    boolean folder = out != null && (severalFiles || Files.isDirectory(out));
-    if (out != null && !folder && ownFile(out)) {
-      throw new UsageException(
-          "--out " + out + " belongs to a stored run and must not be overwritten");
-    }
-    return folder;
-  }
-
-  private static boolean ownFile(Path file) {
-    return Files.exists(file) && Files.exists(file.resolveSibling("run.json"));
-  }
-
-  /**
-   * Writes the documents, and replaces existing files. Deletes the old file of a document without
-   * content.
-   */
-  private void write(List<Document> documents, boolean folder) {
-    if (out == null) {
-      documents.forEach(document -> terminal.out().print(document.text()));
-      return;
-    }
-    for (Document document : documents) {
-      requireNoInput(folder ? out.resolve(document.name()) : out);
-    }
-    for (Document document : documents) {
-      Path file = folder ? out.resolve(document.name()) : out;
-      if (document.lacking().isEmpty()) {
-        createFolder(folder);
-        DurableFile.replace(file, document.text().getBytes(StandardCharsets.UTF_8));
-        terminal.err().println("Written: " + file);
-      } else {
-        remove(file);
-        terminal.note("not written: " + file + ", because " + document.lacking() + ".");
-      }
-    }
-  }
-
-  private void requireNoInput(Path file) {
-    try {
-      for (Path run : runs) {
-        if (Files.exists(file) && Files.isSameFile(file, run)) {
-          throw new UsageException(file + " is being exported; choose another --out");
-        }
-      }
-    } catch (IOException e) {
-      throw ResultsException.unwritable(file, e);
-    }
-  }
-
-  private static void remove(Path file) {
-    try {
-      Files.deleteIfExists(file);
-    } catch (IOException e) {
-      throw ResultsException.unwritable(file, e);
-    }
-  }
-
-  private void createFolder(boolean wanted) {
-    try {
-      if (wanted) {
-        Files.createDirectories(out);
-      }
-    } catch (FileAlreadyExistsException e) {
-      throw new ResultsException(out, 0, "not a directory", e);
-    } catch (IOException e) {
-      throw ResultsException.unwritable(out, e);
     }
   }
 }

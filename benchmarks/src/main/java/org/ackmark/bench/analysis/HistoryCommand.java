@@ -80,7 +80,8 @@ final class HistoryCommand extends ResultCommand {
     List<Annotation> notes = notes(runs);
     notes.forEach(note -> warnOfUnknownVariant(note, all.variants()));
     History history = selected(all).searched(minChangePercent / 100).annotated(notes);
-    print(json ? JsonText.pretty(history) : HistoryTable.render(history, terminal.style()));
+    print(
+        json ? JsonText.pretty(history) : HistoryTable.document(history).render(terminal.style()));
     return exitCode(history);
   }
 

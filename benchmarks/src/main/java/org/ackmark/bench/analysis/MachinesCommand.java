@@ -23,6 +23,7 @@ import org.ackmark.results.machines.MachinesReader;
 import org.ackmark.results.machines.MachinesTable;
 import org.ackmark.results.machines.Price;
 import org.ackmark.results.report.MachinesPage;
+import org.ackmark.results.text.Markdown;
 import org.ackmark.results.text.TableStyle;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -80,11 +81,11 @@ final class MachinesCommand extends ResultCommand {
   private Path out;
 
   private enum Format {
-    TEXT("txt", MachinesTable::render),
+    TEXT("txt", (machines, style) -> MachinesTable.document(machines).render(style)),
     HTML("html", (machines, _) -> MachinesPage.render(machines, Checkout.versionAndCommit())),
     CSV("csv", (machines, _) -> MachinesExport.csv(machines)),
     JSON("json", (machines, _) -> MachinesExport.json(machines)),
-    MARKDOWN("md", (machines, _) -> MachinesExport.markdown(machines));
+    MARKDOWN("md", (machines, _) -> Markdown.render(MachinesTable.document(machines)));
 
     private final String ending;
 

@@ -173,7 +173,7 @@ public final class CrashCommand extends RecordingCommand {
   private ExitCode show(CrashSession.Ended ended, CrashOptions options) {
     CrashResult result = ended.result();
     terminal.overwrite("");
-    print(json ? JsonText.pretty(result) : LossTable.render(result, terminal.style()));
+    print(json ? JsonText.pretty(result) : LossTable.document(result).render(terminal.style()));
     printWhere(ended.results(), ended.status(), NAME);
     ExitCode code = code(options.answer(result, ended.status()), options.asksForFewStates());
     boolean worthAReport = !result.costs().isEmpty() || code == ExitCode.DATA_LOST;

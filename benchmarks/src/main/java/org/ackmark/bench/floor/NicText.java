@@ -5,7 +5,7 @@ import org.ackmark.bench.replicas.NicProbe;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.Document;
 import org.ackmark.results.text.TableStyle;
 
 /** Formats the network probe's round-trip times and bandwidth for the terminal. */
@@ -14,8 +14,8 @@ final class NicText {
 
   /** Returns a table of the round trips to a place such as loopback, and conclusions. */
   static String render(String where, List<ProbePoint> points, TableStyle style) {
-    Paragraphs text = new Paragraphs(style);
-    text.line("");
+    Document text = new Document();
+
     text.line("network (" + where + ")");
     text.table(
         Columns.of(points)
@@ -29,7 +29,7 @@ final class NicText {
         .filter(point -> point.sizeBytes() == NicProbe.STREAM_BYTES)
         .map(NicText::conclusion)
         .forEach(text::paragraph);
-    return text.shown();
+    return "\n" + text.render(style);
   }
 
   private static String request(ProbePoint point) {

@@ -8,7 +8,7 @@ import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Quartiles;
 import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.Document;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.wal.io.FileMethod;
 
@@ -32,7 +32,7 @@ final class PairedText {
   }
 
   static String render(PairedLoad load, Pairing pairing, TableStyle style) {
-    Paragraphs text = new Paragraphs(style);
+    Document text = new Document();
     text.paragraph(
         "%s against %s: %s (%s), records of %s, %s of time slices"
             .formatted(
@@ -60,7 +60,7 @@ final class PairedText {
           "~ The JIT compiler used %s of a core during the measurement; increase --pairs to reduce its effect."
               .formatted(Quantities.percent(100 * compilerCores)));
     }
-    return text.shown();
+    return text.render(style);
   }
 
   private static List<Line> lines(PairedLoad load, Pairing pairing) {

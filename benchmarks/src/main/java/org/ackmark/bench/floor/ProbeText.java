@@ -13,7 +13,7 @@ import org.ackmark.bench.machine.probe.ProbeResult;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.Document;
 import org.ackmark.results.text.TableStyle;
 
 /**
@@ -25,12 +25,12 @@ final class ProbeText {
 
   private final ProbeResult result;
   private final TableStyle style;
-  private final Paragraphs text;
+  private final Document text;
 
   private ProbeText(ProbeResult result, TableStyle style) {
     this.result = result;
     this.style = style;
-    this.text = new Paragraphs(style);
+    this.text = new Document();
   }
 
   static String render(
@@ -46,7 +46,7 @@ final class ProbeText {
     screen.text.line("");
     ProbeVerdict.sentences(directory, path, result)
         .forEach(sentence -> screen.text.paragraph("verdict: " + sentence));
-    return screen.text.shown();
+    return screen.text.render(style);
   }
 
   private int usualSizeBytes() {

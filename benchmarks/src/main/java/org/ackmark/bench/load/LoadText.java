@@ -23,7 +23,7 @@ import org.ackmark.results.answer.SizeLatencies;
 import org.ackmark.results.summary.HostBottleneck;
 import org.ackmark.results.table.HostTable;
 import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.Document;
 import org.ackmark.results.text.TableStyle;
 
 /** Renders the plan and the results of {@code ackmark load} as text. Has no side effects. */
@@ -97,7 +97,7 @@ final class LoadText {
                 .append(o.why())
                 .append(System.lineSeparator()));
     if (!outcome.background().isEmpty()) {
-      text.append(BackgroundComparison.render(outcome.background(), style).stripLeading())
+      text.append(BackgroundComparison.document(outcome.background()).render(style))
           .append(System.lineSeparator());
     }
     return text.toString();
@@ -107,13 +107,13 @@ final class LoadText {
     private final LoadPlan plan;
     private final VariantOutcome outcome;
     private final TableStyle style;
-    private final Paragraphs text;
+    private final Document text;
 
     VariantText(LoadPlan plan, VariantOutcome outcome, TableStyle style) {
       this.plan = plan;
       this.outcome = outcome;
       this.style = style;
-      this.text = new Paragraphs(style);
+      this.text = new Document();
     }
 
     String render() {
@@ -124,7 +124,7 @@ final class LoadText {
       addVerdicts();
       addLimits();
       text.line("");
-      return text.shown();
+      return text.render(style);
     }
 
     private String inFlight() {

@@ -13,7 +13,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.stats.BinomialShare;
 import org.ackmark.results.stats.Interval;
 import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.Document;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.verdict.Evidence;
 import org.ackmark.results.verdict.Gap;
@@ -88,7 +88,7 @@ public record StaleReport(Setting setting, List<StaleStep> steps) {
   }
 
   public String text(TableStyle style) {
-    Paragraphs text = new Paragraphs(style);
+    Document text = new Document();
     heading().lines().forEach(text::paragraph);
     text.line("");
     text.table(
@@ -106,7 +106,7 @@ public record StaleReport(Setting setting, List<StaleStep> steps) {
     if (!quorum().meets()) {
       text.paragraph(agreement());
     }
-    return text.shown();
+    return text.render(style);
   }
 
   private String heading() {

@@ -34,10 +34,6 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.answer.Answers;
 import org.ackmark.results.answer.BackgroundComparison;
-import org.ackmark.results.answer.SizeLatencies;
-import org.ackmark.results.answer.StoreComparison;
-import org.ackmark.results.answer.StoreRace;
-import org.ackmark.results.answer.ThirdPartyComparison;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashedLog;
@@ -47,13 +43,12 @@ import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.json.JsonText;
+import org.ackmark.results.report.RunSections;
 import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.SystemsTable;
 import org.ackmark.results.table.OpenLoadTable;
-import org.ackmark.results.table.ResultTable;
-import org.ackmark.results.table.WorkingVariants;
+import org.ackmark.results.text.Document;
 import org.ackmark.results.tradeoff.LossEvidence;
-import org.ackmark.results.tradeoff.PooledTails;
 import org.ackmark.results.tradeoff.Tradeoffs;
 import org.ackmark.results.verdict.CountedSyncs;
 import picocli.CommandLine.Command;
@@ -217,7 +212,7 @@ public class RunCommand extends RecordingCommand {
         plan.session(),
         new LoadSession(plan),
         recorded -> {
-          notes().print(OpenLoadTable.render(recorded.observations(), terminal.style()));
+          notes().print(OpenLoadTable.document(recorded.observations()).render(terminal.style()));
           Path results = recorded.results().path();
           boolean stopped = recorded.run().status() == RunStatus.INTERRUPTED;
           String state =
@@ -237,15 +232,12 @@ public class RunCommand extends RecordingCommand {
     Path results = recorded.results().path();
     List<Observation> observations = recorded.observations();
     RunStatus status = recorded.run().status();
-    ThirdPartyComparison rivals = ThirdPartyComparison.of(recorded.run(), observations, losses);
 
     RunDirectory directory = RunDirectory.open(results);
     ReplicaLosses ofReplicas = ReplicaLosses.read(directory);
     LossEvidence evidence = new LossEvidence(losses, ofReplicas, directory.findings());
-    PooledTails tails = new PooledTails(results);
-    List<Tradeoffs> tradeoffs = Tradeoffs.of(observations, evidence, tails);
-    Answers answers = Answers.of(directory.run(), observations, evidence, tails);
-    List<BackgroundComparison> beside = BackgroundComparison.in(observations, directory.findings());
+    RunSections sections = RunSections.of(directory.run(), observations, evidence, results);
+    List<BackgroundComparison> beside = sections.background();
     if (json) {
       Outcome outcome =
           new Outcome(
@@ -254,30 +246,12 @@ public class RunCommand extends RecordingCommand {
               observations,
               losses.results(),
               ofReplicas.rows(),
-              plan.profile().showsResults() ? tradeoffs : null,
-              plan.profile().showsResults() ? answers : null,
+              plan.profile().showsResults() ? sections.tradeoffs() : null,
+              plan.profile().showsResults() ? sections.answers() : null,
               beside.isEmpty() ? null : beside);
       print(JsonText.pretty(outcome));
-    } else if (plan.profile().showsResults()) {
-
-      boolean race = plan.profile().finalists() > 0 && rivals.peak().isPresent();
-      StoreRace stores = StoreRace.of(observations);
-      race |= stores.tellsAll() || BackgroundComparison.tellAll(observations);
-      if (verbose || !race) { // a race has a row for each tuning under each load
-        print(new ResultTable(tradeoffs, !verbose).render(terminal.style()));
-      }
-      showOtherLogs(plan, rivals);
-      print(stores.render(terminal.style()));
-      print(StoreComparison.of(observations).render(terminal.style()));
-      print(SizeLatencies.render(SizeLatencies.in(observations), terminal.style()));
-      print(BackgroundComparison.render(beside, terminal.style()));
-      if (race && !verbose) {
-        notes()
-            .println("For the results of all logs and workloads, see the report or use --verbose.");
-      }
-      print(verbose ? answers.renderInFull(terminal.style()) : answers.render(terminal.style()));
     } else {
-      print(WorkingVariants.render(observations, terminal.style()));
+      print(sections.document(verbose).apart(listedLosses(plan)).render(terminal.style()));
     }
     if (Files.isDirectory(results.resolve(PowerCuts.FAILED))) {
       notes()
@@ -297,7 +271,9 @@ public class RunCommand extends RecordingCommand {
     ExitCode code = broken ? ExitCode.DATA_LOST : code(plan, losses, status);
     return new Ending(
         report(results, observations, code),
-        status == RunStatus.INTERRUPTED ? Optional.empty() : RaceLoad.after(plan, rivals, results));
+        status == RunStatus.INTERRUPTED
+            ? Optional.empty()
+            : RaceLoad.after(plan, sections.rivals(), results));
   }
 
   /** The base build does not count, because the candidate may be its repair. */
@@ -318,13 +294,16 @@ public class RunCommand extends RecordingCommand {
     return broken ? ExitCode.DATA_LOST : ExitCode.of(status);
   }
 
-  private void showOtherLogs(RunPlan plan, ThirdPartyComparison rivals) {
-    if (plan.profile().points().stream()
-        .anyMatch(point -> point.log().provider().isPresent() && !point.benchmark().usesStore())) {
-      print(rivals.render(terminal.style()));
-      MeasuredSystems measured = MeasuredSystems.in(SystemsCommand.folders());
-      print(SystemsTable.losses(ListedLosses.of(plan.foreign(), measured), terminal.style()));
-    }
+  /** Returns what ackmark systems knows of the third-party logs, which is no part of the run. */
+  private static Document listedLosses(RunPlan plan) {
+    boolean others =
+        plan.profile().points().stream()
+            .anyMatch(
+                point -> point.log().provider().isPresent() && !point.benchmark().usesStore());
+    return others && plan.profile().showsResults()
+        ? SystemsTable.losses(
+            ListedLosses.of(plan.foreign(), MeasuredSystems.in(SystemsCommand.folders())))
+        : new Document();
   }
 
   private RunPlan plan(BuildTrees trees, boolean dry) throws IOException, InterruptedException {

@@ -9,7 +9,7 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.BackgroundComparison;
-import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.Document;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.verdict.DurableSyncs;
 
@@ -18,23 +18,25 @@ final class CheckText {
   private static final String WRITE_THROUGH = "write through";
 
   private final CheckResult result;
-  private final Paragraphs out;
+  private final Document out;
 
-  private CheckText(CheckResult result, TableStyle style) {
+  private CheckText(CheckResult result) {
     this.result = result;
-    this.out = new Paragraphs(style);
+    this.out = new Document();
   }
 
   static String line(CheckResult result, TableStyle style) {
-    return style.shown(new CheckText(result, style).answer()) + System.lineSeparator();
+    return style.shown(new CheckText(result).answer()) + System.lineSeparator();
   }
 
   static String render(CheckResult result, TableStyle style) {
-    return new CheckText(result, style).all()
-        + BackgroundComparison.render(Stream.ofNullable(result.background()).toList(), style);
+    return new CheckText(result)
+        .all()
+        .add(BackgroundComparison.document(Stream.ofNullable(result.background()).toList()))
+        .render(style);
   }
 
-  private String all() {
+  private Document all() {
     out.paragraph(result.system() + ": " + result.setting());
     if (result.note() != null) {
       field("note", result.note());
@@ -66,7 +68,7 @@ final class CheckText {
     }
     out.line("");
     out.paragraph(burst() + " Only a real power failure reveals a device that loses synced data.");
-    return out.shown();
+    return out;
   }
 
   private void plateau(Plateau plateau) {

@@ -11,7 +11,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.report.view.Words;
 import org.ackmark.results.systems.MeasuredSetting;
 import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.Document;
 import org.ackmark.results.text.TableStyle;
 
 /**
@@ -26,15 +26,15 @@ final class ExplainText {
   private static final int MAX_NAMED = 4; // more do not fit in a line
   private static final int COLUMN = 10;
 
-  private final Paragraphs out;
+  private final Document out;
 
-  private ExplainText(TableStyle style) {
-    this.out = new Paragraphs(style);
+  private ExplainText() {
+    this.out = new Document();
   }
 
   /** Returns one line for each system, with what its default survives. */
   static String list(Collection<StorageSystem> systems, TableStyle style) {
-    ExplainText text = new ExplainText(style);
+    ExplainText text = new ExplainText();
     text.out.table(
         Columns.of(List.copyOf(systems))
             .text("system", StorageSystem::name)
@@ -45,7 +45,7 @@ final class ExplainText {
     text.out.paragraph(
         "ackmark explain SYSTEM lists a system's settings. Add --for 'lose nothing' for a"
             + " recommendation.");
-    return text.out.shown();
+    return text.out.render(style);
   }
 
   /**
@@ -60,7 +60,7 @@ final class ExplainText {
       Map<String, MeasuredVariant> here,
       List<MeasuredSetting> measured,
       TableStyle style) {
-    ExplainText text = new ExplainText(style);
+    ExplainText text = new ExplainText();
     DurabilitySetting usual = system.usual();
     text.out.paragraph(
         "%s: by default (%s) an acknowledged write survives %s."
@@ -83,7 +83,7 @@ final class ExplainText {
           "Specify a SETTING to see its sources and where to configure it. Use --for 'p99<2ms,lose"
               + " nothing' for a recommendation.");
     }
-    return text.out.shown();
+    return text.out.render(style);
   }
 
   private void settings(
@@ -182,7 +182,7 @@ final class ExplainText {
 
   /** Returns one line with the recommended setting for each system. */
   static String advice(List<Advice> all, TableStyle style) {
-    ExplainText text = new ExplainText(style);
+    ExplainText text = new ExplainText();
     text.out.table(
         Columns.of(all)
             .text("system", advice -> advice.system().name())
@@ -190,7 +190,7 @@ final class ExplainText {
     text.unmeasured(all);
     text.out.line("");
     text.out.paragraph("Specify a SYSTEM to see its other settings and the configuration lines.");
-    return text.out.shown();
+    return text.out.render(style);
   }
 
   private static String taken(Advice advice) {
@@ -208,7 +208,7 @@ final class ExplainText {
 
   /** Returns every setting that loses no more than allowed, and the lines to configure the best. */
   static String advice(Advice advice, TableStyle style) {
-    ExplainText text = new ExplainText(style);
+    ExplainText text = new ExplainText();
     for (Advice.Judged each : advice.judged()) {
       text.out.beside(
           String.format("%-" + COLUMN + "s", word(each.outcome())),
@@ -230,7 +230,7 @@ final class ExplainText {
     }
     text.unmeasured(List.of(advice));
     advice.taken().ifPresent(setting -> text.lines(advice.system(), setting));
-    return text.out.shown();
+    return text.out.render(style);
   }
 
   private static String word(Outcome outcome) {

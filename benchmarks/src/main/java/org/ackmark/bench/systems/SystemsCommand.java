@@ -30,6 +30,7 @@ import org.ackmark.results.json.Redactor;
 import org.ackmark.results.systems.MeasuredSetting;
 import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.SystemsTable;
+import org.ackmark.results.text.Markdown;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
@@ -163,7 +164,7 @@ public final class SystemsCommand extends ResultCommand {
     print(
         json
             ? JsonText.pretty(settings, Redactor.standard())
-            : SystemsTable.render(settings, terminal.style()));
+            : SystemsTable.document(settings).render(terminal.style()));
     if (!json && !MeasuredSystems.in(List.of(folder())).settings(order).containsAll(settings)) {
       terminal.note("some results were measured on another machine and come from results/recorded");
     }
@@ -195,7 +196,8 @@ public final class SystemsCommand extends ResultCommand {
   /** Writes the table of all measurements into the results directory. */
   private void writePage() {
     List<String> order = settings().stream().map(ListedSetting::title).toList();
-    String page = SystemsTable.markdown(MeasuredSystems.in(List.of(folder())).settings(order));
+    String page =
+        Markdown.render(SystemsTable.page(MeasuredSystems.in(List.of(folder())).settings(order)));
     DurableFile.replace(folder().resolve(PAGE), page.getBytes(StandardCharsets.UTF_8));
   }
 

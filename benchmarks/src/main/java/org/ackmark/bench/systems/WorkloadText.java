@@ -10,7 +10,7 @@ import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.BackgroundComparison;
-import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.Document;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.verdict.DurableSyncs;
@@ -30,7 +30,7 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
   }
 
   String all() {
-    Paragraphs out = new Paragraphs(style);
+    Document out = new Document();
     out.paragraph(answer());
     out.line("");
     field(out, "disk", result.directory());
@@ -41,15 +41,15 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
       out.line("");
       out.paragraph(groupCommit(grouped));
     }
-    return out.shown()
-        + BackgroundComparison.render(Stream.ofNullable(result.background()).toList(), style);
+    return out.add(BackgroundComparison.document(Stream.ofNullable(result.background()).toList()))
+        .render(style);
   }
 
-  private static void field(Paragraphs out, String name, String text) {
+  private static void field(Document out, String name, String text) {
     out.beside(String.format("  %-10s", name), text);
   }
 
-  private void entry(Paragraphs out, Entry entry) {
+  private void entry(Document out, Entry entry) {
     field(out, "files", entry.name() + ": " + entry.written());
     if (entry.sync() == null) {
       Latency lone = entry.writeAndSync();

@@ -38,6 +38,7 @@ import org.ackmark.results.answer.BackgroundComparison;
 import org.ackmark.results.answer.SizeLatencies;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.json.JsonText;
+import org.ackmark.results.text.Document;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneText;
 import org.ackmark.wal.WalOptions;
@@ -325,9 +326,9 @@ public final class TuneCommand extends RecordingCommand {
       }
       print(JsonText.pretty(tree));
     } else {
-      found.ifPresent(result -> print(TuneText.render(result, terminal.style())));
-      print(SizeLatencies.render(sizes, terminal.style()));
-      print(BackgroundComparison.render(beside, terminal.style()));
+      Document text = found.map(TuneText::document).orElseGet(Document::new);
+      text.add(SizeLatencies.document(sizes)).add(BackgroundComparison.document(beside));
+      print(text.render(terminal.style()));
     }
     tunedFile.ifPresent(file -> notes().println("Setting: " + file));
     unverified.ifPresent(file -> notes().println("Best setting, unverified: " + file));

@@ -166,7 +166,10 @@ public final class WatchCommand extends ResultCommand {
 
   /** Prints the result before it is stored, so that it is not lost if the disk is full. */
   private ExitCode show(WatchResult result) {
-    print(json ? JsonText.pretty(result, redactor) : WatchText.render(result, terminal.style()));
+    print(
+        json
+            ? JsonText.pretty(result, redactor)
+            : WatchText.document(result).render(terminal.style()));
     store(result);
     if (result.ending() == WatchResult.Ending.INTERRUPTED) {
       return ExitCode.INTERRUPTED;

@@ -63,7 +63,8 @@ class HistoryCommandTest {
     assertTrue(lines.get(mark).contains(" -19.6 % "), lines.get(mark));
     assertTrue(lines.get(mark).contains("worse, p "), lines.get(mark));
     assertTrue(lines.get(mark - 1).contains("2026-02-07T120000Z-nightly"), invocation.out());
-    assertTrue(lines.get(mark + 1).contains("2026-02-08: kernel 6.19"), invocation.out());
+    assertTrue(lines.get(mark + 1).contains("2026-02-08T120000Z-nightly"), invocation.out());
+    assertTrue(lines.get(mark + 2).contains("2026-02-08: kernel 6.19"), invocation.out());
     assertTrue(invocation.out().contains("1 change in 1 series: 1 worse, 0 better"));
   }
 

@@ -73,7 +73,7 @@ class MachinesCommandTest {
             case "t.html" -> "<!DOCTYPE html>";
             case "t.csv" -> "host,";
             case "t.json" -> "[ {";
-            case "t.md" -> "**Profile";
+            case "t.md" -> "### Profile";
             default -> "Profile";
           };
       assertTrue(Files.readString(out).startsWith(begin), file);

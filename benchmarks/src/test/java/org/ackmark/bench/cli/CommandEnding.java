@@ -70,7 +70,7 @@ final class CommandEnding {
     CrashResult result = CrashResult.read(RunDirectory.open(run)).getFirst();
     return terminal.words().contains("--json")
         ? JsonText.pretty(result)
-        : LossTable.render(result, terminal.style());
+        : LossTable.document(result).render(terminal.style());
   }
 
   private static Recorded recorded(RunDirectory files) {

@@ -55,7 +55,7 @@ class ListedLossesTest {
 
   private static String shown(LogProvider log) {
     MeasuredSystems measured = new MeasuredSystems(List.of(LOSS), List.of(), List.of(), Map.of());
-    return SystemsTable.losses(ListedLosses.of(List.of(log), measured), TableStyle.plain());
+    return SystemsTable.losses(ListedLosses.of(List.of(log), measured)).render(TableStyle.plain());
   }
 
   @Test

@@ -25,6 +25,7 @@ import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.SettingLoss;
 import org.ackmark.results.systems.SystemsTable;
+import org.ackmark.results.text.Markdown;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -218,7 +219,7 @@ class LossRunsTest {
     assertEquals(List.of(), measured().losses());
     assertEquals(1, measured().after(CrashClass.EIO).getFirst().runs().size());
     assertEquals(List.of(), measured().after(CrashClass.FULL));
-    String page = SystemsTable.markdown(measured().settings(List.of()));
+    String page = Markdown.render(SystemsTable.page(measured().settings(List.of())));
     assertTrue(page.contains("| - | not tried | too few (1 run) on ext4 | not tried |"), page);
   }
 

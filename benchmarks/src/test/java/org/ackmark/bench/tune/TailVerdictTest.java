@@ -65,7 +65,7 @@ class TailVerdictTest {
   }
 
   private static String text(TuneResult result) {
-    return TuneText.render(result, TableStyle.plain().withWidth(2_000));
+    return TuneText.document(result).render(TableStyle.plain().withWidth(2_000));
   }
 
   private static void assertAnswer(Outcome outcome, String part, TuneResult result) {

@@ -118,7 +118,7 @@ class TuneRecordsTest {
   }
 
   private static String text(TuneResult result) {
-    return TuneText.render(result, TableStyle.plain().withWidth(2_000));
+    return TuneText.document(result).render(TableStyle.plain().withWidth(2_000));
   }
 
   @Test
@@ -320,7 +320,8 @@ class TuneRecordsTest {
   @Test
   void shouldFitATerminalOfEightyColumns() {
     SimulatedTrials trials = new SimulatedTrials(5, 0.1).log(Variant.GROUP, 1_000_000);
-    TuneText.render(tune("p99<2ms,20k/s,lose 10ms", trials), TableStyle.plain().withWidth(80))
+    TuneText.document(tune("p99<2ms,20k/s,lose 10ms", trials))
+        .render(TableStyle.plain().withWidth(80))
         .lines()
         .forEach(line -> assertTrue(line.length() <= 80, line));
   }

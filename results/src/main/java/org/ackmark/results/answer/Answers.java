@@ -3,12 +3,10 @@ package org.ackmark.results.answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Run;
-import org.ackmark.results.text.TableStyle;
-import org.ackmark.results.text.Wrapping;
+import org.ackmark.results.text.Document;
 import org.ackmark.results.tradeoff.LossEvidence;
 import org.ackmark.results.tradeoff.PooledTails;
 import org.ackmark.results.tradeoff.Tradeoffs;
@@ -77,32 +75,18 @@ public record Answers(List<Answer> all, List<String> notes) {
     return all.stream().filter(it -> it.price() != null).map(Answer::line).findFirst();
   }
 
-  /** Returns the answers for a terminal, one line for each choice; empty if there are none. */
-  public String render(TableStyle style) {
-    return render(style, it -> it.price() == null ? it.lines() : List.of(it.line()));
-  }
-
-  /** Like {@link #render}, with the choice for each load and its evidence. */
-  public String renderInFull(TableStyle style) {
-    return render(style, Answer::lines);
-  }
-
-  private String render(TableStyle style, Function<Answer, List<String>> text) {
-    List<String> lines = new ArrayList<>();
+  /**
+   * Returns a line for each choice, or {@code inFull} the choice for each load with its evidence.
+   */
+  public Document document(boolean inFull) {
+    Document text = new Document(INDENT);
     for (Answer answer : all) {
-      String indent = "";
-      for (String line : text.apply(answer)) {
-        wrapped(line, style, indent).forEach(part -> lines.add(style.strong(part)));
-        indent = " ".repeat(INDENT);
-      }
+      List<String> lines =
+          inFull || answer.price() == null ? answer.lines() : List.of(answer.line());
+      text.strong(lines.getFirst());
+      lines.stream().skip(1).forEach(line -> text.beside(" ".repeat(INDENT), line));
     }
-    notes.forEach(note -> lines.addAll(wrapped(note, style, "")));
-    return lines.isEmpty() ? "" : "\n" + String.join("\n", lines) + "\n\n";
-  }
-
-  private static List<String> wrapped(String text, TableStyle style, String indent) {
-    return Wrapping.lines(style.printable(text), style.width() - indent.length(), INDENT).stream()
-        .map(line -> indent + line)
-        .toList();
+    notes.forEach(text::paragraph);
+    return text.isEmpty() ? text : text.space();
   }
 }

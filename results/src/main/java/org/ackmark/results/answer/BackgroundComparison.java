@@ -25,9 +25,8 @@ import org.ackmark.results.Status;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.Document;
 import org.ackmark.results.text.Phrases;
-import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.verdict.SyncDoubts;
 
@@ -286,9 +285,9 @@ public record BackgroundComparison(
     return notes;
   }
 
-  /** Returns the comparisons for a terminal, each after a blank line. */
-  public static String render(List<BackgroundComparison> all, TableStyle style) {
-    Paragraphs text = new Paragraphs(style);
+  /** Returns the comparisons, each after a blank line. */
+  public static Document document(List<BackgroundComparison> all) {
+    Document text = new Document();
     for (BackgroundComparison each : all) {
       text.line("");
       text.paragraph(each.title());
@@ -296,6 +295,6 @@ public record BackgroundComparison(
       text.table(each.columns());
       each.notes().forEach(text::paragraph);
     }
-    return all.isEmpty() ? "" : text.shown();
+    return text;
   }
 }

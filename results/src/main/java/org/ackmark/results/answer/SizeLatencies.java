@@ -13,9 +13,8 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Quartiles;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.Document;
 import org.ackmark.results.text.Phrases;
-import org.ackmark.results.text.TableStyle;
 
 /**
  * The commit times of each record size, for one log under a load of mixed sizes. Immutable.
@@ -95,14 +94,14 @@ public record SizeLatencies(String title, List<Row> rows) {
         .number("max", row -> Quantities.time(row.maxNs));
   }
 
-  /** Returns the tables for a terminal, each after a blank line. */
-  public static String render(List<SizeLatencies> all, TableStyle style) {
-    Paragraphs text = new Paragraphs(style);
+  /** Returns the tables, each after a blank line. */
+  public static Document document(List<SizeLatencies> all) {
+    Document text = new Document();
     for (SizeLatencies each : all) {
       text.line("");
       text.paragraph("By record size: " + each.title);
       text.table(each.columns(UnaryOperator.identity()));
     }
-    return all.isEmpty() ? "" : text.shown();
+    return text;
   }
 }

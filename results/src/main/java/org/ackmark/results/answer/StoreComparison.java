@@ -13,8 +13,7 @@ import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.Paragraphs;
-import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.text.Document;
 
 /**
  * Compares the write throughput of three replicated stores: Ackmark's own, Apache Ratis and etcd.
@@ -138,15 +137,15 @@ public final class StoreComparison {
     return rows.stream().filter(row -> protocol(row).equals(protocol)).findFirst();
   }
 
-  /** Returns the comparison for a terminal; empty if there is none. */
-  public String render(TableStyle style) {
+  /** Returns the comparison; empty if there is none. */
+  public Document document() {
     if (isEmpty()) {
-      return "";
+      return new Document();
     }
-    Paragraphs text = new Paragraphs(style);
+    Document text = new Document().heading(TITLE);
     text.table(columns());
     text.line("");
     differences().forEach(text::paragraph);
-    return "\n" + style.strong(TITLE) + "\n" + text.shown() + "\n";
+    return text;
   }
 }

@@ -20,8 +20,7 @@ import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.Paragraphs;
-import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.text.Document;
 
 /**
  * Compares key-value stores on one machine, Ackmark's and those of other projects: puts, gets,
@@ -259,12 +258,12 @@ public final class StoreRace {
     return Stream.concat(Stream.of(legend), others.values().stream()).toList();
   }
 
-  /** Returns the comparison for a terminal; empty if there is none. */
-  public String render(TableStyle style) {
+  /** Returns the comparison; empty if there is none. */
+  public Document document() {
     if (isEmpty()) {
-      return "";
+      return new Document();
     }
-    Paragraphs text = new Paragraphs(style);
+    Document text = new Document().heading(TITLE);
     answer().ifPresent(text::paragraph);
     text.line("");
     text.table(columns());
@@ -272,6 +271,6 @@ public final class StoreRace {
       text.line("");
       text.paragraph(paragraph);
     }
-    return "\n" + style.strong(TITLE) + "\n" + text.shown();
+    return text;
   }
 }

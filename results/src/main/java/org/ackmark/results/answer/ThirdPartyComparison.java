@@ -18,8 +18,7 @@ import org.ackmark.results.crash.Losses;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.Paragraphs;
-import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.text.Document;
 
 /**
  * Compares the throughput of Ackmark's log variants with that of the fastest third-party log under
@@ -158,17 +157,17 @@ public final class ThirdPartyComparison {
         : Optional.empty();
   }
 
-  /** Returns a table for a terminal; empty if the run has no such pair. */
-  public String render(TableStyle style) {
+  /** Returns a table; empty if the run has no such pair. */
+  public Document document() {
     if (isEmpty()) {
-      return "";
+      return new Document();
     }
-    Paragraphs text = new Paragraphs(style);
+    Document text = new Document().heading(TITLE);
     text.table(columns());
     legend().ifPresent(text::paragraph);
     describe(pairs.stream().map(pair -> pair.other.all().getFirst()).toList())
         .forEach((name, said) -> text.beside("  ", name + ": " + said));
-    return "\n" + style.strong(TITLE) + "\n" + text.shown();
+    return text;
   }
 
   /** Returns version, settings and adapter of the logs whose providers name any, by label. */

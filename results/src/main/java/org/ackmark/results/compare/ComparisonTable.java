@@ -1,71 +1,60 @@
 package org.ackmark.results.compare;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.text.Grid;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Document;
 import org.ackmark.results.text.Phrases;
-import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.text.Tone;
 
 /**
- * Renders a performance comparison for a terminal, with each metric's change and confidence
- * interval. Only the primary metric of each benchmark gets a verdict. Immutable.
+ * Describes a performance comparison, with each metric's change and confidence interval. Only the
+ * primary metric of each benchmark gets a verdict.
  */
 public final class ComparisonTable {
   private static final int MAX_NAMED = 5;
 
   private final Comparison comparison;
-  private final TableStyle style;
+  private final Document text = new Document(2);
 
-  private ComparisonTable(Comparison comparison, TableStyle style) {
+  private ComparisonTable(Comparison comparison) {
     this.comparison = comparison;
-    this.style = style;
   }
 
-  /** Returns the comparison as text, with a final line end. */
-  public static String render(Comparison comparison, TableStyle style) {
-    return new ComparisonTable(comparison, style).text();
+  public static Document document(Comparison comparison) {
+    return new ComparisonTable(comparison).all();
   }
 
-  private String text() {
-    List<String> lines = new ArrayList<>();
-    lines.addAll(head());
-    lines.add("");
+  private Document all() {
+    addHead();
+    text.space();
     if (comparison.outcome() == Outcome.BROKEN) { // nobody should read the speed of such a log
-      style
-          .wrapped("BROKEN: " + comparison.guarantee().sentence(), 2)
-          .forEach(line -> lines.add(style.strong(line)));
-      return String.join("\n", lines) + "\n";
+      return text.strong("BROKEN: " + comparison.guarantee().sentence());
     }
-    lines.addAll(rows());
-    lines.add("");
+    addRows();
+    text.space();
     Groups.by(comparison.dropped(), d -> d.reason(), d -> "block " + (d.block() + 1))
         .forEach((reason, blocks) ->
-            style
-                .wrapped("excluded for all arms: " + counted(blocks, ", ") + ": " + reason, 2)
-                .forEach(line -> lines.add(style.warning(line))));
+            text.warning("excluded for all arms: " + counted(blocks, ", ") + ": " + reason));
     if (comparison.judged().stream().anyMatch(e -> e.detectablePercent() != null)) {
-      style.wrapped(detectable(), 2).forEach(line -> lines.add(style.faint(line)));
+      text.faint(detectable());
     }
     if (!comparison.controls().isEmpty()) {
-      style.wrapped(control(), 2).forEach(line -> lines.add(style.faint(line)));
+      text.faint(control());
     }
-    comparison.notes().forEach(note -> lines.addAll(style.wrapped("note: " + note, 2)));
+    comparison.notes().forEach(note -> text.paragraph("note: " + note));
     if (comparison.guarantee() != null) {
-      lines.addAll(style.wrapped(comparison.guarantee().about("guarantee"), 2));
+      text.paragraph(comparison.guarantee().about("guarantee"));
     }
-    conclusions().stream()
-        .flatMap(sentence -> style.wrapped(sentence, 2).stream())
-        .forEach(line -> lines.add(style.strong(line)));
-    return String.join("\n", lines).replaceAll("\n{3,}", "\n\n") + "\n";
+    conclusions().forEach(text::strong);
+    return text;
   }
 
-  private List<String> head() {
-    List<String> lines = new ArrayList<>();
+  private void addHead() {
     String what =
         switch (comparison.design()) {
           case PAIRED_BLOCKS -> Quantities.count(comparison.blocks(), "block") + " in pairs";
@@ -73,65 +62,40 @@ public final class ComparisonTable {
           case TWO_RUNS -> "runs from different times, not interleaved";
           case ENVIRONMENTS -> "across environments";
         };
-    lines.add(
-        style.strong("profile " + style.printable(comparison.profileName()) + style.dot() + what));
-    lines.add(side(comparison.base()));
-    lines.add(side(comparison.candidate()));
+    text.heading("profile " + comparison.profileName() + " · " + what);
+    addSide(comparison.base());
+    addSide(comparison.candidate());
     if (comparison.design() == Design.ENVIRONMENTS) {
-      lines.add("");
-      lines.add(style.strong("What differs between the environments"));
+      text.space().heading("What differs between the environments");
       List<String> differences = comparison.environment();
-      lines.addAll(differences.isEmpty() ? List.of("  no recorded differences") : List.of());
-      differences.forEach(difference -> lines.add("  " + style.printable(difference)));
+      (differences.isEmpty() ? List.of("no recorded differences") : differences)
+          .forEach(difference -> text.beside("  ", difference));
     }
-    return lines;
   }
 
-  private String side(Side side) {
+  private void addSide(Side side) {
     String name = side.name().equals("base") ? "base" : "candidate";
     String runs =
         side.runs().size() == 1 ? "run " + side.runs().getFirst() : side.runs().size() + " runs";
     String arm = side.name().equals(name) ? "" : " (arm " + side.name() + ")";
-    String builds = side.builds();
-    return style.printable(
-        String.format("  %-10s %s%s%s", name, runs, arm, builds.isEmpty() ? "" : ", " + builds));
+    text.define(
+        Tone.PLAIN, name, "candidate".length(), Phrases.joined(", ", runs + arm, side.builds()));
   }
 
-  private List<String> rows() {
+  private void addRows() {
     List<Effect> ordered = EffectCells.ordered(comparison.effects());
     if (ordered.isEmpty()) {
-      return List.of("No benchmark can run with both the base and the candidate build.");
+      text.paragraph("No benchmark can run with both the base and the candidate build.");
+      return;
     }
-    Grid whole = EffectCells.grid(ordered, false, style);
-    boolean folded = !whole.fitsWhole();
-    Grid grid = folded ? EffectCells.grid(ordered, true, style) : whole;
-    List<String> lines = grid.top("");
-    List<String> body = grid.body();
-    for (int i = 0; i < body.size(); i++) {
-      Effect effect = ordered.get(i);
-      if (folded && effect.primary()) {
-        String verdict = EffectCells.verdict(effect);
-        String title = EffectCells.title(effect) + (verdict.isEmpty() ? "" : ": " + verdict);
-        lines.add(coloured(effect, style.printable(title)));
-      }
-      lines.add(coloured(effect, body.get(i)));
-    }
+    Columns<Effect> whole = EffectCells.columns(ordered, false);
+    text.fitted(room -> new Document().table(EffectCells.columns(ordered, !room.fits(whole))));
     List<Effect> noted =
         ordered.stream()
             .filter(e -> e.primary() && e.note() != null && e.failure() == null)
             .toList();
     Groups.by(noted, Effect::note, EffectCells::title)
-        .forEach(
-            (note, points) -> lines.addAll(style.wrapped(counted(points, ", ") + ": " + note, 2)));
-    return lines;
-  }
-
-  private String coloured(Effect effect, String line) {
-    if (!effect.primary()) {
-      return style.faint(line);
-    }
-    boolean bad = effect.outcome().compareTo(Outcome.INCONCLUSIVE) <= 0 && effect.verdict() != null;
-    return bad ? style.warning(line) : line;
+        .forEach((note, points) -> text.paragraph(counted(points, ", ") + ": " + note));
   }
 
   private static String counted(List<String> parts, String separator) {
@@ -157,7 +121,7 @@ public final class ComparisonTable {
             .map(e -> "%s %s".formatted(EffectCells.title(e), EffectCells.effect(e)))
             .limit(MAX_NAMED)
             .toList();
-    return style.printable("control, the base against itself: " + String.join(", ", parts));
+    return "control, the base against itself: " + String.join(", ", parts);
   }
 
   /** Returns the failures first, then the conclusion for the rest. */

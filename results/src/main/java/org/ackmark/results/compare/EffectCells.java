@@ -8,14 +8,13 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.Grid;
-import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.text.Phrases;
+import org.ackmark.results.text.Tone;
 
 /**
  * Formats the table cells of a performance comparison, for the terminal and for CI reports. Pure.
  */
 public final class EffectCells {
-  private static final int MARGIN = 0;
 
   private EffectCells() {}
 
@@ -44,8 +43,8 @@ public final class EffectCells {
    *
    * @param folded whether variant, writers and verdict go on a line above their rows instead
    */
-  static Grid grid(List<Effect> effects, boolean folded, TableStyle style) {
-    Columns<Effect> columns = Columns.of(effects);
+  static Columns<Effect> columns(List<Effect> effects, boolean folded) {
+    Columns<Effect> columns = Columns.of(effects).ruled().toned(EffectCells::tone);
     if (!folded) {
       boolean jmh = effects.stream().anyMatch(e -> e.point().jmhMode().isPresent());
       columns
@@ -61,7 +60,14 @@ public final class EffectCells {
         .number("effect", EffectCells::effect)
         .text("95 % interval", EffectCells::interval)
         .number("n", e -> Integer.toString(e.samples()));
-    return (folded ? columns : columns.text("verdict", EffectCells::verdict)).grid(MARGIN, style);
+    return folded
+        ? columns.preceded(e -> e.primary() ? Phrases.joined(": ", title(e), verdict(e)) : "")
+        : columns.text("verdict", EffectCells::verdict);
+  }
+
+  private static Tone tone(Effect effect) {
+    boolean bad = effect.verdict() != null && effect.outcome().compareTo(Outcome.INCONCLUSIVE) <= 0;
+    return !effect.primary() ? Tone.FAINT : bad ? Tone.WARNING : Tone.PLAIN;
   }
 
   static String verdict(Effect effect) {

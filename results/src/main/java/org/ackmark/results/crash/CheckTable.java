@@ -1,17 +1,15 @@
 package org.ackmark.results.crash;
 
 import java.util.Comparator;
-import java.util.List;
 import java.util.function.ToLongFunction;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.TableStyle;
 
 /** Renders how often the check of a command failed, with a row for each kind of crash. */
 final class CheckTable {
   private CheckTable() {}
 
-  static List<String> lines(CrashResult result, TableStyle style) {
+  static Columns<CrashRow> of(CrashResult result) {
     return Columns.of(
             result.rows().stream().sorted(Comparator.comparing(CrashRow::crashClass)).toList())
         .text("crash", row -> row.crashClass().label())
@@ -19,8 +17,7 @@ final class CheckTable {
         .number("runs", row -> count(row, CrashOutcome::independentRuns))
         .number("states", row -> count(row, CrashOutcome::checked))
         .number("failed", row -> count(row, CrashOutcome::failing))
-        .text("loss", row -> row.hasVerdict() ? LossLabels.lost(row) : "not judged")
-        .lines(style);
+        .text("loss", row -> row.hasVerdict() ? LossLabels.lost(row) : "not judged");
   }
 
   private static String count(CrashRow row, ToLongFunction<CrashOutcome> count) {

@@ -30,11 +30,11 @@ final class BenchfmtExporter {
 
   private BenchfmtExporter() {}
 
-  static List<Document> export(List<ExportedRun> runs) {
+  static List<ExportFile> export(List<ExportedRun> runs) {
     StringBuilder text = new StringBuilder();
     units(runs).forEach((unit, better) -> text.append("Unit ").append(unit).append(better));
     runs.forEach(run -> append(text, run));
-    return List.of(new Document("benchfmt.txt", text.toString()));
+    return List.of(new ExportFile("benchfmt.txt", text.toString()));
   }
 
   /**

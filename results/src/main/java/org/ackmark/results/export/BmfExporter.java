@@ -19,12 +19,12 @@ import org.ackmark.results.json.JsonText;
 final class BmfExporter {
   private BmfExporter() {}
 
-  static List<Document> export(List<ExportedRun> runs) {
+  static List<ExportFile> export(List<ExportedRun> runs) {
     Map<String, Object> points = new LinkedHashMap<>();
     for (PointSeries series : runs.getFirst().points()) {
       points.put(PointName.of(series.point()), measures(series));
     }
-    return List.of(new Document("bmf.json", JsonText.pretty(points)));
+    return List.of(new ExportFile("bmf.json", JsonText.pretty(points)));
   }
 
   private static Map<String, Object> measures(PointSeries series) {

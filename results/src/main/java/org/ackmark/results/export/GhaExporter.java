@@ -24,7 +24,7 @@ final class GhaExporter {
 
   private GhaExporter() {}
 
-  static List<Document> export(List<ExportedRun> runs) {
+  static List<ExportFile> export(List<ExportedRun> runs) {
     ExportedRun run = runs.getFirst();
     List<Map<String, Object>> bigger = new ArrayList<>();
     List<Map<String, Object>> smaller = new ArrayList<>();
@@ -43,10 +43,10 @@ final class GhaExporter {
   }
 
   /** Returns a document, which has no content without entries: the action rejects an empty list. */
-  private static Document document(String name, List<Map<String, Object>> entries, String kind) {
+  private static ExportFile document(String name, List<Map<String, Object>> entries, String kind) {
     return entries.isEmpty()
-        ? new Document(name, "", "the run has no " + kind + " metric")
-        : new Document(name, JsonText.pretty(entries));
+        ? new ExportFile(name, "", "the run has no " + kind + " metric")
+        : new ExportFile(name, JsonText.pretty(entries));
   }
 
   private static Map<String, Object> entry(

@@ -28,11 +28,11 @@ final class JmhExporter {
 
   private JmhExporter() {}
 
-  static List<Document> export(List<ExportedRun> runs) {
+  static List<ExportFile> export(List<ExportedRun> runs) {
     ExportedRun run = runs.getFirst();
     ArrayNode results = JsonNodeFactory.instance.arrayNode();
     run.points().forEach(series -> results.add(result(run, series)));
-    return List.of(new Document("jmh-export.json", JsonText.pretty(results)));
+    return List.of(new ExportFile("jmh-export.json", JsonText.pretty(results)));
   }
 
   private static ObjectNode result(ExportedRun run, PointSeries series) {

@@ -3,10 +3,8 @@ package org.ackmark.results.export;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Exports runs as CSV for Apache Otava, a change point detection tool. There is one row per run,
@@ -27,23 +25,17 @@ final class OtavaExporter {
 
   private OtavaExporter() {}
 
-  static List<Document> export(List<ExportedRun> runs) {
-    List<Map<String, String>> rows =
+  static List<ExportFile> export(List<ExportedRun> runs) {
+    List<Map<String, Object>> rows =
         runs.stream()
             .sorted(Comparator.comparing(run -> run.run().startedAt()))
             .map(OtavaExporter::row)
             .toList();
-    Set<String> columns = new LinkedHashSet<>(ATTRIBUTES);
-    rows.forEach(row -> columns.addAll(row.keySet()));
-    StringBuilder text = new StringBuilder(Csv.line(List.copyOf(columns)));
-    for (Map<String, String> row : rows) {
-      text.append(Csv.line(columns.stream().map(column -> row.getOrDefault(column, "")).toList()));
-    }
-    return List.of(new Document("otava.csv", text.toString()));
+    return List.of(new ExportFile("otava.csv", Csv.table(ATTRIBUTES, rows)));
   }
 
-  private static Map<String, String> row(ExportedRun run) {
-    Map<String, String> row = new LinkedHashMap<>();
+  private static Map<String, Object> row(ExportedRun run) {
+    Map<String, Object> row = new LinkedHashMap<>();
     row.put("time", run.run().startedAt().truncatedTo(ChronoUnit.SECONDS).toString());
     row.put("commit", run.commit());
     row.put("run", run.run().id());
@@ -53,7 +45,7 @@ final class OtavaExporter {
     for (PointSeries series : run.points()) {
       for (ExportMetric metric : series.metrics()) {
         String column = PointName.of(series.point()) + "/" + metric.field();
-        row.put(column, Double.toString(series.median(metric).median()));
+        row.put(column, series.median(metric).median());
       }
     }
     return row;

@@ -16,6 +16,7 @@
  * <p>The {@code jmh.json} file in a run's directory is not an export. It is JMH's unfiltered output
  * for all builds.
  *
- * <p>The table of ranked disks is exported here too, as CSV, JSON and Markdown.
+ * <p>Text, Markdown and CSV show a whole stored result of any kind. The table of ranked disks is
+ * exported here too.
  */
 package org.ackmark.results.export;

@@ -103,17 +103,10 @@ public enum DiskColumn {
     };
   }
 
-  /** Returns whether the column holds numbers; exactly those columns have a two-line heading. */
-  public boolean numbers() {
-    return !above.isEmpty();
-  }
-
+  /** Exactly the columns of numbers have a two-line heading. */
   void addTo(Columns<RankedDisk> columns) {
-    if (numbers()) {
-      columns.number(above, head, row -> text(row));
-    } else {
-      columns.text(head, row -> text(row));
-    }
+    Columns.Kind kind = above.isEmpty() ? Columns.Kind.TEXT : Columns.Kind.NUMBER;
+    columns.add(above, head, kind, this::text).exactly(value);
   }
 
   private static Double rate(DurableLog log) {

@@ -12,7 +12,6 @@ import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.report.view.Words;
 import org.ackmark.results.table.WorkingVariants;
-import org.ackmark.results.text.TableStyle;
 
 /**
  * Renders the opening of the HTML report: the benchmark run's recommendations or its main finding.
@@ -24,8 +23,7 @@ final class AnswerSection {
   static Element of(RunView run, Answers answers, Optional<Element> lead) {
     Element opening = Element.of("div", "opening");
     if (!run.run().claimsFigures()) {
-      String working = WorkingVariants.render(run.observations(), TableStyle.plain());
-      return opening.add(Html.text("pre", working));
+      return opening.add(HtmlText.of(WorkingVariants.document(run.observations())));
     }
     new RunNotes(run).alarms().forEach(said -> opening.add(Html.text("p", "alarm", said)));
     objectives(run).forEach(said -> opening.add(Html.text("p", "found", Words.unbroken(said))));

@@ -87,7 +87,7 @@ final class ChartSection<P> {
     List<Columns<?>> tables = new ArrayList<>();
     panels.forEach(panel -> tables.add(chart.numbers(panel)));
     List<List<String>> rows = tables.stream().flatMap(table -> table.cells().stream()).toList();
-    Element table = Html.table(tables.getFirst().heads(), rows, chart.heading);
-    return Html.folded("Data table", Html.scrolling("Data table: " + chart.heading, table));
+    Element table = HtmlText.table("Data table: " + chart.heading, tables.getFirst().heads(), rows);
+    return Html.folded("Data table", table);
   }
 }

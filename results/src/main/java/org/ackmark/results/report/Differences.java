@@ -38,8 +38,7 @@ final class Differences {
                         + " below."));
     if (!rows.isEmpty()) {
       List<String> heads = List.of("fact", left.run().id(), right.run().id());
-      section.add(
-          Html.scrolling("Differences", Html.table(heads, rows, "Configuration differences")));
+      section.add(HtmlText.table("Configuration differences", heads, rows));
     }
     return section;
   }

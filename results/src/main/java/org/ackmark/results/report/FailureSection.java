@@ -5,11 +5,13 @@ import java.util.List;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.Diagnosis;
 import org.ackmark.results.crash.FailingState;
+import org.ackmark.results.crash.FailureText;
 import org.ackmark.results.crash.GuaranteeViolation;
 import org.ackmark.results.crash.Timeline;
 import org.ackmark.results.report.chart.TimelineDrawing;
 import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.text.Document;
 
 /**
  * Renders the report section for a violated durability guarantee: the lost data, the cause, and the
@@ -36,39 +38,13 @@ final class FailureSection {
   }
 
   private static void explain(Element section, String id, FailingState state) {
-    Element facts = Element.of("dl", "answers causes");
-    GuaranteeViolation.facts(state)
-        .forEach((heading, sentences) -> {
-          Element fact = Element.of("div").add(Html.text("dt", heading));
-          sentences.forEach(sentence -> fact.add(withCode(sentence)));
-          facts.add(fact);
-        });
-    Element again = Element.of("dd").add(Html.text("code", state.replay()));
-    if (state.replay().contains("<out>")) {
-      again.add(Html.text("span", "quiet", " (<out> is the results directory)"));
-    }
-    section.add(facts.add(Element.of("div").add(Html.text("dt", "Reproduce")).add(again)));
+    Document facts = FailureText.listed(GuaranteeViolation.facts(state));
+    String out = state.replay().contains("<out>") ? " (<out> is the results directory)" : "";
+    section.add(HtmlText.of(facts.beside("Reproduce", "`" + state.replay() + "`" + out)));
     Diagnosis why = state.diagnosis();
     if (why != null && why.timeline() != null && !why.timeline().events().isEmpty()) {
       draw(section, id, why.timeline());
     }
-  }
-
-  /** Returns a sentence in which the names between backticks are set as code. */
-  private static Element withCode(String sentence) {
-    Element text = Element.of("dd");
-    String[] parts = sentence.split("`", -1);
-    if (parts.length % 2 == 0) { // a name has a backtick of its own
-      return text.text(sentence);
-    }
-    for (int i = 0; i < parts.length; i++) {
-      if (i % 2 == 0) {
-        text.text(parts[i]);
-      } else {
-        text.add(Html.text("code", parts[i]));
-      }
-    }
-    return text;
   }
 
   private static void draw(Element section, String id, Timeline timeline) {
@@ -83,9 +59,10 @@ final class FailureSection {
           Element.of("div", "drawn " + size)
               .add(canvas.drawing(id + "-" + size, name, TimelineDrawing.READING)));
     }
-    Element table = Html.table(List.of("time", "where", "event", "fate"), drawing.rows(), name);
+    Element table =
+        HtmlText.table(name + ", " + id, List.of("time", "where", "event", "fate"), drawing.rows());
     section
         .add(figure.add(Html.text("figcaption", TimelineDrawing.READING)))
-        .add(Html.folded("Event table", Html.scrolling(name + ", " + id, table)));
+        .add(Html.folded("Event table", table));
   }
 }

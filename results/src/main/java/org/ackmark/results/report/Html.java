@@ -5,9 +5,8 @@ import java.util.function.BiFunction;
 import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.report.view.Words;
-import org.ackmark.results.text.Columns;
 
-/** Builds common HTML elements for reports, such as sections, tables and links. */
+/** Builds common HTML elements for reports, such as sections and links. */
 final class Html {
   private Html() {}
 
@@ -36,15 +35,6 @@ final class Html {
                 .add(text("span", Words.unbroken(heading))));
   }
 
-  /** Wraps wide content in a region that scrolls on its own, also by keyboard. */
-  static Element scrolling(String name, Element wide) {
-    return Element.of("div", "scroll")
-        .with("tabindex", "0")
-        .with("role", "region")
-        .with("aria-label", name)
-        .add(wide);
-  }
-
   static Element folded(String summary, Element content) {
     return Element.of("details").add(text("summary", summary)).add(content);
   }
@@ -52,27 +42,6 @@ final class Html {
   /** Folds a section away under a title. Unlike other folded content, it is printed. */
   static Element chapter(String title, Element section) {
     return folded(title, section).also("chapter");
-  }
-
-  static Element table(List<String> heads, List<List<String>> rows, String caption) {
-    Element head = Element.of("tr");
-    heads.forEach(column -> head.add(text("th", column).with("scope", "col")));
-    Element body = Element.of("tbody");
-    for (List<String> cells : rows) {
-      Element row = Element.of("tr");
-      row.add(text("th", cells.getFirst()).with("scope", "row"));
-      cells.subList(1, cells.size()).forEach(cell -> row.add(text("td", cell)));
-      body.add(row);
-    }
-    return Element.of("table", "data")
-        .add(text("caption", caption))
-        .add(Element.of("thead").add(head))
-        .add(body);
-  }
-
-  /** Returns a table whose cells do not wrap, and which scrolls if it is wider than the page. */
-  static Element figures(String caption, Columns<?> columns) {
-    return scrolling(caption, table(columns.heads(), columns.cells(), caption).also("figures"));
   }
 
   static Element facts() {

@@ -17,6 +17,8 @@ import org.ackmark.results.Run;
 import org.ackmark.results.Status;
 import org.ackmark.results.answer.Answers;
 import org.ackmark.results.answer.StoreRace;
+import org.ackmark.results.answer.ThirdPartyComparison;
+import org.ackmark.results.report.RunSections.Topic;
 import org.ackmark.results.report.chart.Chart;
 import org.ackmark.results.report.chart.Charts;
 import org.ackmark.results.report.svg.Element;
@@ -24,6 +26,7 @@ import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.report.view.Words;
 import org.ackmark.results.table.ResultTable;
+import org.ackmark.results.text.Document;
 import org.ackmark.results.tradeoff.Tradeoff;
 import org.ackmark.results.tradeoff.Tradeoffs;
 
@@ -35,8 +38,8 @@ public final class Page {
   private final List<RunView> runs;
   private final Path file;
 
-  /** The tables of each run, kept because making them reads every histogram. */
-  private final List<List<Tradeoffs>> tables;
+  /** The sections of each run, kept because making them reads every histogram. */
+  private final List<RunSections> contents;
 
   /** The rows of each run's picture, in the order of the runs. */
   private final List<Optional<Tradeoffs>> pictured;
@@ -51,15 +54,16 @@ public final class Page {
   public Page(List<RunView> runs, Path file) {
     this.runs = List.copyOf(runs);
     this.file = file;
-    this.tables = runs.stream().map(RunView::tradeoffs).toList();
+    this.contents = runs.stream().map(RunSections::of).toList();
     this.pictured =
         IntStream.range(0, runs.size())
-            .mapToObj(
-                i -> Tradeoffs.main(tables.get(i)).filter(_ -> TradeoffPicture.suits(runs.get(i))))
+            .mapToObj(i ->
+                Tradeoffs.main(contents.get(i).tradeoffs())
+                    .filter(_ -> TradeoffPicture.suits(runs.get(i))))
             .toList();
     Optional<RunView> single =
         Optional.of(runs.getFirst()).filter(run -> runs.size() == 1 && run.run().claimsFigures());
-    this.stores = single.flatMap(ThirdPartySection::ofStores);
+    this.stores = single.filter(_ -> pictured.getFirst().isEmpty()).flatMap(Page::stores);
     this.lead =
         single.filter(_ -> pictured.getFirst().isEmpty() && stores.isEmpty()).flatMap(Charts::lead);
   }
@@ -74,7 +78,7 @@ public final class Page {
   }
 
   private Element header() {
-    List<Answers> answers = runs.stream().map(RunView::answers).toList();
+    List<Answers> answers = contents.stream().map(RunSections::answers).toList();
     Optional<String> headline = pictured.getFirst().flatMap(_ -> answers.getFirst().headline());
     String heading =
         runs.size() == 1
@@ -115,20 +119,18 @@ public final class Page {
     sections.add(Html.chapter("Test conditions", TrustSection.section(runs)));
     Marks.section(runs).ifPresent(sections::add);
     if (measured) {
-      sections.add(Glossary.section(tables));
+      sections.add(Glossary.section(contents.stream().map(RunSections::tradeoffs).toList()));
     }
     return sections;
   }
 
   private List<Element> figures() {
     List<Element> chapters = new ArrayList<>();
-    TableSection.of(runs, tables).ifPresent(chapters::add);
-    if (runs.size() == 1) {
-      ThirdPartySection.of(runs.getFirst()).ifPresent(chapters::add);
-      ThirdPartySection.ofEngines(runs.getFirst()).ifPresent(chapters::add);
-    }
-    if (pictured.getFirst().isPresent()) {
-      stores.ifPresent(it -> chapters.add(Html.chapter(StoreRace.TITLE, it)));
+    boolean tuned = runs.stream().allMatch(run -> run.tuned().isPresent());
+    for (Topic topic : Topic.values()) {
+      if (topic.chapter != null && !tuned && (topic != Topic.STORES || stores.isEmpty())) {
+        chapter(topic).ifPresent(chapters::add);
+      }
     }
     for (Chart<?> chart : Charts.of(runs)) {
       if (!lead.equals(Optional.of(chart))) {
@@ -136,6 +138,31 @@ public final class Page {
       }
     }
     return chapters;
+  }
+
+  private Optional<Element> chapter(Topic topic) {
+    Element section = Element.of("section").with("id", topic.label());
+    for (RunSections run : contents) {
+      Document content = run.chapter(topic);
+      if (runs.size() > 1 && !content.isEmpty()) {
+        section.add(Html.text("h3", run.run().id()));
+      }
+      section.add(HtmlText.of(content));
+    }
+    return section.empty() ? Optional.empty() : Optional.of(Html.chapter(topic.chapter, section));
+  }
+
+  private static Optional<Element> stores(RunView run) {
+    StoreRace race = StoreRace.of(run.observations());
+    if (race.isEmpty()) {
+      return Optional.empty();
+    }
+    Element notes = Element.of("div");
+    race.differences().forEach(said -> notes.add(Html.text("p", "quiet", said)));
+    return Optional.of(
+        Html.section("stores", StoreRace.TITLE, race.answer().orElse("Speed and memory"))
+            .add(HtmlText.table("Medians over the blocks", race.columns()))
+            .add(Html.chapter("How the stores differ", notes)));
   }
 
   private Element footer() {
@@ -199,6 +226,8 @@ public final class Page {
       String versions = "method " + run.methodVersion() + ", schema " + run.schemaVersion();
       Html.fact(facts, "Versions", versions);
       view.environment().ifPresent(e -> Html.fact(facts, "Machine fingerprint", e.fingerprint()));
+      ThirdPartyComparison.describe(view.observations())
+          .forEach((log, setup) -> Html.fact(facts, log, setup));
       return Element.of("div").add(facts).add(files(view));
     }
 

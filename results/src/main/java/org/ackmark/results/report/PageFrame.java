@@ -56,6 +56,10 @@ record PageFrame(String title, String toolVersion) {
         .add(Html.text("h1", heading).with("id", "results"));
   }
 
+  static Element footer(Element details) {
+    return Element.of("footer").add(Html.text("h2", "Run details")).add(details);
+  }
+
   private static Element meta(String kind, String name, String content) {
     return Element.of("meta").with(kind, name).with("content", content);
   }

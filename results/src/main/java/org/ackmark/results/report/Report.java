@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.crash.CrashResult;
-import org.ackmark.results.crash.GuaranteeViolation;
 import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.report.view.RunReader;
+import org.ackmark.results.systems.MeasuredSetting;
+import org.ackmark.results.systems.SystemsTable;
 import org.ackmark.results.watch.WatchResult;
 
 /**
@@ -43,9 +45,17 @@ public final class Report {
   }
 
   private static String page(List<Path> runs, Path file) {
+    List<MeasuredSetting> settings = Printout.systems(runs.getFirst());
+    if (runs.size() == 1 && !settings.isEmpty()) {
+      return new PageFrame("Ackmark: systems", "systems")
+          .render(
+              PageFrame.header("What storage systems cost and lose"),
+              HtmlText.of(SystemsTable.page(settings)),
+              Element.of("footer"));
+    }
     Optional<Path> watch = runs.stream().filter(WatchResult::isIn).findFirst();
     if (watch.isEmpty()) {
-      return failuresOnly(runs)
+      return crashesOnly(runs)
           .map(result -> new CrashPage(result).render())
           .orElseGet(() -> new Page(runs.stream().map(RunReader::read).toList(), file).render());
     }
@@ -58,12 +68,12 @@ public final class Report {
     return new WatchPage(WatchResult.read(watch.get())).render();
   }
 
-  /** Returns the result of a single crash run that violated a guarantee and timed no commits. */
-  private static Optional<CrashResult> failuresOnly(List<Path> runs) {
+  /** Returns the result of a single crash run that timed no commits. */
+  private static Optional<CrashResult> crashesOnly(List<Path> runs) {
     return runs.size() > 1 || !StoredRun.ofCrashesOnly(runs.getFirst())
         ? Optional.empty()
         : CrashResult.read(RunDirectory.open(runs.getFirst())).stream()
-            .filter(result -> result.costs().isEmpty() && !GuaranteeViolation.of(result).isEmpty())
+            .filter(result -> result.costs().isEmpty())
             .findFirst();
   }
 }

@@ -100,6 +100,13 @@ final class RunNotes {
         .anyMatch(mark -> mark == Status.DISTURBED || mark == Status.FAILED)) {
       sentences.add("Some figures are unreliable: " + statuses());
     }
+    sentences.addAll(misleading());
+    return sentences;
+  }
+
+  /** Returns the findings of the doctor that put all figures in doubt. */
+  List<String> misleading() {
+    List<String> sentences = new ArrayList<>();
     warnings().stream()
         .filter(finding -> finding.severity() == Finding.Severity.REFUSAL)
         .forEach(finding -> sentences.add("The figures may mislead: " + finding.title() + "."));

@@ -1,11 +1,10 @@
 package org.ackmark.results.systems;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.text.Document;
 
 /**
  * The columns of {@link SystemsTable} that show data loss after a full disk, an I/O error or a
@@ -21,23 +20,22 @@ final class FaultColumns {
    * Returns a table of the settings that met a fault. The terminal has no room for these columns
    * beside the others.
    */
-  static List<String> lines(
+  static Document document(
       List<MeasuredSetting> settings,
       Function<MeasuredSetting, String> name,
-      Function<SettingLoss, String> cell,
-      TableStyle style) {
+      Function<SettingLoss, String> cell) {
     List<MeasuredSetting> tried = settings.stream().filter(s -> !s.faults().isEmpty()).toList();
     if (tried.isEmpty()) {
-      return List.of("A full disk, a failed write or flush, and a stall: " + NOT_TRIED + ".");
+      return new Document()
+          .paragraph("A full disk, a failed write or flush, and a stall: " + NOT_TRIED + ".");
     }
     Columns<MeasuredSetting> columns = Columns.of(tried).text("lost after a fault", name);
     FAULTS.forEach(fault ->
         columns.number(fault.label(), each -> each.after(fault).map(cell).orElse(NOT_TRIED)));
-    List<String> lines = new ArrayList<>(columns.lines(style));
-    if (tried.size() < settings.size()) {
-      lines.add("The other settings: " + NOT_TRIED + ".");
-    }
-    return lines;
+    Document text = new Document().table(columns);
+    return tried.size() < settings.size()
+        ? text.paragraph("The other settings: " + NOT_TRIED + ".")
+        : text;
   }
 
   /** Returns a cell with its runs and file systems: {@code none (30 runs) on ext4}. */

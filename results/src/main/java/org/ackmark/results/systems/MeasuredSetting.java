@@ -1,5 +1,6 @@
 package org.ackmark.results.systems;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,6 +69,17 @@ public record MeasuredSetting(
   /** Returns whether a power cut took more than the documentation allows. */
   public boolean isBeyondDocumented() {
     return losses.stream().anyMatch(SettingLoss::isBeyondDocumented);
+  }
+
+  /**
+   * Returns a reproduced loss that the crash tests are too short to find; null if none is known.
+   */
+  @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+  public String knownLoss() {
+    return system.equals("H2")
+        ? "H2 2.5.252 has a known loss: it loses synced commits once it reuses file space, after 45"
+            + " s. These tests end earlier; see ackmark explain h2."
+        : null;
   }
 
   /** Returns whether a result predates the recording of setups, and so used older drivers. */

@@ -1,106 +1,72 @@
 package org.ackmark.results.systems;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.LossLabels;
+import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.Grid;
-import org.ackmark.results.text.Markdown;
-import org.ackmark.results.text.TableStyle;
-import org.ackmark.results.text.Wrapping;
+import org.ackmark.results.text.Document;
+import org.ackmark.results.text.Phrases;
+import org.ackmark.results.text.Tone;
 
-/**
- * Renders the commit performance and crash data loss of storage systems, for a terminal and as
- * Markdown. Pure.
- */
+/** Describes the commit performance and crash data loss of storage systems. */
 public final class SystemsTable {
   private static final List<String> FILE_SYSTEMS = List.of("ext4", "xfs", "btrfs");
-  private static final int MARK_WIDTH = 2;
   private static final int INDENT = 4;
   private static final int LABEL_WIDTH = 14; // a longer setting gets lines of its own
   private static final int TERM_WIDTH = 10;
   private static final String MISSING = "-";
   private static final String UNFINISHED = "*";
   private static final String OLDER = "?";
+  private static final String KNOWN = "!";
 
   private final List<MeasuredSetting> settings;
-  private final TableStyle style;
+  private final Map<String, List<MeasuredSetting>> systems;
+  private final Document text = new Document(INDENT);
 
-  private SystemsTable(List<MeasuredSetting> settings, TableStyle style) {
-    this.settings = settings;
-    this.style = style;
+  private SystemsTable(List<MeasuredSetting> settings) {
+    this.systems = Groups.by(settings, MeasuredSetting::system);
+    this.settings = systems.values().stream().flatMap(List::stream).toList();
   }
 
-  /** Returns the table as text, with a final line end. */
-  public static String render(List<MeasuredSetting> settings, TableStyle style) {
+  /** Returns the table for a terminal. */
+  public static Document document(List<MeasuredSetting> settings) {
     return settings.isEmpty()
-        ? "Nothing is measured yet.\n"
-        : new SystemsTable(settings, style).text();
+        ? new Document().paragraph("Nothing is measured yet.")
+        : new SystemsTable(settings).all();
   }
 
   /** Returns a table of only the losses of the named logs; empty if there are none. */
-  public static String losses(Map<String, MeasuredSetting> logs, TableStyle style) {
+  public static Document losses(Map<String, MeasuredSetting> logs) {
     if (logs.isEmpty()) {
-      return "";
+      return new Document();
     }
     Columns<String> columns = Columns.of(List.copyOf(logs.keySet())).text("log", name -> name);
     FILE_SYSTEMS.forEach(type -> columns.number(type, name -> withRuns(logs.get(name), type)));
-    return "\n"
-        + style.strong(
-            "Data loss of third-party logs in power cuts; for details run ackmark systems")
-        + "\n"
-        + columns.render(style);
+    return new Document()
+        .heading("Data loss of third-party logs in power cuts; for details run ackmark systems")
+        .table(columns)
+        .add(knownLosses(logs.values()));
   }
 
-  private String text() {
-    List<String> lines = new ArrayList<>();
-    Map<String, List<MeasuredSetting>> systems =
-        settings.stream()
-            .collect(
-                Collectors.groupingBy(
-                    MeasuredSetting::system, LinkedHashMap::new, Collectors.toList()));
-    List<MeasuredSetting> sorted = systems.values().stream().flatMap(List::stream).toList();
-    Grid grid = columns(sorted, systems).grid(MARK_WIDTH, style);
-    grid.head().forEach(line -> lines.add(style.strong("  " + line)));
-    List<String> body = grid.body();
-    for (int i = 0; i < sorted.size(); i++) {
-      MeasuredSetting setting = sorted.get(i);
-      List<MeasuredSetting> all = systems.get(setting.system());
-      if (setting.equals(all.getFirst())) {
-        String names = isAlike(all) ? " (" + String.join(", ", names(setting)) + ")" : "";
-        String title = setting.system() + " " + version(setting) + names;
-        lines.add(style.faint("  " + style.rule(title, grid.length())));
-      }
-      if (label(setting, all).length() > LABEL_WIDTH) {
-        style
-            .withWidth(style.width() - MARK_WIDTH)
-            .wrapped(label(setting, all), MARK_WIDTH)
-            .forEach(line -> lines.add("  " + line));
-      }
-      String line = mark(setting) + " " + body.get(i);
-      lines.add(setting.isBeyondDocumented() ? style.warning(line) : line);
-    }
-    lines.add("");
-    lines.addAll(
-        FaultColumns.lines(
-            sorted,
-            each -> each.system() + " " + label(each, systems.get(each.system())),
-            SystemsTable::lost,
-            style));
-    lines.add("");
-    addBeyondDocumented(lines);
-    legend(lines);
-    lines.add("");
-    lines.add("How each system was run, including non-default settings:");
-    systems.values().forEach(all -> addSetups(lines, all));
-    return String.join("\n", lines) + "\n";
+  private Document all() {
+    text.table(columns()).add(knownLosses(settings)).space();
+    text.add(
+            FaultColumns.document(
+                settings, each -> each.system() + " " + label(each), SystemsTable::lost))
+        .space();
+    addBeyondDocumented();
+    addLegend();
+    text.space().paragraph("How each system was run, including non-default settings:");
+    systems.values().forEach(this::addSetups);
+    return text;
   }
 
   private static String mark(MeasuredSetting setting) {
@@ -111,29 +77,22 @@ public final class SystemsTable {
   }
 
   /** Adds one paragraph for the rows of a system that were run alike. */
-  private void addSetups(List<String> lines, List<MeasuredSetting> all) {
-    Map<String, List<MeasuredSetting>> alike =
-        all.stream()
-            .collect(Collectors.groupingBy(SetupText::of, LinkedHashMap::new, Collectors.toList()));
-    alike.forEach((text, rows) -> {
-      String which =
-          alike.size() == 1
-              ? ""
-              : rows.stream()
-                  .map(row -> label(row, all))
-                  .collect(Collectors.joining("; ", " (", ")"));
-      String what = text.isEmpty() ? "No setup details." : text;
-      style
-          .wrapped(all.getFirst().system() + which + ". " + what, INDENT)
-          .forEach(line -> lines.add(style.faint(line)));
+  private void addSetups(List<MeasuredSetting> all) {
+    Map<String, List<MeasuredSetting>> alike = Groups.by(all, SetupText::of);
+    alike.forEach((setup, rows) -> {
+      String which = rows.stream().map(this::label).collect(Collectors.joining("; ", " (", ")"));
+      String what = setup.isEmpty() ? "No setup details." : setup;
+      text.faint(all.getFirst().system() + (alike.size() == 1 ? "" : which) + ". " + what);
     });
   }
 
-  private Columns<MeasuredSetting> columns(
-      List<MeasuredSetting> sorted, Map<String, List<MeasuredSetting>> systems) {
+  private Columns<MeasuredSetting> columns() {
     Columns<MeasuredSetting> columns =
-        Columns.of(sorted)
-            .text("", each -> shortLabel(each, systems.get(each.system())))
+        Columns.of(settings)
+            .grouped(MeasuredSetting::system, this::title)
+            .marked(SystemsTable::mark)
+            .preceded(each -> label(each).length() > LABEL_WIDTH ? label(each) : "")
+            .text("", each -> label(each).length() > LABEL_WIDTH ? "" : label(each))
             .number("commits", "/s", SystemsTable::rate)
             .number("p99", SystemsTable::p99)
             .number("may", "lose", SystemsTable::documented);
@@ -142,18 +101,18 @@ public final class SystemsTable {
     return columns;
   }
 
-  private static String label(MeasuredSetting setting, List<MeasuredSetting> ofItsSystem) {
-    return isAlike(ofItsSystem) ? values(setting) : pairs(setting);
+  private String title(MeasuredSetting first) {
+    String names = isAlike(first) ? " (" + String.join(", ", names(first)) + ")" : "";
+    return first.system() + " " + version(first) + names;
   }
 
-  private static String shortLabel(MeasuredSetting setting, List<MeasuredSetting> ofItsSystem) {
-    String label = label(setting, ofItsSystem);
-    return label.length() > LABEL_WIDTH ? "" : label;
+  private String label(MeasuredSetting setting) {
+    return isAlike(setting) ? values(setting) : pairs(setting);
   }
 
   /** Returns whether the settings of a system differ only in their values. */
-  private static boolean isAlike(List<MeasuredSetting> settings) {
-    return settings.stream().map(SystemsTable::names).distinct().count() == 1;
+  private boolean isAlike(MeasuredSetting one) {
+    return systems.get(one.system()).stream().map(SystemsTable::names).distinct().count() == 1;
   }
 
   private static Stream<String[]> split(MeasuredSetting setting) {
@@ -185,7 +144,7 @@ public final class SystemsTable {
   }
 
   private static String lost(MeasuredSetting setting, String fileSystem) {
-    return setting.loss(fileSystem).map(SystemsTable::lost).orElse(MISSING);
+    return qualified(setting, setting.loss(fileSystem).map(SystemsTable::lost).orElse(MISSING));
   }
 
   private static String lost(SettingLoss loss) {
@@ -198,12 +157,10 @@ public final class SystemsTable {
   }
 
   /** Adds each loss that the documentation rules out, with the smallest example of it. */
-  private void addBeyondDocumented(List<String> lines) {
+  private void addBeyondDocumented() {
     for (List<SettingLoss> losses : beyondDocumented(settings)) {
-      String text = "x " + beyond(losses) + example(losses.getFirst());
-      style.wrapped(text, INDENT).forEach(line -> lines.add(style.warning(line)));
-      lines.add(" ".repeat(INDENT) + style.printable(losses.getFirst().repeat()));
-      lines.add("");
+      text.warning("x " + beyond(losses) + example(losses.getFirst()));
+      text.line(" ".repeat(INDENT) + losses.getFirst().repeat()).space();
     }
   }
 
@@ -255,54 +212,44 @@ public final class SystemsTable {
         .orElse("");
   }
 
-  private void legend(List<String> lines) {
-    List<String> legend = new ArrayList<>();
+  private void addLegend() {
     define(
-        legend,
         "commits/s",
         "Throughput of one client" + disks() + ", set up as below; p99 is commit latency.");
-    define(legend, "may lose", "The data loss that the documentation allows in a power loss.");
-    define(legend, "lost on", "The largest data loss measured in any tested power loss.");
+    define("may lose", "The data loss that the documentation allows in a power loss.");
+    define("lost on", "The largest data loss measured in any tested power loss.");
     if (settings.stream().anyMatch(each -> !each.faults().isEmpty())) {
       define(
-          legend,
           "a fault",
           "The disk was full, one write or flush failed (eio), or the device stalled for seconds."
               + " Each cell shows the worst result on any tested file system.");
     }
     define(
-        legend,
         SettingLoss.NONE,
         "No loss in at least %s crash states from %s runs. After n such runs, the chance of loss per run is below 3/n, with 95 %% confidence."
             .formatted(CrashOutcome.MIN_STATES, CrashOutcome.MIN_RUNS));
     defineIfShown(
-        legend, SettingLoss.TOO_FEW, "No loss so far, but too few crashes were tested to be sure.");
-    defineIfShown(legend, LossLabels.ALL_OF_RUN, LossLabels.ALL_OF_RUN_MEANING);
+        SettingLoss.TOO_FEW, "No loss so far, but too few crashes were tested to be sure.");
+    defineIfShown(LossLabels.ALL_OF_RUN, LossLabels.ALL_OF_RUN_MEANING);
+    defineIfShown(SettingLoss.UNBOUNDED, "The system lost commits, and no limit is documented.");
     defineIfShown(
-        legend, SettingLoss.UNBOUNDED, "The system lost commits, and no limit is documented.");
-    defineIfShown(
-        legend,
         SettingLoss.TORN,
         "All acknowledged commits survived, but so did part of an unacknowledged write: a partial"
             + " commit, or commits after a gap.");
+    defineIfShown(SettingLoss.TOO_SLOW, "The system did not recover within the time limit.");
     defineIfShown(
-        legend, SettingLoss.TOO_SLOW, "The system did not recover within the time limit.");
+        SettingLoss.NO_START, "The system refused to open its files; no repair was tried.");
     defineIfShown(
-        legend, SettingLoss.NO_START, "The system refused to open its files; no repair was tried.");
+        SettingLoss.DAMAGED, "Recovered data had gaps, or values that were never written.");
     defineIfShown(
-        legend, SettingLoss.DAMAGED, "Recovered data had gaps, or values that were never written.");
-    defineIfShown(
-        legend,
         UNFINISHED,
         "Fewer than %s runs; further runs may show a larger loss.".formatted(SettingLoss.RUNS));
     if (settings.stream().anyMatch(MeasuredSetting::hasOlderResults)) {
       define(
-          legend,
           OLDER,
           "Measured with older drivers and adapters, which used different commit sizes. Do not"
               + " compare with other rows.");
     }
-    legend.forEach(line -> lines.add(style.faint(line)));
   }
 
   private String disks() {
@@ -315,64 +262,77 @@ public final class SystemsTable {
     return names.isEmpty() ? "" : " on the real disk (" + names + ")";
   }
 
-  private void defineIfShown(List<String> lines, String term, String meaning) {
+  private void defineIfShown(String term, String meaning) {
     if (settings.stream()
         .flatMap(SystemsTable::allLosses)
         .anyMatch(loss -> lost(loss).contains(term))) {
-      define(lines, term, meaning);
+      define(term, meaning);
     }
   }
 
-  private void define(List<String> lines, String term, String meaning) {
-    lines.addAll(Wrapping.definition(term, TERM_WIDTH, meaning, style.width()));
+  private void define(String term, String meaning) {
+    text.define(Tone.FAINT, term, TERM_WIDTH, meaning);
+  }
+
+  /** Returns a row with all details for each setting, which is too wide for a terminal. */
+  public static Columns<MeasuredSetting> wide(List<MeasuredSetting> settings) {
+    Columns<MeasuredSetting> columns =
+        Columns.of(settings)
+            .text("system", MeasuredSetting::system)
+            .text("setting", MeasuredSetting::setting)
+            .text("version", SystemsTable::version)
+            .number("commits/s", SystemsTable::rate)
+            .exactly(each -> each.cost().map(SettingCost::commitsPerSecond).orElse(null))
+            .number("p99", SystemsTable::p99)
+            .exactly(each -> each.cost().map(cost -> cost.latency().p99Ns()).orElse(null))
+            .text("may lose", SystemsTable::documented);
+    FILE_SYSTEMS.forEach(name -> columns.text(name, each -> withRuns(each, name)));
+    FaultColumns.FAULTS.forEach(
+        fault -> columns.text(fault.label(), each -> FaultColumns.withRuns(each, fault)));
+    return columns.sentence(
+        "how it was run", each -> Phrases.joined(" ", each.knownLoss(), SetupText.of(each)));
   }
 
   /** Returns the table with all details: runs, versions, sources and commands. */
-  public static String markdown(List<MeasuredSetting> settings) {
-    StringBuilder text = new StringBuilder();
-    row(
-        text,
-        "system",
-        "setting",
-        "version",
-        "commits/s",
-        "p99",
-        "may lose",
-        "ext4",
-        "xfs",
-        "btrfs",
-        "full",
-        "eio",
-        "stall",
-        "how it was run");
-    row(
-        text, "---", "---", "---", "--:", "--:", "---", "---", "---", "---", "---", "---", "---",
-        "---");
-    for (MeasuredSetting each : settings) {
-      List<String> cells = new ArrayList<>();
-      cells.addAll(List.of(each.system(), each.setting(), version(each), rate(each), p99(each)));
-      cells.add(documented(each));
-      FILE_SYSTEMS.forEach(name -> cells.add(withRuns(each, name)));
-      FaultColumns.FAULTS.forEach(fault -> cells.add(FaultColumns.withRuns(each, fault)));
-      cells.add(SetupText.of(each));
-      row(text, cells.stream().map(Markdown::escaped).toArray(String[]::new));
-    }
+  public static Document page(List<MeasuredSetting> settings) {
+    Document text = new Document().table(wide(settings)).add(knownLosses(settings));
     List<List<SettingLoss>> beyond = beyondDocumented(settings);
     if (!beyond.isEmpty()) {
-      text.append(
-          "\n"
-              + "These systems lost more than documented, or recovered incorrectly. For examples,"
-              + " see `failures` in this directory's JSON files.\n\n");
-      beyond.forEach(each -> text.append("- " + Markdown.escaped(beyond(each)) + "\n"));
+      text.paragraph(
+          "These systems lost more than documented, or recovered incorrectly. For examples,"
+              + " see the failures in this directory's JSON files.");
+      beyond.forEach(each -> text.beside("- ", beyond(each)));
     }
-    text.append(
-        "\n"
-            + "Each entry below states what a power loss may destroy according to the source in"
-            + " brackets. The command repeats the test.\n\n");
+    text.paragraph(
+        "Each entry below states what a power loss may destroy according to the source in"
+            + " brackets. The command repeats the test.");
     settings.stream()
         .flatMap(each -> Stream.concat(inOrder(each), each.faults().stream()).limit(1))
-        .forEach(loss -> text.append(source(loss)));
-    return text.toString();
+        .forEach(loss -> text.paragraph(source(loss)).line(loss.repeat()));
+    return text;
+  }
+
+  private static String source(SettingLoss loss) {
+    DocumentedLoss documented = loss.documented();
+    return "%s (%s) %s [%s]"
+        .formatted(loss.system(), loss.setting(), documented.predicate(), documented.source());
+  }
+
+  private static Document knownLosses(Collection<MeasuredSetting> settings) {
+    Document text = new Document(2);
+    settings.stream()
+        .map(MeasuredSetting::knownLoss)
+        .filter(Objects::nonNull)
+        .distinct()
+        .forEach(loss -> text.warning(KNOWN + " " + loss));
+    return text;
+  }
+
+  /** Marks a cell that would otherwise clear a system with a known loss. */
+  private static String qualified(MeasuredSetting setting, String cell) {
+    return setting.knownLoss() == null
+        ? cell
+        : cell.replaceFirst("^" + SettingLoss.NONE, "$0" + KNOWN);
   }
 
   private static String version(MeasuredSetting setting) {
@@ -384,20 +344,6 @@ public final class SystemsTable {
   }
 
   private static String withRuns(MeasuredSetting setting, String fileSystem) {
-    return setting.loss(fileSystem).map(SettingLoss::shortly).orElse(MISSING);
-  }
-
-  private static String source(SettingLoss loss) {
-    return "- %s (%s) %s [%s]\n  `%s`\n"
-        .formatted(
-            Markdown.escaped(loss.system()),
-            Markdown.escaped(loss.setting()),
-            Markdown.escaped(loss.documented().predicate()),
-            Markdown.escaped(loss.documented().source()),
-            loss.repeat());
-  }
-
-  private static void row(StringBuilder text, String... cells) {
-    text.append("| ").append(String.join(" | ", cells)).append(" |\n");
+    return qualified(setting, setting.loss(fileSystem).map(SettingLoss::shortly).orElse(MISSING));
   }
 }

@@ -1,6 +1,5 @@
 package org.ackmark.results.table;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +11,7 @@ import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.text.Document;
 
 /** The table with a row for each host of a replicated log. */
 public final class HostTable {
@@ -51,16 +50,12 @@ public final class HostTable {
     return host -> Optional.ofNullable(field.apply(host)).map(words).orElse("");
   }
 
-  /** Returns the table of one measurement for a terminal, after a blank line and a title. */
-  public static List<String> lines(
-      String what, List<HostUse> hosts, Limit limit, TableStyle style) {
-    List<String> lines = new ArrayList<>(List.of(""));
-    lines.addAll(style.wrapped("hosts at " + what + "; lag is in records", 2));
-    lines.addAll(of(hosts, limit).lines(style));
-    if (limit != null && limit.host() != null) {
-      lines.addAll(style.wrapped("> bottleneck: " + limit.details(), 4));
-    }
-    return lines;
+  /** Returns the table of one measurement, after a blank line and a title. */
+  static Document document(String what, List<HostUse> hosts, Limit limit) {
+    return new Document(2)
+        .space()
+        .paragraph("hosts at " + what + "; lag is in records")
+        .table(of(hosts, limit));
   }
 
   /** Returns the rows that have hosts, those that wait for the most first. */

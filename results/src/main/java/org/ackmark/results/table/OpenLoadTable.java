@@ -2,18 +2,16 @@ package org.ackmark.results.table;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.text.Document;
 
 /** Renders the response times of several logs under the same open-loop load, lowest p99 first. */
 public final class OpenLoadTable {
-  private static final String RATE = "ratePerSecond";
   private static final String P50 = "responseP50Ns";
   private static final String P99 = "responseP99Ns";
 
@@ -25,7 +23,7 @@ public final class OpenLoadTable {
     }
 
     String time(String metric) {
-      return OpenLoadTable.time(summary.metrics().get(metric));
+      return Quantities.time(summary.metrics().get(metric));
     }
 
     String p99Range() {
@@ -49,39 +47,33 @@ public final class OpenLoadTable {
     }
   }
 
-  private static String time(Double ns) {
-    return ns == null ? Quantities.NONE : Quantities.time(ns);
+  /** Returns a table for each rate; empty if there are no observations. */
+  public static Document document(List<Observation> observations) {
+    Document text = new Document();
+    Groups.by(observations, LoadTable::rate)
+        .forEach((rate, all) ->
+            text.space()
+                .heading(
+                    "Response times under an open-loop load of "
+                        + Quantities.number(rate)
+                        + " commits/s")
+                .table(columns(all)));
+    return text;
   }
 
-  /** Returns a table for each rate, for a terminal; empty if there are no observations. */
-  public static String render(List<Observation> observations, TableStyle style) {
-    return Groups.by(observations, o -> (Number) o.point().params().value(RATE).orElseThrow())
-        .entrySet()
-        .stream()
-        .map(rate -> render(rate.getValue(), rate.getKey().longValue(), style))
-        .collect(Collectors.joining());
-  }
-
-  private static String render(List<Observation> observations, long perSecond, TableStyle style) {
+  private static Columns<Row> columns(List<Observation> observations) {
     List<Row> rows =
         Groups.by(observations, Observation::point).values().stream()
             .map(all -> new Row(Summary.of(all).getFirst(), all))
             .sorted(Comparator.comparingDouble(Row::p99Ns))
             .toList();
-    return "\n"
-        + style.strong(
-            "Response times under an open-loop load of "
-                + Quantities.number(perSecond)
-                + " commits/s")
-        + "\n"
-        + Columns.of(rows)
-            .text("log", row -> row.summary.point().variant())
-            .number("p50", row -> row.time(P50))
-            .number("p99", row -> row.time(P99))
-            .number("p99 of", "the blocks", Row::p99Range)
-            .number("CPU/", "commit", row -> time(row.summary.cost().cpuNsPerCommit()))
-            .number("rate", "kept", Row::kept)
-            .leastNeeded("p50")
-            .render(style);
+    return Columns.of(rows)
+        .text("log", row -> row.summary.point().variant())
+        .number("p50", row -> row.time(P50))
+        .number("p99", row -> row.time(P99))
+        .number("p99 of", "the blocks", Row::p99Range)
+        .number("CPU/", "commit", row -> Quantities.time(row.summary.cost().cpuNsPerCommit()))
+        .number("rate", "kept", Row::kept)
+        .leastNeeded("p50");
   }
 }

@@ -1,27 +1,28 @@
 package org.ackmark.results.table;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ackmark.results.Observation;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.summary.DiskSpread;
 import org.ackmark.results.summary.Groups;
+import org.ackmark.results.text.Document;
 import org.ackmark.results.text.Footnotes;
 import org.ackmark.results.text.TableStyle;
-import org.ackmark.results.text.Wrapping;
+import org.ackmark.results.text.Tone;
 import org.ackmark.results.tradeoff.LossEvidence;
 import org.ackmark.results.tradeoff.PooledTails;
 import org.ackmark.results.tradeoff.Tradeoff;
 import org.ackmark.results.tradeoff.Tradeoffs;
 
 /**
- * Renders the results of a run for a terminal: one table for each work, in which each log has its
- * price as a ratio and what it can lose. Rows without valid results are listed below it, with the
- * reason. Immutable.
+ * Describes the results of a run: one table for each work, in which each log has its price as a
+ * ratio and what it can lose. Rows without valid results are listed below it, with the reason.
+ * Immutable.
  *
  * @param isBrief whether further metrics, bottlenecks and the legend are left out
  */
@@ -49,28 +50,35 @@ public record ResultTable(List<Tradeoffs> tradeoffs, boolean isBrief) {
 
   /** Returns the table as text, with a final line end. */
   public String render(TableStyle style) {
+    return document().render(style);
+  }
+
+  public Document document() {
+    Document text = new Document();
     if (tradeoffs.isEmpty()) {
-      return "No observations.\n";
+      return text.paragraph("No observations.");
     }
-    List<List<String>> parts = new ArrayList<>();
-    Groups.by(tradeoffs, Tradeoffs::work)
-        .values()
-        .forEach(loads -> parts.add(new Section(loads, style, isBrief).lines()));
+    sections().forEach(section -> text.space().fitted(section::document));
     if (!isBrief) {
       List<Tradeoff> rows = tradeoffs.stream().flatMap(it -> it.rows().stream()).toList();
       DiskSpread.of(rows.stream().flatMap(row -> row.observations().stream()).toList())
-          .ifPresent(spread -> parts.add(style.wrapped(spread.sentence(), 0)));
-      parts.add(
-          legend(rows).entrySet().stream()
-              .flatMap(term ->
-                  Wrapping.definition(term.getKey(), TERM_WIDTH, term.getValue(), style.width())
-                      .stream())
-              .map(style::faint)
-              .toList());
+          .ifPresent(spread -> text.space().paragraph(spread.sentence()));
+      text.space();
+      legend(rows).forEach((term, meaning) -> text.define(Tone.FAINT, term, TERM_WIDTH, meaning));
     }
-    return parts.stream()
-        .map(lines -> String.join("\n", lines) + "\n")
-        .collect(Collectors.joining("\n"));
+    return text;
+  }
+
+  /** Returns all columns, without the hosts and notes for which a page has other sections. */
+  public Document figures() {
+    Document text = new Document();
+    sections().forEach(section -> text.add(section.figures()));
+    return text;
+  }
+
+  private Stream<Section> sections() {
+    return Groups.by(tradeoffs, Tradeoffs::work).values().stream()
+        .map(loads -> new Section(loads, isBrief));
   }
 
   /** Returns the meaning of each term that a table of these rows shows. */

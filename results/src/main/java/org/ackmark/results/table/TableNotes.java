@@ -1,6 +1,5 @@
 package org.ackmark.results.table;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +9,7 @@ import org.ackmark.results.Status;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.WriteAmplification;
-import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.text.Document;
 
 /**
  * Builds the warnings and notes below a result table: invalid measurements, excessive write
@@ -20,77 +19,66 @@ final class TableNotes {
   /** A note that applies to more variants than this is given once, with their number. */
   private static final int MAX_NAMED = 3;
 
+  private final Document notes = new Document(4);
+
   private TableNotes() {}
 
-  /** Returns the notes for below a table, after a blank line; empty if there are none. */
-  static List<String> below(List<Summary> summaries, TableStyle style) {
-    return below(summaries, style, false);
+  /** Returns every note; empty if there are none. */
+  static Document full(List<Summary> summaries) {
+    TableNotes all = new TableNotes();
+    all.marked(summaries);
+    all.amplified(summaries);
+    all.fewerBlocks(summaries);
+    all.limits(summaries);
+    return all.notes;
   }
 
-  /**
-   * Returns the notes; if {@code brief}, with one for all disturbed rows, and without bottlenecks
-   * and excluded blocks.
-   */
-  static List<String> below(List<Summary> summaries, TableStyle style, boolean brief) {
-    List<String> lines = new ArrayList<>();
+  /** Returns one note for all disturbed rows, and none on bottlenecks and excluded blocks. */
+  static Document brief(List<Summary> summaries) {
+    TableNotes few = new TableNotes();
+    few.marked(summaries.stream().filter(it -> it.mark() != Status.DISTURBED).toList());
     List<Summary> disturbed =
-        summaries.stream().filter(it -> brief && it.mark() == Status.DISTURBED).toList();
-    lines.addAll(marked(summaries.stream().filter(it -> !disturbed.contains(it)).toList(), style));
+        summaries.stream().filter(it -> it.mark() == Status.DISTURBED).toList();
     if (!disturbed.isEmpty()) {
       Summary first = disturbed.getFirst();
-      lines.addAll(
-          style.wrapped(
-              "~ disturbed in every block%s %s (%s): %s"
-                  .formatted(
-                      disturbed.size() > 1 ? ", such as" : ":",
-                      name(first),
-                      first.point().loadWords(),
-                      first.reasons().getFirst()),
-              4));
+      few.notes.warning(
+          "~ disturbed in every block%s %s (%s): %s"
+              .formatted(
+                  disturbed.size() > 1 ? ", such as" : ":",
+                  name(first),
+                  first.point().loadWords(),
+                  first.reasons().getFirst()));
     }
-    lines.addAll(amplified(summaries, style));
-    if (!brief) {
-      lines.addAll(fewerBlocks(summaries, style));
-    }
-    lines.replaceAll(style::warning);
-    if (!brief) {
-      lines.addAll(limits(summaries, style));
-    }
-    if (!lines.isEmpty()) {
-      lines.addFirst("");
-    }
-    return lines;
+    few.amplified(summaries);
+    return few.notes;
   }
 
-  private static List<String> marked(List<Summary> summaries, TableStyle style) {
+  private void marked(List<Summary> summaries) {
     Map<Remark, List<String>> writersOf =
         Groups.by(
             summaries.stream().filter(summary -> summary.mark() != Status.OK).toList(),
             TableNotes::remark,
             summary -> summary.point().writersLabel());
-    List<String> lines = new ArrayList<>();
     Map<Remark, List<Remark>> alike = Groups.by(writersOf.keySet(), Remark::unnamed);
     writersOf.forEach((remark, writers) -> {
       if (alike.get(remark.unnamed()).size() <= MAX_NAMED) {
-        lines.addAll(style.wrapped(remark.text(writers), 4));
+        notes.warning(remark.text(writers));
       }
     });
     alike.forEach((remark, all) -> {
       if (all.size() > MAX_NAMED) {
-        lines.addAll(style.wrapped(remark.textForMany(all.size()), 4));
+        notes.warning(remark.textForMany(all.size()));
       }
     });
-    return lines;
   }
 
   /** Names the worst of the rows that write far more than they log, and counts the others. */
-  private static List<String> amplified(List<Summary> summaries, TableStyle style) {
+  private void amplified(List<Summary> summaries) {
     List<Summary> rows =
         summaries.stream()
             .filter(row -> WriteAmplification.excessive(row).isPresent())
             .sorted(Comparator.comparingDouble(row -> -row.cost().deviceBytesPerCommit()))
             .toList();
-    List<String> lines = new ArrayList<>();
     for (Summary row : rows.subList(0, Math.min(MAX_NAMED, rows.size()))) {
       WriteAmplification found = WriteAmplification.excessive(row).orElseThrow();
       String text =
@@ -100,30 +88,26 @@ final class TableNotes {
                   row.point().writersLabel(),
                   Quantities.size(found.deviceBytes()),
                   found.factor());
-      lines.addAll(style.wrapped(text, 4));
+      notes.warning(text);
     }
     if (rows.size() > MAX_NAMED) {
       String more = Quantities.count(rows.size() - MAX_NAMED, "more row");
-      lines.addAll(style.wrapped("the report marks " + more + " like these", 4));
+      notes.warning("the report marks " + more + " like these");
     }
-    return lines;
   }
 
-  private static List<String> limits(List<Summary> summaries, TableStyle style) {
-    List<String> lines = new ArrayList<>();
+  private void limits(List<Summary> summaries) {
     for (Summary row : summaries) {
       if (row.limit() != null) {
         String text =
             "bottleneck of %s (writers %s): %s"
                 .formatted(name(row), row.point().writersLabel(), row.limit().details());
-        lines.addAll(style.wrapped(text, 4));
+        notes.paragraph(text);
       }
     }
-    return lines;
   }
 
-  private static List<String> fewerBlocks(List<Summary> summaries, TableStyle style) {
-    List<String> lines = new ArrayList<>();
+  private void fewerBlocks(List<Summary> summaries) {
     List<Summary> fewerBlocks = // unmarked, since only undisturbed blocks were used
         summaries.stream()
             .filter(summary -> summary.mark() == Status.OK)
@@ -134,12 +118,9 @@ final class TableNotes {
             summary -> summary.used() + " of " + summary.observations() + " blocks",
             summary -> name(summary) + " (writers " + summary.point().writersLabel() + ")")
         .forEach((blocks, names) ->
-            lines.addAll(
-                style.wrapped(
-                    "based on %s (disturbed blocks excluded): %s"
-                        .formatted(blocks, String.join(", ", names)),
-                    4)));
-    return lines;
+            notes.warning(
+                "based on %s (disturbed blocks excluded): %s"
+                    .formatted(blocks, String.join(", ", names))));
   }
 
   /** A note, which often applies to several numbers of writers. */

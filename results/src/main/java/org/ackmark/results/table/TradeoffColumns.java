@@ -116,6 +116,10 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
   private Columns<Tradeoff> losses(Columns<Tradeoff> columns) {
     columns
         .text("process", "crash", row -> cell(row.loses().processCrash()))
+        .under(
+            rows.getFirst().point().benchmark().equals("store-put")
+                ? "puts lost in"
+                : "commits lost in")
         .text("power", "loss", row -> cell(row.loses().powerLoss()));
     return any(row -> Replication.of(row.point()).isPresent())
         ? columns.text("machine", "loss", row -> cell(row.loses().machineLoss()))

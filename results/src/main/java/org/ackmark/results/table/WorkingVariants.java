@@ -1,6 +1,5 @@
 package org.ackmark.results.table;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +12,8 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 import org.ackmark.results.summary.Summary;
-import org.ackmark.results.text.TableStyle;
-import org.ackmark.results.text.Wrapping;
+import org.ackmark.results.text.Document;
+import org.ackmark.results.text.Tone;
 
 /**
  * Renders the result of a smoke test. The output lists the log variants that work on this machine,
@@ -25,28 +24,18 @@ public final class WorkingVariants {
 
   private WorkingVariants() {}
 
-  /** Returns the text, with a final line end. */
-  public static String render(List<Observation> observations, TableStyle style) {
+  public static Document document(List<Observation> observations) {
     List<Summary> all = Summary.of(observations);
     List<Summary> broken = all.stream().filter(summary -> !works(summary)).toList();
     Set<String> brokenNames = names(broken);
     List<Summary> working = all.stream().filter(s -> !brokenNames.contains(name(s))).toList();
-    List<String> lines = new ArrayList<>();
-    lines.add(style.strong(headline(names(working).size(), names(all).size())));
+    Document text = new Document().strong(headline(names(working).size(), names(all).size()));
     byGuarantee(working)
         .forEach((guarantee, names) ->
-            lines.addAll(
-                Wrapping.definition(
-                    guarantee.label(),
-                    TERM_WIDTH,
-                    style.printable(String.join(", ", names)),
-                    style.width())));
-    lines.addAll(TableNotes.below(broken, style));
-    lines.add("");
-    style
-        .wrapped("Each variant ran too briefly to measure; for results, use ackmark run.", 0)
-        .forEach(line -> lines.add(style.faint(line)));
-    return String.join("\n", lines) + "\n";
+            text.define(Tone.PLAIN, guarantee.label(), TERM_WIDTH, String.join(", ", names)));
+    return text.apart(TableNotes.full(broken))
+        .space()
+        .faint("Each variant ran too briefly to measure; for results, use ackmark run.");
   }
 
   private static boolean works(Summary summary) {

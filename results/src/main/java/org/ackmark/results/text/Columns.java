@@ -2,42 +2,72 @@ package org.ackmark.results.text;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
- * Defines the columns of a table. The same definition renders the table for a terminal and supplies
- * the cells for the HTML report. Columns are added from left to right. Not thread-safe.
+ * Defines the columns of a table. The same definition serves the terminal, HTML, Markdown and CSV.
+ * Columns are added from left to right. Not thread-safe.
  *
  * @param <R> the type of a row
  */
 public final class Columns<R> {
-  private static final int GAP = 2;
-
-  /** A narrower column of wrapped text would be hard to read. */
-  private static final int MIN_SENTENCE_WIDTH = 24;
-
   private final List<R> rows;
   private final List<Column<R>> columns = new ArrayList<>();
   private List<String> leastNeeded = List.of();
   private Function<R, String> mark;
-  private Column<R> words;
+  private Function<R, Tone> tone;
+  private Function<R, ?> group;
+  private Function<R, String> groupTitle;
+  private Function<R, String> lineAbove = _ -> "";
 
   private Columns(List<R> rows) {
     this.rows = rows;
+  }
+
+  /** What a column holds. Numbers are right-aligned, and sentences are wrapped. */
+  public enum Kind {
+    TEXT,
+    NUMBER,
+    SENTENCE
   }
 
   /**
    * One column.
    *
    * @param above first line of its heading, often empty
-   * @param numbers whether it holds numbers, which are right-aligned
+   * @param value returns a cell's exact value; null if the column has only text
+   * @param banner a heading over this column and those that follow, often empty
    */
-  record Column<R>(String above, String head, boolean numbers, Function<R, String> cell) {
-    String name() {
+  public record Column<R>(
+      String above,
+      String head,
+      Kind kind,
+      Function<R, String> cell,
+      Function<R, ?> value,
+      String banner) {
+    public String name() {
       return Columns.name(above, head);
     }
+
+    /** Returns the heading for an output that has one line for it. */
+    public String title() {
+      return Phrases.joined(" ", banner, name());
+    }
   }
+
+  /**
+   * One row, as a renderer needs it.
+   *
+   * @param group the title of the group that begins here, which may be empty; null if none begins
+   * @param above a line before the row, often empty
+   * @param values the exact value of each cell, or its text; null if it is unknown
+   */
+  public record Row(
+      String group, String above, String mark, Tone tone, List<String> cells, List<?> values) {}
 
   public static String name(String above, String head) {
     if (above.endsWith("-")) {
@@ -56,8 +86,7 @@ public final class Columns<R> {
 
   /** Adds a column of text with a two-line heading. */
   public Columns<R> text(String above, String head, Function<R, String> cell) {
-    columns.add(new Column<>(above, head, false, cell));
-    return this;
+    return add(above, head, Kind.TEXT, cell);
   }
 
   public Columns<R> number(String head, Function<R, String> cell) {
@@ -66,17 +95,63 @@ public final class Columns<R> {
 
   /** Adds a column of numbers with a two-line heading. */
   public Columns<R> number(String above, String head, Function<R, String> cell) {
-    columns.add(new Column<>(above, head, true, cell));
-    return this;
+    return add(above, head, Kind.NUMBER, cell);
   }
 
   /** Adds a last column of text, which a terminal wraps in the rest of the line. */
   public Columns<R> sentence(String head, Function<R, String> cell) {
-    words = new Column<>("", head, false, cell);
+    return add("", head, Kind.SENTENCE, cell);
+  }
+
+  public Columns<R> add(String above, String head, Kind kind, Function<R, String> cell) {
+    columns.add(new Column<>(above, head, kind, cell, null, ""));
     return this;
   }
 
-  /** Starts each row on a terminal with a mark, which may be empty. */
+  /** Gives the last column exact values, by which a page sorts and which CSV holds. */
+  public Columns<R> exactly(Function<R, ?> value) {
+    Column<R> last = columns.removeLast();
+    columns.add(new Column<>(last.above, last.head, last.kind, last.cell, value, last.banner));
+    return this;
+  }
+
+  /** Puts a heading over the last column and those that follow. */
+  public Columns<R> under(String banner) {
+    Column<R> last = columns.removeLast();
+    columns.add(new Column<>(last.above, last.head, last.kind, last.cell, last.value, banner));
+    return this;
+  }
+
+  /** Draws a line below the headings. */
+  public Columns<R> ruled() {
+    return grouped(_ -> "");
+  }
+
+  /** Begins a group wherever the title changes. */
+  public Columns<R> grouped(Function<R, String> title) {
+    return grouped(title, title);
+  }
+
+  /** Begins a group wherever the key changes. */
+  public Columns<R> grouped(Function<R, ?> key, Function<R, String> title) {
+    group = key;
+    groupTitle = title;
+    return this;
+  }
+
+  /** Puts a line, unless it is empty, before each row on a terminal. */
+  public Columns<R> preceded(Function<R, String> line) {
+    lineAbove = line;
+    return this;
+  }
+
+  /** Sets the tone of each row. Without this, a row with a mark is a warning. */
+  public Columns<R> toned(Function<R, Tone> ofRow) {
+    tone = ofRow;
+    return this;
+  }
+
+  /** Starts each row with a mark, which may be empty. */
   public Columns<R> marked(Function<R, String> sign) {
     mark = sign;
     return this;
@@ -89,11 +164,22 @@ public final class Columns<R> {
   }
 
   public Columns<R> without(Collection<String> names) {
-    Columns<R> copy = new Columns<>(rows);
-    columns.stream().filter(c -> !names.contains(c.name())).forEach(copy.columns::add);
-    copy.mark = mark;
-    copy.words = words;
+    return with(columns.stream().filter(column -> !names.contains(column.name())).toList());
+  }
+
+  private Columns<R> with(List<Column<R>> some) {
+    Columns<R> copy =
+        of(rows).marked(mark).toned(tone).grouped(group, groupTitle).preceded(lineAbove);
+    copy.columns.addAll(some);
     return copy;
+  }
+
+  public List<Column<R>> columns() {
+    return List.copyOf(columns);
+  }
+
+  boolean hasMarks() {
+    return mark != null;
   }
 
   public List<String> heads() {
@@ -101,71 +187,88 @@ public final class Columns<R> {
   }
 
   public List<List<String>> cells() {
-    return rows.stream()
-        .map(row -> columns.stream().map(column -> column.cell.apply(row)).toList())
-        .toList();
+    return rows().stream().map(Row::cells).toList();
+  }
+
+  /** Returns the exact values of each row, by the names of their columns. */
+  public List<Map<String, Object>> values() {
+    List<Map<String, Object>> all = new ArrayList<>();
+    for (Row row : rows()) {
+      Map<String, Object> values = new LinkedHashMap<>();
+      IntStream.range(0, columns.size())
+          .forEach(i -> values.put(heads().get(i), row.values.get(i)));
+      all.add(values);
+    }
+    return all;
+  }
+
+  public List<Row> rows() {
+    return IntStream.range(0, rows.size()).mapToObj(this::row).toList();
+  }
+
+  private Row row(int index) {
+    R row = rows.get(index);
+    boolean begins =
+        group != null && (index == 0 || !group.apply(row).equals(group.apply(rows.get(index - 1))));
+    String sign = mark == null ? "" : mark.apply(row).strip();
+    return new Row(
+        begins ? groupTitle.apply(row) : null,
+        lineAbove.apply(row),
+        sign,
+        tone != null ? tone.apply(row) : sign.isEmpty() ? Tone.PLAIN : Tone.WARNING,
+        columns.stream().map(it -> it.cell.apply(row)).toList(),
+        columns.stream()
+            .<Object>map(it -> (it.value == null ? it.cell : it.value).apply(row))
+            .toList());
   }
 
   /** Returns the table as text for a terminal, with a final line end. */
   public String render(TableStyle style) {
-    return String.join("\n", lines(style)) + "\n";
+    return new Document().table(this).render(style);
   }
 
-  /** Returns the table as terminal lines: headings, rows, and a note on any dropped columns. */
   public List<String> lines(TableStyle style) {
-    List<String> leftOut = new ArrayList<>();
-    Columns<R> shown = this;
-    while (leftOut.size() < leastNeeded.size() && !shown.grid(style).fitsWhole()) {
-      leftOut.add(leastNeeded.get(leftOut.size()));
-      shown = without(leftOut);
+    return new Document().table(this).lines(style);
+  }
+
+  /** Returns the names of the least needed columns that must go for the rest to fit. */
+  public List<String> beyond(Room room) {
+    List<String> dropped = new ArrayList<>();
+    for (String name : leastNeeded) {
+      if (heads().contains(name) && !room.fits(without(dropped))) {
+        dropped.add(name);
+      }
     }
-    List<String> lines = shown.lines(shown.grid(style), style);
-    if (!leftOut.isEmpty()) {
-      lines.addAll(Footnotes.noRoom(leftOut, style));
+    return dropped;
+  }
+
+  Document fitted(Room room) {
+    List<String> dropped = beyond(room);
+    return new Document().add(new Block.Table(without(dropped))).add(Footnotes.noRoom(dropped));
+  }
+
+  /**
+   * Returns as few tables as fit, one below the other.
+   *
+   * @param repeated how many of the first columns each table has
+   * @param topics the columns that begin a new table if the whole does not fit
+   */
+  public Document continued(int repeated, String... topics) {
+    return new Document()
+        .fitted(room -> split(repeated, room.fits(this) ? List.of() : List.of(topics), room));
+  }
+
+  private Document split(int repeated, List<String> topics, Room room) {
+    Document tables = new Document();
+    List<Column<R>> part = new ArrayList<>(columns.subList(0, repeated));
+    for (Column<R> next : columns.subList(repeated, columns.size())) {
+      part.add(next);
+      int last = part.size() - 1;
+      if (last > repeated && (topics.contains(next.name()) || !room.fits(with(part)))) {
+        tables.table(with(part.subList(0, last))).space();
+        part.subList(repeated, last).clear();
+      }
     }
-    return lines;
-  }
-
-  private List<String> lines(Grid grid, TableStyle style) {
-    List<String> lines = new ArrayList<>();
-    String margin = " ".repeat(margin());
-    int end = margin() + grid.length() + GAP;
-    grid.head().stream().filter(line -> !line.isBlank()).forEach(line -> lines.add(margin + line));
-    if (words != null && !words.head.isEmpty()) {
-      lines.add(padded(lines.removeLast(), end) + words.head);
-    }
-    lines.replaceAll(style::strong);
-    List<String> body = grid.body();
-    for (int i = 0; i < rows.size(); i++) {
-      String sign = mark == null ? "" : mark.apply(rows.get(i));
-      String line = padded(sign, margin()) + body.get(i);
-      String said = words == null ? "" : style.printable(words.cell.apply(rows.get(i)));
-      lines.addAll(
-          said.isEmpty()
-              ? List.of(line)
-              : Wrapping.beside(padded(line, end), said, Math.max(style.width(), end + GAP)));
-    }
-    return lines;
-  }
-
-  private static String padded(String text, int length) {
-    return text + " ".repeat(Math.max(0, length - text.length()));
-  }
-
-  private int margin() {
-    return mark == null ? 0 : GAP;
-  }
-
-  private Grid grid(TableStyle style) {
-    int longest =
-        words == null
-            ? -GAP
-            : rows.stream().mapToInt(row -> words.cell.apply(row).length()).max().orElse(0);
-    return grid(margin() + GAP + Math.min(MIN_SENTENCE_WIDTH, longest), style);
-  }
-
-  /** Lays the table out for a terminal, leaving {@code margin} characters free in each line. */
-  public Grid grid(int margin, TableStyle style) {
-    return new Grid(columns, cells(), margin, style);
+    return tables.table(with(part));
   }
 }

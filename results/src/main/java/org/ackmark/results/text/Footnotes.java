@@ -2,24 +2,14 @@ package org.ackmark.results.text;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
-/**
- * Collects the footnotes of a terminal table and numbers them in order of first use. Also lists the
- * columns that were omitted because the terminal is too narrow.
- */
+/** Collects the footnotes of a table and numbers them in order of first use. */
 public final class Footnotes {
   private static final String SIGNS = "*^#+";
 
   private final List<String> starred = new ArrayList<>();
   private final List<String> texts = new ArrayList<>();
-  private final Set<String> withoutRoom = new LinkedHashSet<>();
-
-  public void leftOut(List<String> columns) {
-    withoutRoom.addAll(columns);
-  }
 
   /** Returns "n/a" with a footnote that gives the reason. */
   public String notAvailable(String why) {
@@ -42,22 +32,22 @@ public final class Footnotes {
     return starred.contains(why) ? text + SIGNS.charAt(starred.indexOf(why)) : noted(text, why);
   }
 
-  public List<String> lines(TableStyle style) {
-    List<String> lines = new ArrayList<>();
+  /** Returns the footnotes of a table whose cells use this object. */
+  public Document of(Columns<?> table) {
+    var _ = table.cells(); // they add their footnotes when they are first read
+    Document notes = new Document();
     for (int i = 0; i < starred.size(); i++) {
-      lines.addAll(style.wrapped(SIGNS.charAt(i) + " " + starred.get(i), 2));
+      notes.add(new Block.Paragraph(Tone.FAINT, SIGNS.charAt(i) + " " + starred.get(i), 2));
     }
     for (int i = 0; i < texts.size(); i++) {
-      lines.addAll(style.wrapped("[" + (i + 1) + "] " + texts.get(i), 4));
+      notes.add(new Block.Paragraph(Tone.FAINT, "[" + (i + 1) + "] " + texts.get(i), 4));
     }
-    if (!withoutRoom.isEmpty()) {
-      lines.addAll(noRoom(withoutRoom, style));
-    }
-    return lines;
+    return notes;
   }
 
-  static List<String> noRoom(Collection<String> names, TableStyle style) {
-    return style.wrapped(
-        "No room here for " + String.join(", ", names) + ": see the report, or --json.", 0);
+  /** Returns the note on the columns that a narrow terminal lacks; empty if there are none. */
+  public static Document noRoom(Collection<String> names) {
+    String note = "No room here for " + String.join(", ", names) + ": see the report, or --json.";
+    return names.isEmpty() ? new Document() : new Document().faint(note);
   }
 }

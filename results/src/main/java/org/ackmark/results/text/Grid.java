@@ -10,88 +10,108 @@ import org.ackmark.results.text.Columns.Column;
  * gaps shrink to one space, starting from the right, if the line is too long. If the line is too
  * long even with narrow gaps, the names in the first column are truncated.
  */
-public final class Grid {
+final class Grid {
+  private static final int GAP = 2;
   private static final int MIN_NAME_WIDTH = 8;
 
+  /** A narrower column of wrapped text would be hard to read. */
+  private static final int MIN_SENTENCE_WIDTH = 24;
+
   private final List<? extends Column<?>> columns;
-  private final List<List<String>> rows;
+  private final List<Columns.Row> rows;
   private final TableStyle style;
-  private final int[] widths;
+  private final String margin;
+  private final int[] widths; // of all columns but that of sentences
+  private final int excess;
   private final int wideGaps;
 
-  private final boolean whole;
-
-  Grid(List<? extends Column<?>> columns, List<List<String>> rows, int margin, TableStyle style) {
-    this.columns = columns;
-    this.rows = rows.stream().map(row -> row.stream().map(style::printable).toList()).toList();
+  Grid(Columns<?> table, TableStyle style) {
+    this.columns = table.columns();
+    this.rows = table.rows();
     this.style = style;
-    this.widths = natural();
-    int excess = margin + lengthWithNarrowGaps() - style.width();
-    this.wideGaps = Math.clamp(-excess, 0, columns.size() - 1);
-    widths[0] = excess > 0 ? shorter(widths[0], widths[0] - excess) : widths[0];
-    this.whole = excess <= 0;
-  }
-
-  private static int shorter(int width, int wished) {
-    return Math.min(width, Math.max(MIN_NAME_WIDTH, wished));
+    this.margin = table.hasMarks() ? "  " : "";
+    boolean sentences = columns.getLast().kind() == Columns.Kind.SENTENCE;
+    this.widths =
+        IntStream.range(0, columns.size() - (sentences ? 1 : 0)).map(this::natural).toArray();
+    int reserved = sentences ? GAP + Math.min(MIN_SENTENCE_WIDTH, natural(widths.length)) : 0;
+    this.excess = margin.length() + lengthWithNarrowGaps() + reserved - style.width();
+    this.wideGaps = Math.clamp(-excess, 0, widths.length - 1);
+    widths[0] = Math.min(widths[0], Math.max(MIN_NAME_WIDTH, widths[0] - excess + reserved));
   }
 
   /** Returns whether the lines fit without truncating a name. */
-  public boolean fitsWhole() {
-    return whole;
+  boolean fitsWhole() {
+    return excess <= 0;
   }
 
-  public int length() {
-    return lengthWithNarrowGaps() + wideGaps;
-  }
-
-  public List<String> head() {
-    return List.of(
-        line(columns.stream().map(Column::above).toList()),
-        line(columns.stream().map(Column::head).toList()));
-  }
-
-  /** Returns the non-blank heading lines and a rule, each after the margin. */
-  public List<String> top(String margin) {
-    List<String> lines = new ArrayList<>();
-    head().stream()
-        .filter(line -> !line.isBlank())
-        .forEach(line -> lines.add(style.strong(margin + line)));
-    lines.add(style.faint(margin + style.rule(length())));
+  List<String> lines() {
+    List<String> lines = new ArrayList<>(style.toned(Tone.STRONG, head()));
+    for (Columns.Row row : rows) {
+      if (row.group() != null) {
+        lines.addAll(style.toned(Tone.FAINT, List.of(margin + style.rule(row.group(), length()))));
+      }
+      if (!row.above().isEmpty()) {
+        lines.addAll(
+            style.toned(
+                row.tone(), Wrapping.beside(margin, style.printable(row.above()), style.width())));
+      }
+      lines.addAll(style.toned(row.tone(), lines(row.mark(), row.cells())));
+    }
     return lines;
   }
 
-  public List<String> body() {
-    return rows.stream().map(this::line).toList();
+  private List<String> lines(String mark, List<String> cells) {
+    StringBuilder line = new StringBuilder(padded(mark, margin.length()));
+    for (int i = 0; i < widths.length; i++) {
+      String cell = shortened(style.printable(cells.get(i)), widths[i]);
+      String space = " ".repeat(widths[i] - cell.length());
+      line.append(columns.get(i).kind() == Columns.Kind.NUMBER ? space + cell : cell + space);
+      line.append(i < wideGaps ? "  " : " ");
+    }
+    String sentence = cells.size() > widths.length ? style.printable(cells.getLast()) : "";
+    if (!sentence.isEmpty() && fitsWhole()) {
+      return Wrapping.beside(line + " ", sentence, style.width());
+    }
+    List<String> lines = new ArrayList<>(List.of(line.toString().stripTrailing()));
+    if (!sentence.isEmpty()) { // it has no room beside its row
+      lines.addAll(Wrapping.beside(margin + "  ", sentence, style.width()));
+    }
+    return lines;
   }
 
-  private int[] natural() {
-    int[] natural = new int[columns.size()];
-    for (int i = 0; i < natural.length; i++) {
-      natural[i] = Math.max(columns.get(i).above().length(), columns.get(i).head().length());
-      for (List<String> row : rows) {
-        natural[i] = Math.max(natural[i], row.get(i).length());
-      }
+  private List<String> head() {
+    List<String> lines = new ArrayList<>();
+    int start = margin.length();
+    for (int i = 0; i < widths.length; i++) {
+      lines.add(" ".repeat(start) + columns.get(i).banner());
+      start += widths[i] + (i < wideGaps ? GAP : 1);
     }
-    return natural;
+    lines.addAll(lines("", columns.stream().map(Column::above).toList()));
+    lines.addAll(lines("", columns.stream().map(Column::head).toList()));
+    lines.removeIf(String::isBlank);
+    return lines;
+  }
+
+  private int natural(int index) {
+    Column<?> column = columns.get(index);
+    return rows.stream()
+        .mapToInt(row -> style.printable(row.cells().get(index)).length())
+        .reduce(Math.max(column.above().length(), column.head().length()), Math::max);
+  }
+
+  private int length() {
+    return lengthWithNarrowGaps() + wideGaps;
   }
 
   private int lengthWithNarrowGaps() {
     return widths.length - 1 + IntStream.of(widths).sum();
   }
 
-  private String line(List<String> cells) {
-    StringBuilder line = new StringBuilder();
-    for (int i = 0; i < widths.length; i++) {
-      String cell = shortened(cells.get(i), widths[i]);
-      String space = " ".repeat(Math.max(0, widths[i] - cell.length()));
-      line.append(columns.get(i).numbers() ? space + cell : cell + space);
-      line.append(i < wideGaps ? "  " : " ");
-    }
-    return line.toString().stripTrailing();
+  private String shortened(String cell, int width) {
+    return cell.length() <= width ? cell : cell.substring(0, width - 1) + style.shown("…");
   }
 
-  private String shortened(String cell, int width) {
-    return cell.length() <= width ? cell : cell.substring(0, width - 1) + style.ellipsis();
+  static String padded(String text, int length) {
+    return text + " ".repeat(Math.max(0, length - text.length()));
   }
 }

@@ -38,28 +38,25 @@ public record TableStyle(boolean colour, boolean unicode, int width) {
   public String shown(String text) {
     return unicode
         ? text
-        : text.replace('µ', 'u').replace('×', 'x').replace('÷', '/').replace("±", "+-");
+        : text.replace('µ', 'u')
+            .replace('×', 'x')
+            .replace('÷', '/')
+            .replace("±", "+-")
+            .replace(" · ", ", ")
+            .replace('·', '.')
+            .replace('✓', '+')
+            .replace('…', '~');
   }
 
-  public String rule(String title, int length) {
-    String begin = rule(2) + " " + title + " ";
-    return begin + rule(Math.max(2, length - begin.length()));
-  }
-
-  public String rule(int length) {
-    return (unicode ? "─" : "-").repeat(length);
+  /** Returns a horizontal line with a title in it, which may be empty. */
+  String rule(String title, int length) {
+    String dash = unicode ? "─" : "-";
+    String begin = title.isEmpty() ? "" : dash + dash + " " + printable(title) + " ";
+    return begin + dash.repeat(Math.max(2, length - begin.length()));
   }
 
   public String dot() {
     return unicode ? " · " : ", ";
-  }
-
-  public String tick() {
-    return unicode ? "✓" : "+";
-  }
-
-  public String ellipsis() {
-    return unicode ? "…" : "~";
   }
 
   /** Sanitizes text from a file: replaces control characters and those the terminal cannot show. */
@@ -73,16 +70,17 @@ public record TableStyle(boolean colour, boolean unicode, int width) {
     return Wrapping.lines(printable(text), width, indent);
   }
 
-  /** Returns the text in bold, if ANSI escapes are allowed. */
-  public String strong(String text) {
-    return colour ? "\u001b[1m" + text + "\u001b[0m" : text;
-  }
-
-  public String faint(String text) {
-    return colour ? "\u001b[2m" + text + "\u001b[0m" : text;
-  }
-
-  public String warning(String text) {
-    return colour ? "\u001b[33m" + text + "\u001b[0m" : text;
+  /** Returns the lines in the colour of a tone, if ANSI escapes are allowed. */
+  List<String> toned(Tone tone, List<String> lines) {
+    int code =
+        switch (tone) {
+          case PLAIN -> 0;
+          case STRONG -> 1;
+          case FAINT -> 2;
+          case WARNING -> 33;
+        };
+    return colour && code > 0
+        ? lines.stream().map(line -> "\u001b[" + code + "m" + line + "\u001b[0m").toList()
+        : lines;
   }
 }

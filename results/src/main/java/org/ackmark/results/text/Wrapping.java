@@ -7,6 +7,9 @@ import java.util.List;
 public final class Wrapping {
   private static final int GAP = 2;
 
+  /** A text beside a long name overflows rather than lose its words. */
+  private static final int MIN_WIDTH = 16;
+
   private Wrapping() {}
 
   /**
@@ -14,7 +17,7 @@ public final class Wrapping {
    * output that begins with {@code ::} for a command, so text from a file must not begin a line.
    */
   public static String oneLine(String text) {
-    return text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");
+    return text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]", " ");
   }
 
   /**
@@ -45,7 +48,7 @@ public final class Wrapping {
   /** Wraps text after a prefix, indenting the following lines by the prefix's length. */
   public static List<String> beside(String begin, String text, int width) {
     List<String> lines = new ArrayList<>();
-    for (String line : lines(text, width - begin.length(), 0)) {
+    for (String line : lines(text, Math.max(MIN_WIDTH, width - begin.length()), 0)) {
       lines.add((lines.isEmpty() ? begin : " ".repeat(begin.length())) + line);
     }
     return lines;
@@ -59,5 +62,10 @@ public final class Wrapping {
       }
     }
     return words;
+  }
+
+  /** Puts a non-breaking space between each number and its unit. */
+  public static String unbroken(String text) {
+    return text.replaceAll("(?<=\\d) (?=([nµum]?s|min|h|B|[KMG]iB|%)(?!\\w))", "\u00a0");
   }
 }

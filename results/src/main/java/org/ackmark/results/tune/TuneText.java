@@ -1,34 +1,27 @@
 package org.ackmark.results.tune;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.text.TableStyle;
-import org.ackmark.results.text.Wrapping;
+import org.ackmark.results.text.Document;
+import org.ackmark.results.text.Tone;
 import org.ackmark.results.tune.TunedSetting.Place;
 
 /**
- * Renders a tuning result for a terminal: the recommendation, followed by the reasons for rejecting
- * the other settings.
+ * Describes a tuning result: the recommendation, followed by the reasons for rejecting the other
+ * settings.
  */
 public final class TuneText {
   private static final int INDENT = 4;
-  private static final String GAP = "  ";
 
   private TuneText() {}
 
-  public static String render(TuneResult result, TableStyle style) {
+  public static Document document(TuneResult result) {
     TuneWords words = new TuneWords(result);
-    List<String> lines = new ArrayList<>();
-    Wrapping.lines(style.printable(words.answer()), style.width(), INDENT)
-        .forEach(line -> lines.add(style.strong(line)));
-    words
-        .remarks()
-        .forEach(
-            remark -> lines.addAll(Wrapping.lines(style.printable(remark), style.width(), INDENT)));
+    Document text = new Document(INDENT).strong(words.answer());
+    words.remarks().forEach(text::paragraph);
     List<TunedSetting> others =
         result.notable().stream()
             .skip(1)
@@ -38,47 +31,28 @@ public final class TuneText {
     others.forEach(other ->
         named.merge(words.reason(other), name(other), (before, more) -> before + ", " + more));
     if (!named.isEmpty()) {
-      lines.add("");
-      lines.add("Settings not chosen:");
+      text.space().paragraph("Settings not chosen:");
       int longest = named.values().stream().mapToInt(String::length).max().orElse(0);
-      int column = Math.min(longest, style.width() / 3);
-      named.forEach((reason, names) -> lines.addAll(other(names, reason, column, style)));
+      named.forEach((reason, names) -> text.define(Tone.PLAIN, names, longest, reason));
     }
     result.curves().stream()
         .filter(KnobCurve::numeric)
         .findFirst()
-        .ifPresent(curve -> lines.addAll(curve(curve, style)));
-    for (String skipped : result.skippedKnobs()) {
-      lines.addAll(
-          Wrapping.lines(style.printable("Not searched: " + skipped + "."), style.width(), INDENT));
-    }
-    return String.join(System.lineSeparator(), lines) + System.lineSeparator();
+        .ifPresent(curve -> text.paragraph(curve(curve)));
+    result.skippedKnobs().forEach(skipped -> text.paragraph("Not searched: " + skipped + "."));
+    return text;
   }
 
-  private static List<String> curve(KnobCurve curve, TableStyle style) {
+  private static String curve(KnobCurve curve) {
     String points =
         curve.points().stream()
             .map(point -> Quantities.time(point.p99Ns()) + " at " + point.label())
             .collect(Collectors.joining(", "));
-    String text = "p99 of %s by %s: %s.".formatted(curve.setting(), curve.knob(), points);
-    return Wrapping.lines(style.printable(text), style.width(), INDENT);
+    return "p99 of %s by %s: %s.".formatted(curve.setting(), curve.knob(), points);
   }
 
   private static String name(TunedSetting setting) {
     String use = setting.inUse() ? ", in use" : "";
     return setting.setting() + (setting.place() == Place.RUNNER_UP ? ", runner-up" : "") + use;
-  }
-
-  /** Returns names and reason side by side, or one above the other if the names are too long. */
-  private static List<String> other(String names, String reason, int column, TableStyle style) {
-    String shown = style.printable(names);
-    List<String> lines = new ArrayList<>();
-    if (shown.length() > column) {
-      Wrapping.lines(shown, style.width() - GAP.length(), 0).forEach(line -> lines.add(GAP + line));
-      shown = "";
-    }
-    String begin = GAP + shown + " ".repeat(column - shown.length()) + GAP;
-    lines.addAll(Wrapping.beside(begin, style.printable(reason), style.width()));
-    return lines;
   }
 }

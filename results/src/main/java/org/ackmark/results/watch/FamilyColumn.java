@@ -37,8 +37,11 @@ public enum FamilyColumn {
     this.head = head;
   }
 
-  public String title() {
-    return Columns.name(above, head);
+  void addTo(Columns<FileFamily> table, WatchResult result) {
+    Columns.Kind kind = this == METHOD ? Columns.Kind.TEXT : Columns.Kind.NUMBER;
+    table
+        .add(above, head, kind, it -> text(result, it))
+        .exactly(it -> this == METHOD ? text(result, it) : value(result, it));
   }
 
   /** Returns the number that a family is sorted by; null if it has none. */

@@ -1,19 +1,20 @@
 package org.ackmark.results.watch;
 
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.Grid;
-import org.ackmark.results.text.TableStyle;
-import org.ackmark.results.text.Wrapping;
+import org.ackmark.results.text.Document;
+import org.ackmark.results.text.Phrases;
+import org.ackmark.results.text.Room;
+import org.ackmark.results.text.Tone;
 
 /**
- * Formats the result of {@code ackmark watch} for the terminal: the tables first, then the {@link
- * Conclusions}.
+ * Describes the result of {@code ackmark watch}: the tables first, then the {@link Conclusions}.
  */
 public final class WatchText {
   private static final int MAX_FAMILIES = 10;
@@ -21,7 +22,7 @@ public final class WatchText {
   private static final int MAX_ITEMS = 5;
   private static final int INDENT = 2;
   private static final int MIN_NAME_WIDTH = 8;
-  private static final char GLUE = '\u00a0';
+  private static final int MAX_NAME_WIDTH = 200;
 
   private static final Set<FamilyColumn> HABITS =
       EnumSet.range(FamilyColumn.METHOD, FamilyColumn.UNSYNCED);
@@ -30,117 +31,105 @@ public final class WatchText {
 
   private final WatchResult result;
   private final WatchWords words;
-  private final TableStyle style;
-  private final List<String> lines = new ArrayList<>();
 
-  private WatchText(WatchResult result, TableStyle style) {
+  public WatchText(WatchResult result) {
     this.result = result;
     this.words = new WatchWords(result);
-    this.style = style;
   }
 
-  /** Returns the text, with a final line end. */
-  public static String render(WatchResult result, TableStyle style) {
-    return new WatchText(result, style).text();
+  public static Document document(WatchResult result) {
+    return new WatchText(result).all();
   }
 
-  private String text() {
-    paragraph(words.head() + ".", style::strong);
-    words.lostEvents().ifPresent(lost -> paragraph("WARNING: " + lost, style::warning));
-    families();
-    list("Failed calls", words.failures(), style::warning);
-    list("Renames without a sync", words.unsyncedRenames(), style::strong);
-    moments();
-    list("Not seen", words.unseen(), style::strong);
-    lines.add("");
-    Conclusions.of(result).forEach(sentence -> paragraph(sentence, style::strong));
-    paragraph(words.verdict(), WatchVerdict.of(result).passed() ? style::faint : style::warning);
-    return String.join(System.lineSeparator(), lines) + System.lineSeparator();
+  private Document all() {
+    Document text = new Document(INDENT).strong(words.head() + ".");
+    words.lostEvents().ifPresent(lost -> text.warning("WARNING: " + lost));
+    text.apart(families())
+        .apart(list("Failed calls", words.failures()))
+        .apart(list("Renames without a sync", words.unsyncedRenames()));
+    if (!result.slowest().isEmpty()) {
+      List<SlowCall> slowest = result.slowest().stream().limit(MAX_MOMENTS).toList();
+      text.space().heading("Slowest moments").table(moments(Columns.of(slowest).marked(_ -> "")));
+    }
+    text.apart(list("Not seen", words.unseen())).space();
+    Conclusions.of(result).forEach(text::strong);
+    return text.paragraph(
+        WatchVerdict.of(result).passed() ? Tone.FAINT : Tone.WARNING, words.verdict());
   }
 
-  private void paragraph(String text, UnaryOperator<String> look) {
-    Wrapping.lines(unbroken(text), style.width(), INDENT)
-        .forEach(line -> lines.add(look.apply(line.replace(GLUE, ' '))));
-  }
-
-  /** Keeps each number on one line with its unit. */
-  private String unbroken(String text) {
-    return style
-        .printable(text)
-        .replaceAll("(?<=\\d) (?=([nµum]?s|min|B|[KMG]iB|%)(?!\\w))", "" + GLUE);
-  }
-
-  private void families() {
+  private Document families() {
     List<FileFamily> shown = result.families().stream().limit(MAX_FAMILIES).toList();
+    Document text = new Document(INDENT);
     if (shown.isEmpty()) {
-      return;
+      return text;
     }
-    table(shown, HABITS);
-    more(result.families().size() - shown.size(), "");
-    table(shown, TIMES);
-    String legend = words.legend(shown);
-    if (!legend.isEmpty()) {
-      paragraph(legend, style::faint);
-    }
+    text.fitted(room -> table(shown, HABITS, room));
+    more(result.families().size() - shown.size()).ifPresent(text::paragraph);
+    text.space().fitted(room -> table(shown, TIMES, room));
+    return words.legend(shown).isEmpty() ? text : text.faint(words.legend(shown));
   }
 
-  private void table(List<FileFamily> families, Set<FamilyColumn> columns) {
-    // The names get what the figures leave, and lose their middle rather than their end.
-    int figures = grid(families, columns, MIN_NAME_WIDTH).length() - MIN_NAME_WIDTH;
-    Grid grid = grid(families, columns, Math.max(MIN_NAME_WIDTH, style.width() - figures));
-    lines.add("");
-    lines.addAll(grid.top(""));
-    lines.addAll(grid.body());
-  }
-
-  private Grid grid(List<FileFamily> families, Set<FamilyColumn> columns, int nameWidth) {
-    Columns<FileFamily> table =
-        Columns.of(families)
-            .text(
-                "files" + " ".repeat(MIN_NAME_WIDTH - "files".length()),
-                family -> Names.shown(family.name(), nameWidth, style.ellipsis()));
-    for (FamilyColumn column : columns) {
-      if (column == FamilyColumn.METHOD) {
-        table.text(column.head, family -> column.text(result, family));
-      } else {
-        table.number(column.above, column.head, family -> column.text(result, family));
+  /** The names get what the figures leave, and lose their middle rather than their end. */
+  private Document table(List<FileFamily> families, Set<FamilyColumn> columns, Room room) {
+    for (int width = MAX_NAME_WIDTH; ; width--) {
+      int longest = width;
+      Columns<FileFamily> table =
+          Columns.of(families).ruled().text("files", it -> Names.shown(it.name(), longest, "…"));
+      columns.forEach(column -> column.addTo(table, result));
+      if (width == MIN_NAME_WIDTH || room.fits(table)) {
+        return new Document().table(table);
       }
     }
-    return table.grid(0, style);
   }
 
-  private void moments() {
-    List<SlowCall> slowest = result.slowest().stream().limit(MAX_MOMENTS).toList();
-    if (slowest.isEmpty()) {
-      return;
-    }
-    lines.add("");
-    lines.add(style.strong("Slowest moments"));
-    lines.addAll(
-        Columns.of(slowest)
-            .marked(_ -> "")
-            .number("took", words::took)
-            .number("at", words::since)
-            .text("UTC", words::timeOfDay)
-            .sentence("what waited", words::waited)
-            .lines(style));
+  /** Returns every column of every family, by disk. */
+  public Columns<FileFamily> files() {
+    List<FileFamily> byDisk =
+        Groups.by(result.families(), result::disk).values().stream().flatMap(List::stream).toList();
+    Columns<FileFamily> table =
+        Columns.of(byDisk)
+            .grouped(family -> result.disk(family).map(this::title).orElse("unknown disk"))
+            .text("files", WatchText::withTraits)
+            .exactly(family -> Objects.requireNonNullElse(family.path(), family.name()));
+    EnumSet.allOf(FamilyColumn.class).forEach(column -> column.addTo(table, result));
+    return table;
   }
 
-  private void list(String heading, List<String> items, UnaryOperator<String> look) {
-    if (items.isEmpty()) {
-      return;
-    }
-    lines.add("");
-    lines.add(look.apply(heading));
-    items.stream()
-        .limit(MAX_ITEMS)
-        .forEach(item -> lines.addAll(Wrapping.beside("- ", style.printable(item), style.width())));
-    more(items.size() - MAX_ITEMS, "- ");
+  private String title(WatchedDisk disk) {
+    String state =
+        disk.memory()
+            ? "in memory, never durable"
+            : "busy syncing " + Quantities.percent(result.syncingPercent(disk)) + " of the time";
+    return Phrases.joined(" · ", disk.name(), disk.fileSystem(), state);
   }
 
-  private void more(int count, String margin) {
-    if (count > 0) {
-      lines.add(margin + "and " + Quantities.number(count) + " more, in " + WatchResult.FILE);
-    }
+  private static String withTraits(FileFamily family) {
+    return Phrases.joined(
+        ", ",
+        family.name(),
+        family.kind() == FileFamily.Kind.FOLDERS ? "directory" : null,
+        family.direct() ? "O_DIRECT" : null,
+        family.mapped() ? "mapped" : null);
+  }
+
+  /** Adds the columns that describe slow calls to a table. */
+  public Columns<SlowCall> moments(Columns<SlowCall> table) {
+    return table
+        .number("took", words::took)
+        .number("at", words::since)
+        .text("UTC", words::timeOfDay)
+        .sentence("what waited", words::waited);
+  }
+
+  private static Document list(String heading, List<String> items) {
+    Document text = items.isEmpty() ? new Document() : new Document().heading(heading);
+    items.stream().limit(MAX_ITEMS).forEach(item -> text.beside("- ", item));
+    more(items.size() - MAX_ITEMS).ifPresent(more -> text.beside("- ", more));
+    return text;
+  }
+
+  private static Optional<String> more(int count) {
+    return Optional.of("and " + Quantities.number(count) + " more, in " + WatchResult.FILE)
+        .filter(_ -> count > 0);
   }
 }

@@ -90,7 +90,7 @@
   addEventListener("scroll", hide, { passive: true });
 })();
 
-// --- the table of disks: sorted within each method, never across
+// --- tables: sorted within each group, never across
 
 (() => {
   const value = (row, column) => {
@@ -117,7 +117,7 @@
         heads.forEach((other) => other.removeAttribute("aria-sort"));
         head.setAttribute("aria-sort", falling ? "descending" : "ascending");
         for (const body of table.tBodies) {
-          const rows = [...body.rows].slice(1);
+          const rows = [...body.querySelectorAll("tr:not(.group)")];
           rows.sort((a, b) => compare(value(a, column), value(b, column), falling ? -1 : 1));
           body.append(...rows);
         }

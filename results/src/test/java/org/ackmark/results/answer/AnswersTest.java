@@ -67,7 +67,7 @@ class AnswersTest {
         Samples.observation(Samples.point("group", Guarantee.POWER_LOSS, 1), 0)
             .metric(Metric.DEVICE_SYNCS_PER_COMMIT, 0)
             .failed("no syncs"));
-    assertEquals("\nNo answer: the guarantee of group does not hold.\n\n", text());
+    assertEquals("No answer: the guarantee of group does not hold.\n\n", text());
   }
 
   @Test
@@ -284,6 +284,6 @@ class AnswersTest {
   }
 
   private String text() {
-    return answers(Losses.unknown()).render(TableStyle.plain());
+    return answers(Losses.unknown()).document(false).render(TableStyle.plain());
   }
 }

@@ -101,6 +101,7 @@ class FollowerSyncsTest {
                 Stream.concat(Stream.of(DURABLE, DURABLE.on("byzantium")), Stream.of(others))
                     .toList()),
             PooledTails.NONE)
+        .document(false)
         .render(TableStyle.plain())
         .replaceAll("\\s+", " ");
   }

@@ -29,6 +29,7 @@ class ThirdPartyComparisonTest {
 
   private String text(String... others) {
     return ThirdPartyComparison.of(observations, Set.of(others), Losses.unknown())
+        .document()
         .render(TableStyle.plain());
   }
 
@@ -43,7 +44,6 @@ class ThirdPartyComparisonTest {
     measured("artemis", Guarantee.POWER_LOSS, 1, 5_000);
     assertEquals(
         """
-
         Ackmark's throughput relative to the fastest third-party log
         writers       other    commits/s  Ackmark  commits/s   times
         64 callbacks  artemis    100,000  group      150,000   ?1.50

@@ -35,7 +35,7 @@ class JmhComparisonTest {
   }
 
   private static String text(Comparison comparison) {
-    return ComparisonTable.render(comparison, TableStyle.plain()).replaceAll("\\s+", " ");
+    return ComparisonTable.document(comparison).render(TableStyle.plain()).replaceAll("\\s+", " ");
   }
 
   @ParameterizedTest

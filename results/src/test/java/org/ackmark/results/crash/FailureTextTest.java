@@ -11,9 +11,10 @@ class FailureTextTest {
   void shouldShowAWarningThoughNoPromiseWasBroken() {
     CrashResult passed = CrashSamples.result();
 
-    assertEquals(List.of(), FailureText.lines(passed, TableStyle.plain()));
+    assertEquals(List.of(), FailureText.document(passed).lines(TableStyle.plain()));
     assertEquals(
         List.of("! app on ext4: a danger", ""),
-        FailureText.lines(passed.with(List.of("app on ext4: a danger")), TableStyle.plain()));
+        FailureText.document(passed.with(List.of("app on ext4: a danger")))
+            .lines(TableStyle.plain()));
   }
 }

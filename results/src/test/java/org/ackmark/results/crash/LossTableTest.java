@@ -43,7 +43,7 @@ class LossTableTest {
             null,
             CrashOutcome.METHOD_VERSION);
     CrashRow row = CrashRow.of(GROUP, CrashClass.POWER, "ext4", slow);
-    String text = LossTable.render(CrashSamples.result(row), TableStyle.plain());
+    String text = LossTable.document(CrashSamples.result(row)).render(TableStyle.plain());
     assertTrue(text.matches("(?s).*not recovered\\n.* in 30.0 s\\n.*BROKEN +3 states\\n.*"), text);
     assertFalse(text.contains("failed recovery"), text);
   }
@@ -80,7 +80,7 @@ class LossTableTest {
             runs,
             CrashOutcome.METHOD_VERSION);
     CrashRow row = CrashRow.of(BUFFERED, CrashClass.POWER, "ext4", lost);
-    return LossTable.render(CrashSamples.result(row), TableStyle.plain());
+    return LossTable.document(CrashSamples.result(row)).render(TableStyle.plain());
   }
 
   @Test
@@ -117,7 +117,7 @@ class LossTableTest {
           runs        The recorded runs that the states come from. After n runs without loss, the chance of
                       loss per run is below 3/n, with 95 % confidence.
         """;
-    assertEquals(text, LossTable.render(result(), TableStyle.plain()));
+    assertEquals(text, LossTable.document(result()).render(TableStyle.plain()));
   }
 
   @Test
@@ -138,7 +138,8 @@ class LossTableTest {
 
         """;
     String all =
-        LossTable.render(CrashSamples.diagnosed("wal/0.log"), TableStyle.plain().withWidth(80));
+        LossTable.document(CrashSamples.diagnosed("wal/0.log"))
+            .render(TableStyle.plain().withWidth(80));
     assertEquals(text, all.substring(0, all.indexOf("acknowledged writes lost")));
   }
 
@@ -152,7 +153,7 @@ class LossTableTest {
               Samples.START,
               rows,
               List.of(CrashSamples.lyingFlush("ext4", true), CrashSamples.lyingFlush("xfs", seen)));
-      String text = LossTable.render(result, TableStyle.plain());
+      String text = LossTable.document(result).render(TableStyle.plain());
       assertEquals(seen, text.contains("All 2 control tests"), text);
       assertEquals(!seen, text.contains("lying flush on xfs"), text);
     }
@@ -174,7 +175,7 @@ class LossTableTest {
           ────────────────────────────────────────────
           runs     each                             24
         """;
-    String shown = LossTable.render(costing, TableStyle.plain());
+    String shown = LossTable.document(costing).render(TableStyle.plain());
     assertTrue(shown.contains(text), shown);
     assertTrue(shown.contains("  p99         The 99th percentile of commit latency"), shown);
   }
@@ -189,7 +190,8 @@ class LossTableTest {
     }
     CrashResult result = CrashSamples.result(rows.toArray(CrashRow[]::new));
     for (TableStyle style : List.of(TableStyle.plain(), TableStyle.plain().ascii())) {
-      LossTable.render(result, style)
+      LossTable.document(result)
+          .render(style)
           .lines()
           .forEach(line -> assertTrue(line.length() <= 100, line));
     }
@@ -197,7 +199,7 @@ class LossTableTest {
 
   @Test
   void shouldNeedNothingButAsciiIfSoAsked() {
-    String text = LossTable.render(result(), TableStyle.plain().ascii());
+    String text = LossTable.document(result()).render(TableStyle.plain().ascii());
     assertTrue(text.chars().allMatch(c -> c == '\n' || (c >= ' ' && c <= '~')), text);
   }
 

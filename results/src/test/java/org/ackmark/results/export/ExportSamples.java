@@ -77,7 +77,7 @@ final class ExportSamples {
   }
 
   static String text(Format format, ExportedRun... runs) {
-    List<Document> documents = format.export(List.of(runs));
+    List<ExportFile> documents = format.export(List.of(runs));
     if (documents.size() != 1) {
       throw new AssertionError("documents=" + documents.size());
     }

@@ -20,7 +20,9 @@ class ExportedRunTest {
   }
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "BMF") // which has no place for a commit
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"BMF", "TEXT", "MARKDOWN", "CSV"}) // which have no place for a commit
   void shouldNotNameAckmarksCommitForAUsersLog(Format format) {
     String text = format.export(List.of(of(PLAIN.run().withLogGit(TEAM), null))).getFirst().text();
     assertTrue(text.contains("feedbeef-dirty"), text);

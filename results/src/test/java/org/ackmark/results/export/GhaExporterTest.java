@@ -20,11 +20,11 @@ class GhaExporterTest {
 
   @Test
   void shouldWriteTwoFilesThatTheActionAccepts() throws IOException {
-    List<Document> documents = Format.GHA.export(List.of(ExportSamples.run(12)));
+    List<ExportFile> documents = Format.GHA.export(List.of(ExportSamples.run(12)));
     assertEquals(
         List.of("customBiggerIsBetter.json", "customSmallerIsBetter.json"),
-        documents.stream().map(Document::name).toList());
-    for (Document document : documents) {
+        documents.stream().map(ExportFile::name).toList());
+    for (ExportFile document : documents) {
       assertTaken(JSON.readTree(document.text()));
     }
   }
@@ -70,11 +70,11 @@ class GhaExporterTest {
             .cost(Samples.cost(100, 1))
             .latency(new Latency(null, null, null, 9L, "2 values"))
             .ok();
-    List<Document> documents =
+    List<ExportFile> documents =
         Format.GHA.export(List.of(ExportSamples.run("r", 0, List.of(untimed))));
     assertEquals("", documents.get(0).lacking());
     assertEquals(
-        new Document("customSmallerIsBetter.json", "", "the run has no time metric"),
+        new ExportFile("customSmallerIsBetter.json", "", "the run has no time metric"),
         documents.get(1));
   }
 

@@ -27,7 +27,7 @@ class HistoryTableTest {
           2026-01-31 12:00  run-0            40,000
           2026-02-01 12:00  run-1            40,000
           2026-02-02 12:00  run-2            40,000
-                                ····· -12.9 % ·····  worse, p 2e-05
+          ····· -12.9 % ····· worse, p 2e-05
           2026-02-03 12:00  run-3            34,800  2026-02-03: kernel 6.19
           2026-02-04 12:00  run-4            34,800
           2026-02-05 12:00  run-5            34,800
@@ -57,7 +57,7 @@ class HistoryTableTest {
       leftOut.add(new LeftOut("run-" + i, null, "interrupted"));
     }
     leftOut.add(new LeftOut("run-9", "sync commit", "nothing was measured"));
-    String text = HistoryTable.render(new History(List.of(), leftOut), TableStyle.plain());
+    String text = HistoryTable.document(new History(List.of(), leftOut)).render(TableStyle.plain());
 
     assertEquals(
         """
@@ -78,7 +78,7 @@ class HistoryTableTest {
     String text = render(annotated, TableStyle.plain().ascii());
 
     assertTrue(text.chars().allMatch(c -> c == '\n' || (c >= 0x20 && c < 0x7f)), text);
-    assertTrue(text.contains("..... +9.0 % .....  better, p < 1e-6"), text);
+    assertTrue(text.contains("..... +9.0 % ..... better, p < 1e-6"), text);
   }
 
   @Test
@@ -94,7 +94,7 @@ class HistoryTableTest {
   }
 
   private static String render(Series series, TableStyle style) {
-    return HistoryTable.render(new History(List.of(series), List.of()), style);
+    return HistoryTable.document(new History(List.of(series), List.of())).render(style);
   }
 
   private static Series series(List<Change> changes) {

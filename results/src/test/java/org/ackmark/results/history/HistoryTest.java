@@ -275,7 +275,7 @@ class HistoryTest {
 
     assertEquals(8, only(history).sessions().size());
     assertEquals("night-4", only(history).changes().getFirst().runAfter());
-    String text = HistoryTable.render(history, TableStyle.plain());
+    String text = HistoryTable.document(history).render(TableStyle.plain());
     assertEquals(1, text.lines().filter(line -> line.contains("worse, p")).count(), text);
     assertTrue(text.contains("night-4  c4c4c4c4"), text);
   }

@@ -137,7 +137,7 @@ class JmhRunTest {
     assertEquals(
         List.of("copy.json", "torn.json"),
         history.leftOut().stream().map(LeftOut::run).sorted().toList());
-    String text = HistoryTable.render(history, TableStyle.plain());
+    String text = HistoryTable.document(history).render(TableStyle.plain());
     assertTrue(text.contains("2.00 ns") && text.contains("records no machine"), text);
   }
 }

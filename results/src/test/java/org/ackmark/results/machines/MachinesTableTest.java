@@ -23,7 +23,7 @@ class MachinesTableTest {
     Map<String, Price> prices = Map.of(LONG, new Price("1,234.50 € a month", 1234.5, "€ a month"));
     Machines machines = Machines.of(reader.disks(), prices);
     List<String> lines =
-        MachinesTable.render(machines, TableStyle.plain().withWidth(80)).lines().toList();
+        MachinesTable.document(machines).render(TableStyle.plain().withWidth(80)).lines().toList();
     assertEquals(List.of(), lines.stream().filter(line -> line.length() > 80).toList());
     String text = String.join("\n", lines);
     for (DiskColumn column : DiskColumn.shown(machines.disks())) {

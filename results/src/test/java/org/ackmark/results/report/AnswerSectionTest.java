@@ -27,7 +27,7 @@ class AnswerSectionTest {
   void shouldAnswerBeforeTheTableAndNameTheMachineBelowIt() {
     String page = page(run("quick"));
     int answer = page.indexOf("<ol class=\"choices");
-    int table = page.indexOf("<table class=\"data figures");
+    int table = page.indexOf("<table class=\"data");
     int machine = page.indexOf("The run and its machine");
     assertTrue(0 < answer && answer < table, "answer=" + answer + " table=" + table);
     assertTrue(table < machine, "table=" + table + " machine=" + machine);

@@ -74,7 +74,7 @@ class BrowserIT {
         """
         <script>
         const button = [...document.querySelectorAll("th button")].find((b) => b.textContent.endsWith("at 1"));
-        const hosts = () => [...document.querySelectorAll(".disks th[scope=row]")].map((h) => h.textContent);
+        const hosts = () => [...document.querySelectorAll(".ranked th[scope=row]")].map((h) => h.textContent);
         button.click();
         const rising = hosts();
         button.click();

@@ -2,7 +2,6 @@ package org.ackmark.results.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -10,7 +9,6 @@ import java.util.List;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
-import org.ackmark.results.ResultsException;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Samples;
 import org.ackmark.results.crash.CrashClass;
@@ -83,9 +81,9 @@ class LossReportTest {
     directory.write(Samples.run().ended(RunStatus.COMPLETE, null, Samples.START.plusSeconds(9)));
     CrashResult losses = CrashSamples.result(power(SYNC, CrashSamples.nothingLost(24)));
     CrashResult.write(directory, List.of(losses));
-    ResultsException refused =
-        assertThrows(ResultsException.class, () -> ParsedPage.of(directory.path()));
-    assertTrue(refused.problem().contains("no performance measurements"), refused.problem());
+    ParsedPage uncosted = ParsedPage.of(directory.path());
+    assertTrue(ParsedPage.cells(uncosted.byId("tried").orElseThrow()).contains("none"));
+    assertFalse(uncosted.words().contains("commits/s"));
 
     Observation cost = Samples.ok(Samples.point("sync", Guarantee.POWER_LOSS, 1), 0, 900, 360_000);
     CrashResult.write(directory, List.of(CrashSamples.costing(losses, cost)));

@@ -9,7 +9,9 @@ import org.ackmark.results.export.MachinesExport;
 import org.ackmark.results.machines.DiskRun;
 import org.ackmark.results.machines.Machines;
 import org.ackmark.results.machines.MachinesReader;
+import org.ackmark.results.machines.MachinesTable;
 import org.ackmark.results.machines.Price;
+import org.ackmark.results.text.Markdown;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,7 +47,7 @@ class MachinesTextTest {
 
   @Test
   void shouldKeepACellOfMarkdownWhole() {
-    String markdown = MachinesExport.markdown(machines());
+    String markdown = Markdown.render(MachinesTable.document(machines()));
     assertTrue(markdown.contains("| =1+1\\|&lt;img src=x&gt; | 50 % of fastest |"), markdown);
     assertTrue(markdown.contains("&lt;b&gt;\\*€\\*&lt;/b&gt; |"), markdown);
   }

@@ -13,10 +13,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.SchemaVersion;
+import org.ackmark.results.export.Format;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.json.Redactor;
+import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.watch.SampleWatch;
 import org.ackmark.results.watch.WatchResult;
+import org.ackmark.results.watch.WatchText;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,7 +63,9 @@ class WatchReportTest {
     assertEquals(
         List.of("timeline", "moments", "files", "renames", "unseen"),
         page.all("section").map(section -> section.getAttribute("id")).toList());
-    assertTrue(page.words().contains("12:00:12.345 UTC"));
+    assertTrue(
+        ParsedPage.cells(page.byId("moments").orElseThrow())
+            .containsAll(List.of("12:00:12.345", "UTC")));
   }
 
   @Test
@@ -119,5 +124,15 @@ class WatchReportTest {
       String message = refusal(value.replaceFirst("$1null"));
       assertTrue(message.contains(field + " is missing"), message);
     }
+  }
+
+  @Test
+  void shouldPrintAStoredWatchAgain() throws IOException {
+    List<Printout> watch = List.of(Printout.read(stored(JSON), false));
+    TableStyle style = TableStyle.plain();
+    assertEquals(
+        WatchText.document(SampleWatch.postgres().result()).render(style),
+        Format.TEXT.print(watch, style).text());
+    assertTrue(Format.CSV.print(watch, style).text().contains(",pg_wal/*,"));
   }
 }

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.ackmark.results.Latency;
+import org.ackmark.results.text.Markdown;
 import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 
@@ -25,11 +26,11 @@ class SystemsTableTest {
   @Test
   void shouldShowWhatIsMeasuredInEightyColumns() {
     String text =
-        SystemsTable.render(
-            measured(
-                SystemsSamples.without("journal_mode = DELETE, synchronous = FULL", 30),
-                SystemsSamples.without("journal_mode = WAL, synchronous = FULL", 3)),
-            NARROW);
+        SystemsTable.document(
+                measured(
+                    SystemsSamples.without("journal_mode = DELETE, synchronous = FULL", 30),
+                    SystemsSamples.without("journal_mode = WAL, synchronous = FULL", 3)))
+            .render(NARROW);
     assertTrue(text.contains("Ledger 2.1 (journal_mode, synchronous)"), text);
     assertTrue(line(text, "  DELETE, FULL").matches(".* nothing +none +- +-"), text);
     assertTrue(line(text, "  WAL, FULL").matches(".* nothing +none\\* +- +-"), text);
@@ -41,14 +42,15 @@ class SystemsTableTest {
     SettingLoss loss =
         SystemsSamples.loss(
             "flush = always", SystemsSamples.NOTHING, List.of(SystemsSamples.run(1, 0)));
-    String text = SystemsTable.render(measured(loss), NARROW);
+    String text = SystemsTable.document(measured(loss)).render(NARROW);
     assertTrue(line(text, "x always").matches(".* nothing +1 commit\\* .*"), text);
     assertTrue(text.contains("ackmark crash --exec './ledger'"), text);
   }
 
   @Test
   void shouldWriteMarkdownWithTheNumberOfRuns() {
-    String text = SystemsTable.markdown(measured(SystemsSamples.without("flush = always", 3)));
+    String text =
+        Markdown.render(SystemsTable.page(measured(SystemsSamples.without("flush = always", 3))));
     assertTrue(text.contains("| none (3 runs) |"), text);
   }
 
@@ -76,15 +78,15 @@ class SystemsTableTest {
     List<MeasuredSetting> rows = withCost(SystemsSamples.SETUP);
     String how =
         "A commit: 1 KiB over a socket. Other settings: pages = 20. Added by Ackmark: groups.";
-    String text = SystemsTable.render(rows, NARROW);
+    String text = SystemsTable.document(rows).render(NARROW);
     assertTrue(text.replaceAll("\\s+", " ").contains("Ledger. " + how), text);
-    assertTrue(SystemsTable.markdown(rows).contains("| " + how + " |"));
+    assertTrue(Markdown.render(SystemsTable.page(rows)).contains("| " + how + " |"));
     assertFalse(text.contains("?"), text);
   }
 
   @Test
   void shouldNotMixOlderResultsIntoARowSilently() {
-    String text = SystemsTable.render(withCost(null), NARROW);
+    String text = SystemsTable.document(withCost(null)).render(NARROW);
     assertTrue(line(text, "? b").contains("5,000"), text);
     String how =
         "For commits/s: version 2.1. Its setup was not recorded. For ext4: version 2.1. Other";
@@ -96,9 +98,9 @@ class SystemsTableTest {
     String setting =
         "journal-datasync = true, journal-sync-transactional = true, journal-sync-others = true";
     String text =
-        SystemsTable.render(
-            measured(SystemsSamples.without(setting, 30), SystemsSamples.without("a = b", 3)),
-            NARROW);
+        SystemsTable.document(
+                measured(SystemsSamples.without(setting, 30), SystemsSamples.without("a = b", 3)))
+            .render(NARROW);
     assertTrue(
         text.matches("(?s).*journal-sync-others=true\\n +- +- +nothing +none +- +-\\n.*"), text);
     assertEquals(List.of(), text.lines().filter(line -> line.length() > 80).toList());

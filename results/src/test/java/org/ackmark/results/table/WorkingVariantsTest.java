@@ -54,7 +54,7 @@ class WorkingVariantsTest {
   }
 
   private static String render(Observation... observations) {
-    return WorkingVariants.render(List.of(observations), TableStyle.plain());
+    return WorkingVariants.document(List.of(observations)).render(TableStyle.plain());
   }
 
   private static Observation works(String variant, Guarantee guarantee, long perSecond) {

@@ -121,6 +121,9 @@ public final class StoreRun {
   /** Returns table and advice in 80 columns. */
   public String text() {
     TableStyle style = TableStyle.plain().withWidth(80);
-    return new ResultTable(tradeoffs(), true).render(style) + answers().render(style);
+    return new ResultTable(tradeoffs(), true)
+        .document()
+        .apart(answers().document(false))
+        .render(style);
   }
 }

@@ -12,7 +12,7 @@ class WatchTextTest {
   private static final TableStyle STYLE = TableStyle.plain().withWidth(80);
 
   private static String text(SampleWatch watch) {
-    return WatchText.render(watch.result(), STYLE);
+    return WatchText.document(watch.result()).render(STYLE);
   }
 
   @Test
@@ -66,7 +66,7 @@ class WatchTextTest {
   void shouldFitLongNamesAndKeepTheirEnds() {
     WatchResult result = SampleWatch.named("deep/".repeat(60) + "end.wal").result();
     for (TableStyle style : new TableStyle[] {STYLE, STYLE.withWidth(60).ascii()}) {
-      String text = WatchText.render(result, style);
+      String text = WatchText.document(result).render(style);
       text.lines().forEach(line -> assertTrue(line.length() <= style.width(), line));
       assertTrue(text.matches("(?s).*\\nde\\S+\\.wal +fdatasync.*"), text);
     }

@@ -19,7 +19,6 @@ public final class Charts {
           new ForecastChart(),
           new FaultChart(),
           new LoadChart(),
-          new SizeTable(),
           new PercentileChart(),
           new HeatChart(),
           new ThroughputChart(),

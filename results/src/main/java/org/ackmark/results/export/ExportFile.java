@@ -8,8 +8,8 @@ package org.ackmark.results.export;
  *     would accept
  * @param lacking why the content is empty; otherwise empty
  */
-public record Document(String name, String text, String lacking) {
-  public Document(String name, String text) {
+public record ExportFile(String name, String text, String lacking) {
+  public ExportFile(String name, String text) {
     this(name, text, "");
   }
 }

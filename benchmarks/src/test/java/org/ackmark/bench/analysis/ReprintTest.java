@@ -1,0 +1,100 @@
+package org.ackmark.bench.analysis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.ackmark.bench.cli.Invocation;
+import org.ackmark.bench.command.Terminal;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.results.files.RunDirectory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReprintTest {
+  private static final Path RELEASED = Path.of("src/test/resources/released");
+  private static final String LEAGUE = "../results/recorded/2026-12-26-2core-virtio-league";
+
+  @TempDir private Path folder;
+
+  private static String printed(String... words) {
+    Invocation done = Invocation.of(words);
+    assertEquals(0, done.code(), done::err);
+    return done.out();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "runs/local, take group, p99Ns",
+    "runs/replicated, 2 of 3, machineLoss.extent",
+    "runs/load, offered/s, params.ratePerSecond",
+    "runs/tune, Take group, place",
+    "losses/driver, BROKEN, verdict",
+    "losses/systems, SQLite, ext4"
+  })
+  void shouldPrintEveryKindInEveryFormat(String kind, String words, String field) {
+    String run = RELEASED.resolve(kind).toString();
+    for (String format : List.of("text", "markdown")) {
+      String text = printed("export", run, "--format", format);
+      assertTrue(text.contains(words), text);
+      assertEquals(text, printed("report", run, "--format", format));
+    }
+    List<String> csv = printed("export", run, "--format", "csv").lines().toList();
+    assertTrue(csv.size() > 1 && List.of(csv.getFirst().split(",")).contains(field), csv::toString);
+  }
+
+  @Test
+  void shouldWriteNoFormulaForASpreadsheet() throws IOException {
+    Path run = copy("load", "=1+1");
+    Path file = run.resolve(RunDirectory.OBSERVATIONS);
+    Files.writeString(file, Files.readString(file).replace("\"group\"", "\"@a,b\""));
+    String csv = printed("export", run.toString(), "--format", "csv");
+    assertTrue(csv.contains("\n'=1+1,load,\"'@a,b\",POWER_LOSS,4096,"), csv);
+  }
+
+  @Test
+  void shouldTakeTheLatestRunThatHasResultsWhateverItsName() throws IOException {
+    ByteArrayOutputStream err = new ByteArrayOutputStream();
+    Terminal terminal =
+        new Terminal(null, new PrintStream(err, true, StandardCharsets.UTF_8), List.of());
+    assertThrows(UsageException.class, () -> LatestRun.in(folder, terminal));
+    Path latest = startedIn("2027", "a");
+    startedIn("2026", "b");
+    Files.delete(startedIn("2028", "c").resolve(RunDirectory.OBSERVATIONS));
+    assertEquals(latest, LatestRun.in(folder, terminal));
+    assertEquals("Latest run: " + latest + "\n", err.toString(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void shouldNotClearASystemThatIsKnownToLoseCommits() {
+    String h2 = printed("systems", "h2", "--out", LEAGUE);
+    assertTrue(h2.contains("none!") && h2.contains("45 s"), h2);
+    assertTrue(printed("systems", "h2", "--out", LEAGUE, "--json").contains("45 s"));
+    assertTrue(printed("export", LEAGUE, "--format", "csv").contains("45 s"));
+    assertFalse(printed("systems", "sqlite", "--out", LEAGUE).contains("!"));
+  }
+
+  private Path startedIn(String year, String name) throws IOException {
+    Path file = copy("load", name).resolve(RunDirectory.RUN);
+    Files.writeString(file, Files.readString(file).replace("2026-", year + "-"));
+    return file.getParent();
+  }
+
+  private Path copy(String kind, String name) throws IOException {
+    Path run = Files.createDirectory(folder.resolve(name));
+    for (Path file : RunDirectory.entries(RELEASED.resolve("runs", kind), _ -> true)) {
+      Files.copy(file, run.resolve(file.getFileName()));
+    }
+    return run;
+  }
+}

@@ -1,0 +1,143 @@
+package org.ackmark.results.report;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Latency;
+import org.ackmark.results.ResultsException;
+import org.ackmark.results.Run;
+import org.ackmark.results.compare.ComparisonTable;
+import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.crash.LossTable;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.jmh.JmhRun;
+import org.ackmark.results.report.view.RunReader;
+import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.summary.Summary;
+import org.ackmark.results.systems.MeasuredSetting;
+import org.ackmark.results.systems.MeasuredSystems;
+import org.ackmark.results.systems.SystemsTable;
+import org.ackmark.results.text.Document;
+import org.ackmark.results.text.Phrases;
+import org.ackmark.results.tradeoff.Tradeoff;
+import org.ackmark.results.tune.TuneText;
+import org.ackmark.results.watch.WatchResult;
+import org.ackmark.results.watch.WatchText;
+
+/**
+ * A stored result of any kind, to be printed again.
+ *
+ * @param document what its command said at the end
+ * @param wide the same for an output that has room for wide tables
+ * @param rows the rows of its main table, whose JSON has their exact values
+ */
+public record Printout(String name, Document document, Document wide, List<?> rows) {
+  private record Row(
+      @JsonUnwrapped Tradeoff row,
+      int blocks,
+      @JsonUnwrapped Cost cost,
+      @JsonUnwrapped Latency latency,
+      Map<String, Double> metrics) {
+    static Row of(Tradeoff row) {
+      Summary summary = row.summary();
+      return new Row(row, summary.used(), summary.cost(), summary.latency(), summary.metrics());
+    }
+  }
+
+  /**
+   * Reads the directory of any command's results, or a JSON file of JMH. Changes neither.
+   *
+   * @throws ResultsException if it holds no results that can be read
+   */
+  public static Printout read(Path path, boolean verbose) {
+    String name = String.valueOf(path.toAbsolutePath().normalize().getFileName());
+    if (WatchResult.isIn(path)) {
+      WatchResult watch = WatchResult.read(path);
+      Document text = WatchText.document(watch);
+      return new Printout(name, text, text, watch.families());
+    }
+    List<MeasuredSetting> settings = systems(path);
+    if (!settings.isEmpty()) {
+      return new Printout(
+          name,
+          SystemsTable.document(settings),
+          SystemsTable.page(settings),
+          SystemsTable.wide(settings).values());
+    }
+    if (StoredRun.ofCrashesOnly(path) || hasDriverCost(path)) {
+      RunDirectory files = RunDirectory.open(path);
+      List<CrashResult> results = CrashResult.read(files);
+      Document text = ending(files.run());
+      results.forEach(result -> text.apart(LossTable.document(result)));
+      return new Printout(
+          name, text, text, results.stream().flatMap(it -> it.rows().stream()).toList());
+    }
+    return of(
+        name,
+        RunReader.read(Files.isRegularFile(path) ? StoredRun.read(path).path() : path),
+        verbose);
+  }
+
+  /** Returns what {@code ackmark systems} has stored in a directory; empty if that holds a run. */
+  static List<MeasuredSetting> systems(Path path) {
+    if (Files.exists(path.resolve(RunDirectory.RUN))) {
+      return List.of();
+    }
+    MeasuredSystems measured = MeasuredSystems.in(List.of(path));
+    measured
+        .unreadable()
+        .forEach((file, problem) -> {
+          throw new ResultsException(file, problem);
+        });
+    return measured.settings(List.of());
+  }
+
+  private static boolean hasDriverCost(Path path) {
+    return Files.exists(path.resolve(CrashResult.FILE))
+        && RunDirectory.open(path).run().profile().has(StoredRun.DRIVER_COST);
+  }
+
+  private static Printout of(String name, RunView view, boolean verbose) {
+    RunSections sections = RunSections.of(view);
+    Document text = ending(view.run());
+    List<?> rows = view.observations();
+    if (view.tuned().isPresent()) {
+      text.apart(TuneText.document(view.tuned().get()))
+          .apart(sections.section(RunSections.Topic.BACKGROUND, verbose));
+      rows = view.tuned().get().settings();
+    } else if (sections.isOffered() && view.run().profileName().equals("tune")) {
+      text.paragraph("The search has no answer. Its measurements are in --format csv.");
+    } else {
+      text.apart(sections.document(verbose));
+    }
+    if (!sections
+        .isOffered()) { // a log alone can be in several tables, each time with another ratio
+      rows =
+          sections.tradeoffs().stream()
+              .flatMap(it -> it.rows().stream())
+              .map(Row::of)
+              .distinct()
+              .toList();
+    }
+    view.comparisons().forEach(comparison -> text.apart(ComparisonTable.document(comparison)));
+    new RunNotes(view).misleading().forEach(text::warning);
+    if (!view.gaps().isEmpty() && !JmhRun.isProfile(view.run().profile())) {
+      text.faint("Not read: " + Phrases.first(verbose ? view.gaps().size() : 1, " ", view.gaps()));
+    }
+    return new Printout(name, text, text, rows);
+  }
+
+  private static Document ending(Run run) {
+    String reason = run.reason() == null ? "" : " (" + run.reason() + ")";
+    return switch (run.status()) {
+      case COMPLETE -> new Document();
+      case FAILED -> new Document().warning("The run failed" + reason + ".");
+      case INTERRUPTED ->
+          new Document().warning("The run was interrupted" + reason + "; it is not complete.");
+    };
+  }
+}

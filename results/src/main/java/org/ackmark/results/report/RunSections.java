@@ -1,0 +1,140 @@
+package org.ackmark.results.report;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ackmark.results.Fault;
+import org.ackmark.results.Labelled;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Run;
+import org.ackmark.results.answer.Answers;
+import org.ackmark.results.answer.BackgroundComparison;
+import org.ackmark.results.answer.SizeLatencies;
+import org.ackmark.results.answer.StoreComparison;
+import org.ackmark.results.answer.StoreRace;
+import org.ackmark.results.answer.ThirdPartyComparison;
+import org.ackmark.results.report.view.PointResult;
+import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.table.LoadTable;
+import org.ackmark.results.table.OpenLoadTable;
+import org.ackmark.results.table.ResultTable;
+import org.ackmark.results.table.WorkingVariants;
+import org.ackmark.results.text.Document;
+import org.ackmark.results.tradeoff.LossEvidence;
+import org.ackmark.results.tradeoff.PooledTails;
+import org.ackmark.results.tradeoff.Tradeoffs;
+
+/** The sections of a run, for the end of its command, for printing it again, and for its page. */
+public record RunSections(
+    Run run,
+    List<Observation> observations,
+    LossEvidence evidence,
+    List<Tradeoffs> tradeoffs,
+    Answers answers) {
+
+  /** The sections in their order. */
+  public enum Topic implements Labelled {
+    TABLES("All figures"),
+    RIVALS("Third-party logs"),
+    STORES(StoreRace.TITLE),
+    ENGINES("Third-party replicated stores"),
+    SIZES("Commit time by record size"),
+    BACKGROUND(null),
+    ANSWERS(null);
+
+    /** Its title on a page; null if the page draws it instead. */
+    final String chapter;
+
+    Topic(String chapter) {
+      this.chapter = chapter;
+    }
+  }
+
+  /** Blocks while it reads the histograms in the run's directory. */
+  public static RunSections of(
+      Run run, List<Observation> observations, LossEvidence evidence, Path directory) {
+    PooledTails tails = new PooledTails(directory);
+    return new RunSections(
+        run,
+        observations,
+        evidence,
+        Tradeoffs.of(observations, evidence, tails),
+        Answers.of(run, observations, evidence, tails));
+  }
+
+  static RunSections of(RunView view) {
+    LossEvidence evidence = new LossEvidence(view.losses(), view.replicaLosses(), view.findings());
+    return new RunSections(
+        view.run(), view.observations(), evidence, view.tradeoffs(), view.answers());
+  }
+
+  public ThirdPartyComparison rivals() {
+    return ThirdPartyComparison.of(run, observations, evidence.alone());
+  }
+
+  public List<BackgroundComparison> background() {
+    return BackgroundComparison.in(observations, evidence.findings());
+  }
+
+  /** Returns all sections. */
+  public Document document(boolean verbose) {
+    if (!run.claimsFigures()) {
+      return WorkingVariants.document(observations);
+    }
+    Document text = new Document();
+    Stream.of(Topic.values()).forEach(topic -> text.apart(section(topic, verbose)));
+    return verbose || !isRace()
+        ? text
+        : text.faint("For the results of all logs and workloads, see the report or use --verbose.");
+  }
+
+  /** Returns one section; empty if the run has nothing for it. */
+  Document section(Topic topic, boolean verbose) {
+    return switch (topic) {
+      case TABLES -> tables(verbose);
+      case RIVALS -> rivals().document();
+      case STORES -> StoreRace.of(observations).document();
+      case ENGINES -> StoreComparison.of(observations).document();
+      case SIZES -> SizeLatencies.document(SizeLatencies.in(observations));
+      case BACKGROUND -> BackgroundComparison.document(background());
+      case ANSWERS -> answers.document(verbose);
+    };
+  }
+
+  private Document tables(boolean verbose) {
+    if (isOffered()) { // the command run offers a load only after a race
+      return run.command().indexOf("run") == 0
+          ? OpenLoadTable.document(observations)
+          : LoadTable.of(run, observations);
+    }
+    return verbose || !isRace() ? new ResultTable(tradeoffs, !verbose).document() : new Document();
+  }
+
+  /** Returns a section as a page shows it. */
+  Document chapter(Topic topic) {
+    return topic == Topic.TABLES
+        ? new ResultTable(tradeoffs.stream().filter(RunSections::showsCapacity).toList(), false)
+            .figures()
+        : section(topic, true);
+  }
+
+  /** Offered rates, faults and the reopening of a store have sections of their own on a page. */
+  private static boolean showsCapacity(Tradeoffs table) {
+    return !table.work().benchmark().equals(PointResult.OFFERED_LOAD)
+        && Fault.of(table.load()).isEmpty()
+        && table.rows().stream()
+            .noneMatch(row -> row.summary().metrics().containsKey(StoreRace.REOPEN_NS));
+  }
+
+  boolean isOffered() {
+    return observations.stream()
+        .anyMatch(it -> it.point().benchmark().equals(PointResult.OFFERED_LOAD));
+  }
+
+  /** Another section sums up a race, whose table has a row for each tuning under each load. */
+  private boolean isRace() {
+    return (run.profile().path("finalists").asInt() > 0 && rivals().peak().isPresent())
+        || StoreRace.of(observations).tellsAll()
+        || (!isOffered() && BackgroundComparison.tellAll(observations));
+  }
+}

@@ -1,0 +1,211 @@
+package org.ackmark.results.table;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.ackmark.results.BackgroundPlace;
+import org.ackmark.results.Breakdown;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.Point;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Replication;
+import org.ackmark.results.Run;
+import org.ackmark.results.Status;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.results.summary.Groups;
+import org.ackmark.results.summary.HostBottleneck;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Document;
+import org.ackmark.results.verdict.CountedSyncs;
+
+/** The response times of one log at each offered rate, with their remarks and bottlenecks. */
+public record LoadTable(List<Observation> trials) {
+  /** Returns the tables of all logs of a load. Comparisons with background I/O are left out. */
+  public static Document of(Run run, List<Observation> observations) {
+    String place = run.profile().path(BackgroundPlace.PLACE).asText(BackgroundPlace.ALONE.label());
+    List<Observation> trials =
+        observations.stream()
+            .filter(it -> rate(it) > 0 && BackgroundPlace.of(it.point()).label().equals(place))
+            .toList();
+    Document text = new Document();
+    Groups.by(trials, LoadTable::name)
+        .forEach((name, all) -> {
+          LoadTable table = new LoadTable(all);
+          text.space()
+              .heading(name + " " + table.promise())
+              .add(table.figures())
+              .add(table.remarks())
+              .add(table.bottlenecks());
+        });
+    text.apart(untried(observations)).space();
+    Stream.ofNullable(run.objectives())
+        .flatMap(List::stream)
+        .forEach(it -> text.strong(it.sentence()));
+    return text;
+  }
+
+  /** Returns why no rate was tried with some logs. */
+  public static Document untried(List<Observation> observations) {
+    Document text = new Document();
+    observations.stream()
+        .filter(it -> rate(it) == 0)
+        .forEach(it -> text.warning(name(it) + " " + it.status().label() + ": " + it.why()));
+    return text;
+  }
+
+  static long rate(Observation trial) {
+    return trial.point().params().value("ratePerSecond").orElse(0) instanceof Number rate
+        ? rate.longValue()
+        : 0;
+  }
+
+  private static String name(Observation trial) {
+    return trial.point().variant() + Replication.labelOf(trial.point());
+  }
+
+  /** A load tests no crash, so it can only refute a guarantee. */
+  private String promise() {
+    boolean broken = trials.stream().anyMatch(it -> CountedSyncs.violation(it).isPresent());
+    return (broken ? "syncs too rarely to survive " : "promises to survive ")
+        + trials.getFirst().point().guarantee().label();
+  }
+
+  /** Returns the workload, a row for each rate, and the hosts at the highest. */
+  public Document figures() {
+    Point point = trials.getFirst().point();
+    Parameters params = point.params();
+    Document text =
+        new Document()
+            .paragraph(
+                "records of %s%s · %s arrivals · at most %s %s"
+                    .formatted(
+                        params.value(Breakdown.SIZES).isPresent() ? "on average " : "",
+                        Quantities.size(point.recordBytes()),
+                        params.value("arrival").orElse("unknown"),
+                        Quantities.number(point.writers()),
+                        point.threadKind() == ThreadKind.CALLBACKS
+                            ? "in flight"
+                            : point.threadKind().label() + " threads"));
+    params.value("bursts").ifPresent(bursts -> text.paragraph("bursts: " + bursts));
+    params
+        .value(BackgroundPlace.IO)
+        .ifPresent(io ->
+            text.paragraph("background: " + io + " (" + BackgroundPlace.of(point).words() + ")"));
+    text.table(
+        Columns.of(trials)
+            .marked(it -> it.status().sign())
+            .number("offered/s", it -> Quantities.number(rate(it)))
+            .number("achieved/s", it -> Quantities.rate(it.cost().commitsPerSecond()))
+            .number("response", "p50", time("responseP50Ns"))
+            .number("time", "p99", time("responseP99Ns"))
+            .number("p99.9", time("responseP999Ns"))
+            .number("max", time("responseMaxNs"))
+            .number("service", "p99", it -> Quantities.time(it.latency().p99Ns()))
+            .number("syncs/", "commit", it -> Quantities.ratio(it.cost().syncsPerCommit()))
+            .leastNeeded("syncs/commit", "service p99", "max", "p99.9"));
+    trials.stream()
+        .filter(it -> it.hosts() != null)
+        .max(Comparator.comparingLong(LoadTable::rate))
+        .ifPresent(at -> {
+          text.add(HostTable.document(perSecond(at), at.hosts(), at.limit()));
+          Replication.of(at.point())
+              .flatMap(quorum -> new HostBottleneck(at.hosts(), quorum).slowest())
+              .ifPresent(text::paragraph);
+        });
+    return text;
+  }
+
+  private static Function<Observation, String> time(String metric) {
+    return trial -> Quantities.time(trial.metrics().get(metric));
+  }
+
+  private static String perSecond(Observation trial) {
+    return Quantities.number(rate(trial)) + "/s";
+  }
+
+  /** Returns the notes on the rows, each after the mark of the row that it explains. */
+  public Document remarks() {
+    Document text = new Document().space();
+    if (Replication.of(trials.getFirst().point()).isPresent()) {
+      text.beside(
+          "  ", "syncs are counted on all replicas; slow commits are explained only on the leader");
+    }
+    for (Observation trial : trials) {
+      oddities(trial).forEach(oddity -> text.beside("  ", perSecond(trial) + ": " + oddity));
+    }
+    trials.stream()
+        .filter(it -> it.status() != Status.OK)
+        .forEach(it -> text.beside(it.status().sign() + " ", perSecond(it) + " " + it.why()));
+    return text;
+  }
+
+  private static List<String> oddities(Observation trial) {
+    List<String> found = new ArrayList<>();
+    if (count(trial, "plateau1PerSecond") > 0) {
+      found.add(
+          String.format(
+              Locale.ROOT,
+              "throughput dropped, so its mean is misleading: %,d/s for %d s, then %,d/s"
+                  + " (burst credits or a write cache ran out)",
+              count(trial, "plateau1PerSecond"),
+              count(trial, "plateauChangeAtSeconds"),
+              count(trial, "plateau2PerSecond")));
+    }
+    long blocked = count(trial, "blockedSends");
+    long lateNs = count(trial, "lateSendP99Ns");
+    long responseNs = count(trial, "responseP99Ns");
+    if (blocked > 0) {
+      found.add(
+          "the sender waited %s times because %s records were in flight; the delayed records"
+                  .formatted(Quantities.number(blocked), Quantities.number(trial.point().writers()))
+              + " are timed from their scheduled send time");
+    } else if (responseNs > 0 && 2 * lateNs >= responseNs) {
+      found.add(
+          ("1 % of the records were sent more than " + Quantities.time(lateNs) + " late,")
+              + " which is included in their response time");
+    }
+    long givenUp = count(trial, "recordsGivenUp");
+    if (givenUp > 0) {
+      found.add(
+          Quantities.number(givenUp)
+              + " records were never sent; only their waiting time is counted, so response times"
+              + " are underestimated");
+    }
+    long clamped = count(trial, "clampedValues");
+    if (clamped > 0) {
+      found.add(Quantities.number(clamped) + " latencies above one hour were recorded as one hour");
+    }
+    return found;
+  }
+
+  private static long count(Observation trial, String metric) {
+    return Math.round(trial.metrics().getOrDefault(metric, 0.0));
+  }
+
+  /** Explains the highest rate with each cause, and names the other rates that have it. */
+  public Document bottlenecks() {
+    Document text = new Document();
+    List<Observation> limited =
+        trials.stream()
+            .filter(it -> it.limit() != null)
+            .sorted(Comparator.comparingLong(LoadTable::rate))
+            .toList();
+    for (List<Observation> alike : Groups.by(limited, it -> it.limit().cause()).values()) {
+      List<String> others =
+          alike.reversed().stream()
+              .map(it -> Quantities.number(rate(it)))
+              .distinct()
+              .skip(1)
+              .toList();
+      String also = others.isEmpty() ? "" : " (also at " + String.join(", ", others) + ")";
+      Observation highest = alike.getLast();
+      text.paragraph(
+          "Bottleneck at " + perSecond(highest) + also + ": " + highest.limit().details());
+    }
+    return text;
+  }
+}
