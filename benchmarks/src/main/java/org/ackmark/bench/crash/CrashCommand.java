@@ -209,7 +209,7 @@ public final class CrashCommand extends RecordingCommand {
   /** Returns the options, after naming those that have no effect. */
   private CrashOptions plan() {
     CrashOptions options = options();
-    if (!Labs.wantsRealFileSystems(options) && Labs.faults(options).isEmpty()) {
+    if (Labs.onRealFileSystems(options).isEmpty()) {
       typed()
           .ignore(
               typed().quoted("--class") + " formats no test disk",

@@ -62,16 +62,10 @@ record CrashPlan(List<String> subjects, List<Step> steps, Long timeNs, String le
       steps.add(Step.of(Labs.SIMULATED, budget, subjects.size()));
     }
     Optional<String> missing = Optional.empty();
-    if (Labs.wantsRealFileSystems(options)) {
+    for (CrashClass kind : Labs.onRealFileSystems(options)) {
       missing = RealFileSystems.missing(options);
-      List<String> titles =
-          missing.isPresent() ? List.of() : RealFileSystems.titles(options, CrashClass.POWER);
-      StateBudget budget = options.budget(CrashClass.POWER, titles.size(), tried);
-      titles.forEach(title -> steps.add(Step.of(title, budget, subjects.size())));
-    }
-    for (CrashClass fault : Labs.faults(options)) {
-      List<String> titles = RealFileSystems.titles(options, fault);
-      StateBudget budget = options.budget(fault, titles.size(), tried);
+      List<String> titles = missing.isPresent() ? List.of() : RealFileSystems.titles(options, kind);
+      StateBudget budget = options.budget(kind, titles.size(), tried);
       titles.forEach(title -> steps.add(Step.of(title, budget, subjects.size())));
     }
     boolean timed = steps.stream().allMatch(step -> step.timeNs != null);

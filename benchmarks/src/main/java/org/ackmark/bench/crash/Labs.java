@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.DriverKills;
 import org.ackmark.bench.crash.killed.KillLab;
@@ -39,7 +40,7 @@ final class Labs {
     }
     if (options.classes().contains(CrashClass.KERNEL)
         || options.classes().contains(CrashClass.POWER)
-        || !faults(options).isEmpty()) {
+        || options.classes().stream().anyMatch(CrashClass::isFault)) {
       RealFileSystems.missing(options)
           .ifPresent(why -> {
             throw new UsageException(why);
@@ -65,11 +66,8 @@ final class Labs {
       labs.add(simulated(options, "injecting faults into simulated disks", lab.ofFaults()));
       labs.add(simulated(options, SIMULATED, lab));
     }
-    if (wantsRealFileSystems(options)) {
-      RealFileSystems.add(options, tried, work, failed, labs);
-    }
-    for (CrashClass fault : faults(options)) {
-      RealFileSystems.addFault(options, fault, tried, work, failed, labs);
+    for (CrashClass kind : onRealFileSystems(options)) {
+      labs.addAll(RealFileSystems.labs(options, kind, work, failed));
     }
     return labs;
   }
@@ -100,15 +98,6 @@ final class Labs {
         title, lab, options.subjects(), Set.of(CrashClass.SIMULATED), SimulatedLab.FILE_SYSTEM);
   }
 
-  /** Returns the requested disk faults. These tests are slow and never run by default. */
-  static List<CrashClass> faults(CrashOptions options) {
-    return options.classes().stream().filter(CrashClass::isFault).sorted().toList();
-  }
-
-  static boolean wantsRealFileSystems(CrashOptions options) {
-    return wants(options, CrashClass.KERNEL) || wants(options, CrashClass.POWER);
-  }
-
   /** Returns the crash classes that are wanted, and possible here. */
   static Set<CrashClass> tried(CrashOptions options) throws IOException {
     Set<CrashClass> tried = EnumSet.allOf(CrashClass.class);
@@ -124,5 +113,15 @@ final class Labs {
         ? !crashClass.isFault()
             && (options.driver().isEmpty() || crashClass != CrashClass.SIMULATED)
         : options.classes().contains(crashClass);
+  }
+
+  /**
+   * Returns the wanted crashes that need real file systems: the power loss, then the disk faults,
+   * which are slow and never tested by default.
+   */
+  static List<CrashClass> onRealFileSystems(CrashOptions options) {
+    boolean power = wants(options, CrashClass.KERNEL) || wants(options, CrashClass.POWER);
+    Stream<CrashClass> faults = options.classes().stream().filter(CrashClass::isFault).sorted();
+    return (power ? Stream.concat(Stream.of(CrashClass.POWER), faults) : faults).toList();
   }
 }

@@ -2,6 +2,7 @@ package org.ackmark.bench.crash;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -30,71 +31,8 @@ final class RealFileSystems {
 
   /** Returns what is missing to test the named file systems here; empty if nothing is. */
   static Optional<String> missing(CrashOptions options) {
-    return missing(specs(options));
-  }
-
-  private static Optional<String> missing(List<FileSystemLike> specs) {
-    List<FileSystemType> types = specs.stream().map(FileSystemLike::type).toList();
+    List<FileSystemType> types = specs(options).stream().map(FileSystemLike::type).toList();
     return LabRequirements.missing(types.isEmpty() ? List.of(FileSystemType.EXT4) : types);
-  }
-
-  /** Adds the labs to {@code labs}, or a title that says what is missing. */
-  static void add(
-      CrashOptions options,
-      Set<CrashClass> tried,
-      WorkDirectory work,
-      Path failed,
-      List<LabWork<?>> labs)
-      throws IOException {
-    List<FileSystemLike> specs = specs(options);
-    Optional<String> missing = missing(specs);
-    if (missing.isPresent()) {
-      String title = LEFT_OUT + missing.get();
-      labs.add(new LabWork<>(title, (subjects, notes) -> {}, options.anySubjects(), Set.of(), ""));
-      return;
-    }
-    Path folder = work.folder("power").resolve("lab");
-    StateBudget budget = options.budget(CrashClass.POWER, specs.size(), tried);
-    for (FileSystemLike spec : specs) {
-      PowerLab lab = new PowerLab(options.seed(), budget, spec, folder, failed);
-      labs.add(
-          options.driver().isPresent()
-              ? work(spec, lab.ofDrivers(), List.of(options.driver().get()))
-              : work(spec, lab, options.subjects()));
-    }
-  }
-
-  /** Adds the labs of a disk fault to {@code labs}. They must be possible here. */
-  static void addFault(
-      CrashOptions options,
-      CrashClass fault,
-      Set<CrashClass> tried,
-      WorkDirectory work,
-      Path failed,
-      List<LabWork<?>> labs)
-      throws IOException {
-    List<FileSystemLike> specs = specs(options);
-    Path folder = work.folder(fault.label()).resolve("lab");
-    StateBudget budget = options.budget(fault, specs.size(), tried);
-    for (FileSystemLike spec : specs) {
-      labs.add(
-          new LabWork<>(
-              title(fault, spec),
-              new DiskFaultLab(fault, options.seed(), budget, spec, folder, failed),
-              List.<Lab.Subject>copyOf(options.anySubjects()),
-              Set.of(fault),
-              spec.type().text()));
-    }
-  }
-
-  private static <S extends Lab.Subject> LabWork<S> work(
-      FileSystemLike spec, Lab<S> lab, List<S> subjects) {
-    return new LabWork<>(
-        title(CrashClass.POWER, spec),
-        lab,
-        subjects,
-        Set.of(CrashClass.KERNEL, CrashClass.POWER),
-        spec.type().text());
   }
 
   /** Returns the title of each lab of a class. */
@@ -152,5 +90,42 @@ final class RealFileSystems {
                     new UsageException(
                         "unknown file system '" + name + "'; use ext4, xfs or btrfs")))
         .toList();
+  }
+
+  /**
+   * Returns a lab for each file system, or one that only says what is missing.
+   *
+   * @param kind a disk fault, or the power loss, which includes the kernel crash
+   */
+  static List<LabWork<?>> labs(
+      CrashOptions options, CrashClass kind, WorkDirectory work, Path failed) throws IOException {
+    List<Lab.Subject> subjects = List.copyOf(options.anySubjects());
+    Optional<String> missing = missing(options);
+    if (missing.isPresent()) {
+      return List.of(new LabWork<>(LEFT_OUT + missing.get(), (_, _) -> {}, subjects, Set.of(), ""));
+    }
+    List<FileSystemLike> specs = specs(options);
+    Path folder = work.folder(kind.label()).resolve("lab");
+    StateBudget budget = options.budget(kind, specs.size(), Labs.tried(options));
+    List<LabWork<?>> labs = new ArrayList<>();
+    for (FileSystemLike spec : specs) {
+      if (kind.isFault()) {
+        DiskFaultLab lab = new DiskFaultLab(kind, options.seed(), budget, spec, folder, failed);
+        labs.add(work(kind, spec, lab, subjects));
+      } else {
+        PowerLab lab = new PowerLab(options.seed(), budget, spec, folder, failed);
+        labs.add(
+            options.driver().isPresent()
+                ? work(kind, spec, lab.ofDrivers(), List.of(options.driver().get()))
+                : work(kind, spec, lab, options.subjects()));
+      }
+    }
+    return labs;
+  }
+
+  private static <S extends Lab.Subject> LabWork<S> work(
+      CrashClass kind, FileSystemLike spec, Lab<S> lab, List<S> subjects) {
+    Set<CrashClass> classes = kind.isFault() ? Set.of(kind) : Set.of(CrashClass.KERNEL, kind);
+    return new LabWork<>(title(kind, spec), lab, subjects, classes, spec.type().text());
   }
 }

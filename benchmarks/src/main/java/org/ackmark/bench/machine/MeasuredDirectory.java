@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.environment.Device;
 
 /**
@@ -171,7 +172,10 @@ public record MeasuredDirectory(
    * for at most a second.
    */
   public void settle(Collection<Path> folders) throws IOException, InterruptedException {
-    SettledDisk.await(this, folders);
+    for (Path folder : folders) {
+      DirectoryTrees.sync(folder, true);
+    }
+    SettledDisk.awaitIdle(disks());
   }
 
   /** Returns one line with file system, devices, and properties of the first disk. */

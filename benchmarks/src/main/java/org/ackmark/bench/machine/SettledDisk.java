@@ -1,17 +1,10 @@
 package org.ackmark.bench.machine;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.process.DirectoryTrees;
 
-/**
- * Syncs pending writes and waits for the disk to become idle, so that write-back does not disturb
- * the next measurement.
- */
+/** Waits for the disk to become idle, so that write-back does not disturb the next measurement. */
 final class SettledDisk {
   private static final long POLL_INTERVAL_MS = 50;
   private static final long TIMEOUT_MS =
@@ -19,15 +12,7 @@ final class SettledDisk {
 
   private SettledDisk() {}
 
-  static void await(MeasuredDirectory directory, Collection<Path> folders)
-      throws IOException, InterruptedException {
-    for (Path folder : folders) {
-      DirectoryTrees.sync(folder, true);
-    }
-    awaitIdle(directory.disks());
-  }
-
-  private static void awaitIdle(List<BlockDevice> disks) throws InterruptedException {
+  static void awaitIdle(List<BlockDevice> disks) throws InterruptedException {
     long before = writes(disks);
     for (long waitedMs = 0; waitedMs < TIMEOUT_MS; waitedMs += POLL_INTERVAL_MS) {
       Thread.sleep(POLL_INTERVAL_MS);

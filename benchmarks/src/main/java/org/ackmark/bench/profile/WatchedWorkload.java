@@ -51,13 +51,8 @@ public record WatchedWorkload(
 
   /**
    * Derives the workload from a trace; empty if no named file on a real disk was written or synced.
-   */
-  public static Optional<WatchedWorkload> of(WatchResult watched) {
-    return of(watched, _ -> Optional.empty());
-  }
-
-  /**
-   * Does the same on the traced machine, which can give the {@code identity} of a device's name.
+   *
+   * @param identity of a device's name; only the traced machine can give it
    */
   public static Optional<WatchedWorkload> of(
       WatchResult watched, Function<String, Optional<String>> identity) {

@@ -20,8 +20,10 @@ import org.ackmark.quorum.tcp.TcpNetwork;
  * Measures the link to a node: the round trip of a small message while it is idle, as ping does,
  * and the bandwidth of one connection, as iperf3 does. Each measurement blocks the caller, for a
  * bounded time on any link. Not thread-safe.
+ *
+ * @param timeout how long it waits for an answer of the node, which must be reachable
  */
-final class LinkProbe {
+record LinkProbe(TcpNetwork network, NodeId self, NodeId node, Duration timeout) {
   private static final long WARM_UP_NS = 300_000_000;
 
   /**
@@ -43,19 +45,6 @@ final class LinkProbe {
 
   /** A thread that has work for this share of the time holds the stream back. */
   private static final double BUSY_SHARE = 0.8;
-
-  private final TcpNetwork network;
-  private final NodeId self;
-  private final NodeId node;
-  private final Duration timeout;
-
-  /** Creates a probe of a reachable node that waits at most {@code timeout} for an answer. */
-  LinkProbe(TcpNetwork network, NodeId self, NodeId node, Duration timeout) {
-    this.network = network;
-    this.self = self;
-    this.node = node;
-    this.timeout = timeout;
-  }
 
   /** The median round trip, and how much longer the 99th percentile is. */
   record RoundTrip(long medianNs, long jitterNs) {}

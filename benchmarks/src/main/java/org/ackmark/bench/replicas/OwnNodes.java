@@ -22,7 +22,7 @@ final class OwnNodes implements AutoCloseable {
   private final List<AutoCloseable> places = new ArrayList<>();
 
   /** The secret of their cluster. */
-  final String secret = ReplicaStarter.randomText();
+  final String secret = NodeServer.newSecret();
 
   /** Whether the nodes are reused for later measurements. */
   final boolean kept;

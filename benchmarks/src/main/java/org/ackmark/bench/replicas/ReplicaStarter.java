@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.SortedMap;
 import org.ackmark.bench.process.Build;
@@ -28,7 +26,6 @@ public final class ReplicaStarter {
   /** The session of a node that this process has started, and the name of its log's directory. */
   static final String SESSION = "log";
 
-  private static final int SECRET_BYTES = 32;
   private static final int SESSION_DIGITS = 16;
 
   private ReplicaStarter() {}
@@ -55,13 +52,7 @@ public final class ReplicaStarter {
 
   /** Returns a new name, because a node may have several logs and stores open at the same time. */
   static String newSession() {
-    return "s-" + randomText().substring(0, SESSION_DIGITS);
-  }
-
-  static String randomText() {
-    byte[] random = new byte[SECRET_BYTES];
-    new SecureRandom().nextBytes(random);
-    return HexFormat.of().formatHex(random);
+    return "s-" + NodeServer.newSecret().substring(0, SESSION_DIGITS);
   }
 
   /**

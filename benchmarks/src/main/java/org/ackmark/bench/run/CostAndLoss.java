@@ -5,12 +5,8 @@ import java.util.List;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.simulated.PowerCuts;
 import org.ackmark.bench.machine.doctor.Diagnosis;
-import org.ackmark.bench.session.Experiment;
 import org.ackmark.bench.session.ExperimentEnd;
 import org.ackmark.bench.session.Recording;
-import org.ackmark.bench.session.RunConsole;
-import org.ackmark.results.Arm;
-import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
 
 /**
@@ -18,50 +14,24 @@ import org.ackmark.results.RunStatus;
  * The simulation runs last so that the JIT compilation and garbage collection that it causes can't
  * disturb the measurements. Not thread-safe; single use.
  */
-final class CostAndLoss implements Experiment {
+final class CostAndLoss extends RunSession {
   private final RunPlan plan;
-  private final RunSession costs;
   private final boolean verbose;
 
   CostAndLoss(RunPlan plan, boolean verbose) {
+    super(plan);
     this.plan = plan;
-    this.costs = new RunSession(plan);
     this.verbose = verbose;
   }
 
   @Override
-  public Identity identity() {
-    return costs.identity();
-  }
-
-  @Override
-  public long neededBytes() {
-    return costs.neededBytes();
-  }
-
-  @Override
-  public long neededSecondBytes() {
-    return costs.neededSecondBytes();
-  }
-
-  @Override
-  public List<String> announcement() {
-    return costs.announcement();
-  }
-
-  @Override
   public String describe(Diagnosis diagnosis) {
-    return verbose ? costs.describe(diagnosis) : diagnosis.briefText();
-  }
-
-  @Override
-  public List<Arm> arms(RunConsole console) throws IOException, InterruptedException {
-    return costs.arms(console);
+    return verbose ? super.describe(diagnosis) : diagnosis.briefText();
   }
 
   @Override
   public ExperimentEnd measure(Recording recording) throws IOException, InterruptedException {
-    ExperimentEnd end = costs.measure(recording);
+    ExperimentEnd end = super.measure(recording);
     try {
       if (plan.profile().powerCutsNs() > 0) {
         StateBudget each = StateBudget.ofTime(plan.profile().powerCutsNs());
@@ -75,10 +45,5 @@ final class CostAndLoss implements Experiment {
       recording.console().notes().println(reason);
       return new ExperimentEnd(RunStatus.FAILED, reason, List.of());
     }
-  }
-
-  @Override
-  public List<Observation> observations() {
-    return costs.observations();
   }
 }

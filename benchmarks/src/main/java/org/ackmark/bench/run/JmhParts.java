@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.files.RunDirectory;
 
@@ -43,13 +42,11 @@ final class JmhParts implements AutoCloseable {
   /** Joins the parts in the order in which they were written. */
   @Override
   public void close() throws IOException {
-    List<Path> parts;
-    try (Stream<Path> all = Files.list(folder)) {
-      parts =
-          all.filter(file -> file.toString().endsWith(DONE))
-              .sorted(Comparator.comparingLong(file -> file.toFile().lastModified()))
-              .toList();
-    }
+    List<Path> parts =
+        DirectoryTrees.entries(folder).stream()
+            .filter(file -> file.toString().endsWith(DONE))
+            .sorted(Comparator.comparingLong(file -> file.toFile().lastModified()))
+            .toList();
     if (!parts.isEmpty()) {
       results.writeJmh(parts);
     }

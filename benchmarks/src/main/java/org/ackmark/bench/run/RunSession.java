@@ -33,7 +33,7 @@ import org.ackmark.results.verdict.CountedSyncs;
  * Executes a benchmark run in several rounds. Each round measures every configuration in the
  * benchmark profile once. Not thread-safe; single use.
  */
-final class RunSession implements Experiment {
+sealed class RunSession implements Experiment permits CostAndLoss {
   private static final int METHOD_VERSION = 8;
 
   /** The version if replicas keep their JVMs. */

@@ -122,12 +122,10 @@ record Candidates(
     return all.stream().distinct().toList();
   }
 
-  /** Returns the candidates for a requirement, including the setting in use if there is one. */
-  static Candidates of(Requirement requirement, Facts facts, Optional<WalOptions> inUse) {
-    return of(requirement, facts, inUse, List.of());
-  }
-
-  /** Returns the candidates, including third-party logs, which are tried first. */
+  /**
+   * Returns the candidates, including the setting in use and third-party logs, which are tried
+   * first.
+   */
   static Candidates of(
       Requirement requirement, Facts facts, Optional<WalOptions> inUse, List<LogProvider> foreign) {
     List<Candidate> tried = new ArrayList<>();

@@ -51,7 +51,8 @@ record ChosenVariants(boolean all, List<Variant> variants) {
         new Candidates.Facts(0, facts.directRefused(), facts.writers(), facts.recovery(), false);
     for (Variant variant : variants) {
       if (tried.stream().noneMatch(it -> !it.isForeign() && it.options().variant() == variant)) {
-        Candidates with = Candidates.of(requirement, untimed, Optional.of(WalOptions.of(variant)));
+        Candidates with =
+            Candidates.of(requirement, untimed, Optional.of(WalOptions.of(variant)), List.of());
         with.tried().stream()
             .filter(Candidate::inUse)
             .forEach(it -> tried.add(new Candidate(it.log(), false)));

@@ -58,10 +58,6 @@ record TimeBudget(Requirement requirement, long budgetNs, Scenario scenario) {
   /** A comparison of places for the background I/O may take this share of the budget. */
   private static final double COMPARISON_SHARE = 0.3;
 
-  TimeBudget(Requirement requirement, long budgetNs) {
-    this(requirement, budgetNs, Scenario.PLAIN);
-  }
-
   /**
    * Returns the time for measuring the best setting alone and beside the background I/O; 0 if that
    * is left out.

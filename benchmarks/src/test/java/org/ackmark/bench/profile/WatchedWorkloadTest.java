@@ -100,7 +100,8 @@ class WatchedWorkloadTest {
                 new WatchedDisk("shm", "tmpfs", true, 0, null, null)),
             List.of(),
             List.of(),
-            unseen));
+            unseen),
+        _ -> Optional.empty());
   }
 
   private WatchedWorkload read(String text) throws IOException {

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.ackmark.bench.quorum.RecordedClients;
+import org.ackmark.bench.replicas.node.Cable;
 import org.ackmark.bench.replicas.node.ControlMessage;
 import org.ackmark.bench.replicas.node.Namespace;
 import org.ackmark.bench.replicas.node.NodeException;
@@ -241,9 +242,9 @@ class FaultIT {
               store,
               victim -> {
                 Namespace namespace = fleet.namespace(victim);
-                namespace.cut();
+                new Cable(namespace).cut();
                 TimeUnit.MILLISECONDS.sleep(500);
-                namespace.reconnect();
+                new Cable(namespace).reconnect();
               });
       requireLinearizable(history);
       requireBackInQuorum(fleet, store);
@@ -269,7 +270,7 @@ class FaultIT {
       CompletableFuture<ControlMessage> asked =
           CompletableFuture.supplyAsync(() -> syncs(fleet, Fleet.CYRENE));
       TimeUnit.MILLISECONDS.sleep(100);
-      namespace.cut();
+      new Cable(namespace).cut();
       long cutNs = System.nanoTime();
       while (fleet.nodes().reachable(Fleet.CYRENE)) {
         Thread.sleep(1);
@@ -277,7 +278,7 @@ class FaultIT {
       long noticedNs = System.nanoTime() - cutNs;
       TimeUnit.NANOSECONDS.sleep(Math.max(0, CUT.toNanos() - noticedNs));
       var written = store.writeAsync(Batch.put(Bytes.utf8("k"), Bytes.utf8("during")));
-      namespace.reconnect();
+      new Cable(namespace).reconnect();
       long endNs = System.nanoTime();
       written.toCompletableFuture().join();
       long answeredNs = System.nanoTime();

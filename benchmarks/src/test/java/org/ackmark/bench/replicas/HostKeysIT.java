@@ -47,15 +47,15 @@ class HostKeysIT {
   }
 
   private static Hosts hosts(int port, Hosts.Keys keys, int timeoutSeconds) {
-    Hosts.Host host = new Hosts.Host(1, "127.0.0.1", port, null, "ackmark", "data");
-    return new Hosts(List.of(host), null, keys, TimeUnit.SECONDS.toNanos(timeoutSeconds));
+    Hosts.Host host = new Hosts.Host(1, "127.0.0.1", port, null, "ackmark", "data", null);
+    return new Hosts(List.of(host), null, keys, TimeUnit.SECONDS.toNanos(timeoutSeconds), null);
   }
 
   @Test
   void shouldSayThatAFileHoldsNoSecret() throws Exception {
     Path secret = Files.writeString(file("short"), "short");
-    Hosts.Host nobody = new Hosts.Host(1, "127.0.0.1", 1, null, "ackmark", "data");
-    Hosts hosts = new Hosts(List.of(nobody), secret.toString(), null, 1);
+    Hosts.Host nobody = new Hosts.Host(1, "127.0.0.1", 1, null, "ackmark", "data", null);
+    Hosts hosts = new Hosts(List.of(nobody), secret.toString(), null, 1, null);
     NodeException refused = assertThrows(NodeException.class, () -> HostList.describe(hosts));
     assertTrue(
         refused.getMessage().contains("does not contain a valid secret"), refused.getMessage());

@@ -49,8 +49,10 @@ class HostListIT {
     Path directory = odd.resolve("the data");
     try (ReservedPort port = new ReservedPort()) {
       Host host =
-          new Host(1, "127.0.0.1", port.number(), "me@there", program(odd), directory.toString());
-      Hosts hosts = new Hosts(List.of(host), secret.toString(), null, TimeUnit.SECONDS.toNanos(60));
+          new Host(
+              1, "127.0.0.1", port.number(), "me@there", program(odd), directory.toString(), null);
+      Hosts hosts =
+          new Hosts(List.of(host), secret.toString(), null, TimeUnit.SECONDS.toNanos(60), null);
       try (HostList _ = HostList.start(hosts, ssh(remoteShell()))) {
         List<HostList.Described> nodes = HostList.describe(hosts);
         assertEquals(Names.node(1), nodes.getFirst().node());
@@ -64,8 +66,8 @@ class HostListIT {
   void shouldTakeATildeForTheHomeOnThatHost() throws Exception {
     script("node", "printf '%s\\n' \"$@\" >\"$HOME/words\"; echo 'it listens on a port'");
     Path ssh = script("ssh", "shift 2; HOME='%s' sh -c \"$*\"".formatted(folder));
-    Host host = new Host(1, "127.0.0.1", 7400, "me@there", "~/node", "~/it's $my/~/data");
-    Hosts hosts = new Hosts(List.of(host), "~/secret", null, TIMEOUT_NS);
+    Host host = new Host(1, "127.0.0.1", 7400, "me@there", "~/node", "~/it's $my/~/data", null);
+    Hosts hosts = new Hosts(List.of(host), "~/secret", null, TIMEOUT_NS, null);
     HostList.start(hosts, ssh(ssh.toString())).close();
     List<String> words = Files.readAllLines(folder.resolve("words"));
     assertEquals(folder + "/secret", words.get(words.indexOf("--secret-file") + 1));
@@ -77,8 +79,8 @@ class HostListIT {
   @Test
   void shouldReportTheErrorOfSsh() throws IOException {
     Path ssh = script("ssh", "echo \"ssh: could not resolve hostname $2\" >&2; exit 255");
-    Host host = new Host(1, "127.0.0.1", 7400, "nowhere", "ackmark", "data");
-    Hosts hosts = new Hosts(List.of(host), "secret", null, TIMEOUT_NS);
+    Host host = new Host(1, "127.0.0.1", 7400, "nowhere", "ackmark", "data", null);
+    Hosts hosts = new Hosts(List.of(host), "secret", null, TIMEOUT_NS, null);
     NodeException failed =
         assertThrows(NodeException.class, () -> HostList.start(hosts, ssh(ssh.toString())));
     assertEquals(
@@ -90,7 +92,8 @@ class HostListIT {
   @Test
   void shouldSayWhichHostDoesNotAnswer() throws Exception {
     try (ReservedPort port = new ReservedPort()) {
-      Hosts hosts = new Hosts(List.of(host("127.0.0.1", port.number())), null, null, TIMEOUT_NS);
+      Hosts hosts =
+          new Hosts(List.of(host("127.0.0.1", port.number())), null, null, TIMEOUT_NS, null);
       NodeException failed = assertThrows(NodeException.class, () -> HostList.describe(hosts));
       String said = failed.getMessage();
       assertTrue(said.startsWith("node byzantium at 127.0.0.1:"), said);
@@ -142,7 +145,7 @@ class HostListIT {
   }
 
   private static Host host(String name, int port) {
-    return new Host(1, name, port, null, "ackmark", "data");
+    return new Host(1, name, port, null, "ackmark", "data", null);
   }
 
   /** Imitates ssh and the remote shell: joins the words and parses them again. */

@@ -35,7 +35,8 @@ class ReplicaBottleneckTest {
   }
 
   private static Hosts hostAt(String address) {
-    return new Hosts(List.of(new Hosts.Host(1, address, 7400, null, null, null)), null, null, 1);
+    return new Hosts(
+        List.of(new Hosts.Host(1, address, 7400, null, null, null, null)), null, null, 1, null);
   }
 
   @Test

@@ -134,7 +134,7 @@ class LossRunsTest {
     LossRuns runs = begin(Long.MAX_VALUE / 2);
     crash(runs.next().orElseThrow());
     runs.next();
-    Path file = MeasuredSystems.lossFile(folder, GROUP.system(), GROUP.setting(), "ext4");
+    Path file = MeasuredSystems.lossFile(folder, GROUP.system(), GROUP.setting(), "ext4", null);
     String older =
         Files.readString(file).replaceAll(",\\s*\"(setup\": \\{[^}]*}|lostWhole\": false)", "");
     Files.writeString(file, older);

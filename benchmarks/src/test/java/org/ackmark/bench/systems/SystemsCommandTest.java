@@ -59,7 +59,8 @@ class SystemsCommandTest {
     store("Redis", "appendonly = yes, appendfsync = always");
     store("SQLite", "journal_mode = WAL, synchronous = FULL");
     Path file =
-        MeasuredSystems.lossFile(folder, "Redis", "appendonly = yes, appendfsync = always", "ext4");
+        MeasuredSystems.lossFile(
+            folder, "Redis", "appendonly = yes, appendfsync = always", "ext4", null);
     Files.writeString(file, Files.readString(file).substring(0, 200));
     Invocation call = Invocation.of("systems", "--out", folder.toString());
     assertEquals(ExitCode.USAGE.code(), call.code());
@@ -87,7 +88,7 @@ class SystemsCommandTest {
   @Test
   void shouldReadAResultWithoutKindsOfDamage() throws IOException {
     store("Redis", "appendfsync = always");
-    Path file = MeasuredSystems.lossFile(folder, "Redis", "appendfsync = always", "ext4");
+    Path file = MeasuredSystems.lossFile(folder, "Redis", "appendfsync = always", "ext4", null);
     String older = Files.readString(file).replaceAll("\"(refused|late|torn)\": 0,", "");
     assertTrue(!older.contains("refused"), older);
     Files.writeString(file, older);

@@ -32,7 +32,7 @@ class CandidatesTest {
 
   private static Candidates of(
       String requirement, Candidates.Facts facts, Optional<WalOptions> inUse) {
-    return Candidates.of(Requirement.parse(requirement), facts, inUse);
+    return Candidates.of(Requirement.parse(requirement), facts, inUse, List.of());
   }
 
   private static List<String> tried(Candidates candidates) {
@@ -102,7 +102,8 @@ class CandidatesTest {
             one.crash(),
             Optional.of(ReplicaTerms.parse("3", failures, Placement.ONE_PROCESS)),
             OptionalLong.empty());
-    return Candidates.of(three, new Candidates.Facts(SYNC_NS, null, 4096), Optional.empty());
+    return Candidates.of(
+        three, new Candidates.Facts(SYNC_NS, null, 4096), Optional.empty(), List.of());
   }
 
   @Test

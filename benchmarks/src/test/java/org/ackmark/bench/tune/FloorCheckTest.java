@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.replicas.spec.Placement;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.tune.SyncProbe.Sync;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.tune.TuneResult;
@@ -22,7 +24,8 @@ class FloorCheckTest {
   private static final SyncFloor FAST = new SyncFloor(1e6, true);
 
   private static Candidates candidates(Requirement asked) {
-    return Candidates.of(asked, new Candidates.Facts(SLOW.syncNs(), null, 4096), Optional.empty());
+    return Candidates.of(
+        asked, new Candidates.Facts(SLOW.syncNs(), null, 4096), Optional.empty(), List.of());
   }
 
   private static boolean rulesOut(Requirement asked, FloorCheck.Device device) throws Exception {
@@ -83,7 +86,10 @@ class FloorCheckTest {
   void shouldNotSayNoWithoutAWayOut() {
     Candidates all = candidates(ASKED);
     TuneResult result =
-        new TuneRecords(all.space(), new TimeBudget(ASKED, 180_000_000_000L), CrashTests.NONE)
+        new TuneRecords(
+                all.space(),
+                new TimeBudget(ASKED, 180_000_000_000L, Scenario.PLAIN),
+                CrashTests.NONE)
             .of(SLOW, all);
     assertEquals(Outcome.NOT_MET, result.outcome());
     String advice = result.notes().getLast();

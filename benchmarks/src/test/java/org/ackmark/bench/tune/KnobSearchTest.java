@@ -212,7 +212,8 @@ class KnobSearchTest {
 
   @Test
   void shouldDiscountAnOutlierThatItsNeighboursContradict() {
-    Candidates candidates = Candidates.of(Requirement.parse("20k/s"), EXT4, Optional.empty());
+    Candidates candidates =
+        Candidates.of(Requirement.parse("20k/s"), EXT4, Optional.empty(), List.of());
     List<Candidate> curve = candidates.space().curve(candidates.likeliest(), SearchKnob.DELAY);
     TrialTable table = new TrialTable(candidates.space());
     table.add(curve.get(4), SimulatedTrials.held(950_000));

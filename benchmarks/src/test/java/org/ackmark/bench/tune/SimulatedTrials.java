@@ -14,6 +14,7 @@ import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 import java.util.function.ToDoubleFunction;
 import org.ackmark.bench.objective.Requirement;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.results.Latency;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.wal.Variant;
@@ -91,12 +92,13 @@ final class SimulatedTrials implements SettingTrials {
   }
 
   TimedTrials timed(Requirement requirement, long budgetNs) {
-    budget = new TimeBudget(requirement, budgetNs);
+    budget = new TimeBudget(requirement, budgetNs, Scenario.PLAIN);
     return new TimedTrials(this, budget, () -> elapsedNs);
   }
 
   TuningResult tune(String requirement, Candidates.Facts facts, long budgetNs) {
-    Candidates all = Candidates.of(Requirement.parse(requirement), facts, Optional.empty());
+    Candidates all =
+        Candidates.of(Requirement.parse(requirement), facts, Optional.empty(), List.of());
     return tune(all, budgetNs, Map.of());
   }
 

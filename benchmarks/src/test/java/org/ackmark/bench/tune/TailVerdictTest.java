@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Requirement;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.files.RunDirectory;
@@ -52,8 +53,9 @@ class TailVerdictTest {
   private static TuneResult tune(String requirement, IntFunction<LoadTestResult> loads) {
     Requirement asked = Requirement.parse(requirement);
     Candidates all =
-        Candidates.of(asked, new Candidates.Facts(200_000, null, 4096), Optional.empty());
-    TimeBudget budget = new TimeBudget(asked, 1_200_000 * MS);
+        Candidates.of(
+            asked, new Candidates.Facts(200_000, null, 4096), Optional.empty(), List.of());
+    TimeBudget budget = new TimeBudget(asked, 1_200_000 * MS, Scenario.PLAIN);
     SimulatedTrials machine = new SimulatedTrials(1, 0).model(_ -> 2e6).verifying(loads);
     TuningResult tuning = machine.tune(all, budget.budgetNs(), Map.of());
     return new TuneRecords(all.space(), budget, TuneRecordsTest.crashTested(tuning))

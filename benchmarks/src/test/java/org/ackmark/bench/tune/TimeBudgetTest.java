@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.ackmark.bench.objective.Requirement;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.tune.SettingTrials.Stage;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +12,7 @@ class TimeBudgetTest {
   private static final long SECOND_NS = 1_000_000_000;
 
   private static TimeBudget of(String requirement, long seconds) {
-    return new TimeBudget(Requirement.parse(requirement), seconds * SECOND_NS);
+    return new TimeBudget(Requirement.parse(requirement), seconds * SECOND_NS, Scenario.PLAIN);
   }
 
   @Test

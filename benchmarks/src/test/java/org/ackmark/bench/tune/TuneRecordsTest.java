@@ -15,6 +15,7 @@ import java.util.function.Function;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.objective.Requirement;
+import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.Objective.Outcome;
@@ -63,10 +64,12 @@ class TuneRecordsTest {
       SyncDoubts syncs) {
     Requirement asked = Requirement.parse(requirement);
     Candidates.Facts facts = new Candidates.Facts(200_000, null, 4096, Optional.empty(), true);
-    Candidates candidates = Candidates.of(asked, facts, inUse);
+    Candidates candidates = Candidates.of(asked, facts, inUse, List.of());
     TuningResult tuning = trials.tune(candidates, BUDGET_NS, Map.of());
     return new TuneRecords(
-            candidates.space(), new TimeBudget(asked, BUDGET_NS), losses.apply(tuning))
+            candidates.space(),
+            new TimeBudget(asked, BUDGET_NS, Scenario.PLAIN),
+            losses.apply(tuning))
         .of(tuning, syncs);
   }
 

@@ -27,7 +27,7 @@ class TunerTest {
 
   private static TuningResult tune(
       String requirement, SimulatedTrials trials, Optional<WalOptions> inUse) {
-    Candidates candidates = Candidates.of(Requirement.parse(requirement), FACTS, inUse);
+    Candidates candidates = Candidates.of(Requirement.parse(requirement), FACTS, inUse, List.of());
     return trials.tune(candidates, 5 * MINUTE_NS, Map.of());
   }
 
@@ -202,7 +202,7 @@ class TunerTest {
     SimulatedTrials trials =
         new SimulatedTrials(12, 0).log(Variant.GROUP, 1_500_000).log(Variant.MMAP_GROUP, 900_000);
     Requirement asked = Requirement.parse("p99<2ms,2k/s");
-    Candidates candidates = Candidates.of(asked, FACTS, Optional.empty());
+    Candidates candidates = Candidates.of(asked, FACTS, Optional.empty(), List.of());
     Candidate broken = Candidate.of(WalOptions.of(Variant.MMAP_GROUP));
     TuningResult tuning = trials.tune(candidates, 5 * MINUTE_NS, Map.of(broken, "lost 3 records"));
     assertEquals(Variant.GROUP, tuning.best().candidate().options().variant());

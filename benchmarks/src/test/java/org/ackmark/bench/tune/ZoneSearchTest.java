@@ -35,7 +35,7 @@ class ZoneSearchTest {
             Optional.of(terms),
             OptionalLong.empty());
     Candidates.Facts facts = new Candidates.Facts(146_000, null, 4096, Optional.empty(), true);
-    return Candidates.of(asked, facts, Optional.empty());
+    return Candidates.of(asked, facts, Optional.empty(), List.of());
   }
 
   private static List<Level> levels(Failures failures, CrashKind crash) {

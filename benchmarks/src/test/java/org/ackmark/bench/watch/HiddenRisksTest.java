@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.ackmark.bench.machine.trace.Disk;
 import org.ackmark.bench.machine.trace.FileCall;
@@ -200,7 +201,8 @@ class HiddenRisksTest {
     "write, , 0"
   })
   void shouldNotDropWaitsFromTheWorkload(String story, SyncMethod sync, int unseen) {
-    WatchedWorkload workload = WatchedWorkload.of(watch(story)).orElseThrow();
+    WatchedWorkload workload =
+        WatchedWorkload.of(watch(story), _ -> Optional.empty()).orElseThrow();
     assertEquals(sync, workload.log().sync());
     assertEquals(unseen, workload.unseen().size());
   }

@@ -1,6 +1,7 @@
 package org.ackmark.results.stats;
 
 import java.util.Arrays;
+import java.util.function.DoubleToLongFunction;
 import org.ackmark.results.Checks;
 
 /**
@@ -10,22 +11,7 @@ import org.ackmark.results.Checks;
  * representable {@code double} values, and each step counts pairs in one pass over the sorted
  * sample. The result is exact. Immutable.
  */
-final class PairwiseValues {
-  private interface Counter {
-    long atMost(double bound);
-  }
-
-  private final long count;
-  private final double min;
-  private final double max;
-  private final Counter counter;
-
-  private PairwiseValues(long count, double min, double max, Counter counter) {
-    this.count = count;
-    this.min = min;
-    this.max = max;
-    this.counter = counter;
-  }
+record PairwiseValues(long count, double min, double max, DoubleToLongFunction countAtMost) {
 
   /** Returns the Walsh averages: (vᵢ + vⱼ) / 2 for i ≤ j. */
   static PairwiseValues averages(double[] values) {
@@ -66,7 +52,7 @@ final class PairwiseValues {
     long high = order(max);
     while (low < high) {
       long middle = (low & high) + ((low ^ high) >> 1);
-      if (counter.atMost(value(middle)) >= rank) {
+      if (countAtMost.applyAsLong(value(middle)) >= rank) {
         high = middle;
       } else {
         low = middle + 1;
@@ -117,8 +103,6 @@ final class PairwiseValues {
   }
 
   private static double[] sorted(double[] values) {
-    double[] copy = values.clone();
-    Arrays.sort(copy);
-    return copy;
+    return Arrays.stream(values).sorted().toArray();
   }
 }

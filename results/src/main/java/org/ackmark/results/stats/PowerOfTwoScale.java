@@ -1,5 +1,7 @@
 package org.ackmark.results.stats;
 
+import java.util.Arrays;
+
 /**
  * Rescales floating-point values to a magnitude near 1, so that their sums and squares neither
  * overflow nor underflow. The scale factor is a power of two, so scaling adds no rounding error.
@@ -18,11 +20,7 @@ record PowerOfTwoScale(int exponent) {
   }
 
   double[] down(double[] values) {
-    double[] scaled = new double[values.length];
-    for (int i = 0; i < values.length; i++) {
-      scaled[i] = Math.scalb(values[i], -exponent);
-    }
-    return scaled;
+    return Arrays.stream(values).map(value -> Math.scalb(value, -exponent)).toArray();
   }
 
   double up(double value) {

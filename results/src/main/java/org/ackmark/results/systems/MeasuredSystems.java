@@ -81,10 +81,6 @@ public record MeasuredSystems(
         && Files.isRegularFile(file);
   }
 
-  public static Path lossFile(Path folder, String system, String setting, String fileSystem) {
-    return lossFile(folder, system, setting, fileSystem, null);
-  }
-
   /** Returns the file of the losses after a fault, or after power cuts if {@code fault} is null. */
   public static Path lossFile(
       Path folder, String system, String setting, String fileSystem, CrashClass fault) {

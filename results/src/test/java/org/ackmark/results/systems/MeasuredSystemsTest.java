@@ -41,7 +41,8 @@ class MeasuredSystemsTest {
             Setup.UNSTATED,
             null);
     MeasuredSystems.write(folder, loss);
-    String text = Files.readString(MeasuredSystems.lossFile(folder, "Ledger", "a = b", "ext4"));
+    String text =
+        Files.readString(MeasuredSystems.lossFile(folder, "Ledger", "a = b", "ext4", null));
     assertTrue(text.contains("--replay <out>/failed/power-1.gz"), text);
   }
 
@@ -49,7 +50,7 @@ class MeasuredSystemsTest {
   void shouldNameAFileThatIsCutOffAndReadTheOthers() throws IOException {
     MeasuredSystems.write(folder, SystemsSamples.without("flush = always", 2));
     MeasuredSystems.write(folder, SystemsSamples.without("flush = never", 2));
-    Path file = MeasuredSystems.lossFile(folder, "Ledger", "flush = always", "ext4");
+    Path file = MeasuredSystems.lossFile(folder, "Ledger", "flush = always", "ext4", null);
     String text = Files.readString(file);
     Files.writeString(file, text.substring(0, text.length() / 2));
     MeasuredSystems read = MeasuredSystems.in(List.of(folder));

@@ -2,12 +2,14 @@ package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.machine.device.FileSystemType;
+import org.ackmark.bench.process.Tasks;
+import org.ackmark.wal.io.Joining;
+import org.ackmark.wal.io.Uninterrupted;
 
 /**
  * Commits the journal of the tested file system at random times, as the syncs of other programs do.
@@ -36,20 +38,18 @@ final class BackgroundSyncer implements AutoCloseable {
   private final Habit habit;
 
   private final CountDownLatch ending = new CountDownLatch(1);
-  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final FutureTask<Void> syncing;
+  private final Thread thread;
 
   /** Starts a neighbour beside the test directory. */
   BackgroundSyncer(Habit habit, Path directory, FileSystemType type) {
     this.habit = habit;
 
-    if (habit == Habit.ABSENT) {
-      ended.complete(null);
-    } else {
-      Thread.ofPlatform().daemon().name("ackmark-neighbour").start(() -> work(directory, type));
-    }
+    syncing = Tasks.future(habit == Habit.ABSENT ? () -> {} : () -> work(directory, type));
+    thread = Thread.ofPlatform().daemon().name("ackmark-neighbour").start(syncing);
   }
 
-  private void work(Path directory, FileSystemType type) {
+  private void work(Path directory, FileSystemType type) throws IOException, InterruptedException {
     try (SyncProcess syncs = new SyncProcess(directory, type)) {
       long startNs = System.nanoTime();
       boolean last = false;
@@ -61,26 +61,19 @@ final class BackgroundSyncer implements AutoCloseable {
       if (habit == Habit.WRITES_BACK) {
         syncs.writeBackAll();
       }
-      ended.complete(null);
-    } catch (IOException | InterruptedException | RuntimeException e) {
-      ended.completeExceptionally(e);
     }
   }
 
   /** Blocks until its last sync is complete. A failure is left to {@link #close}. */
   void finish() {
     ending.countDown();
-    ended.exceptionally(failure -> null).join();
+    Joining.uninterruptibly(thread);
   }
 
   /** Ends it, so that the file system can be unmounted. */
   @Override
   public void close() throws IOException {
     ending.countDown();
-    try {
-      ended.join();
-    } catch (CompletionException e) {
-      throw new IOException(e.getCause().getMessage(), e);
-    }
+    Uninterrupted.run(() -> Tasks.result(syncing));
   }
 }

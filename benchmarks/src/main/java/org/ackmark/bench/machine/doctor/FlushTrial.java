@@ -44,14 +44,7 @@ record FlushTrial(long medianNs, Optional<SyncWitness> witness, boolean intercep
     }
   }
 
-  /** Makes the same writes and syncs for a given time. */
-  static void keepSyncing(MeasuredDirectory directory, long durationNs) throws IOException {
-    try (Floor floor = open(directory)) {
-      floor.slice(durationNs);
-    }
-  }
-
-  private static Floor open(MeasuredDirectory directory) throws IOException {
+  static Floor open(MeasuredDirectory directory) throws IOException {
     return Floor.open(
         new PosixDisk(directory.path()), FILE_NAME, FileMethod.FDATASYNC, SIZE_BYTES, FILE_BYTES);
   }

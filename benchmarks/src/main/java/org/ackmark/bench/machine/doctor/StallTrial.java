@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.machine.limit.MachineWatch;
+import org.ackmark.bench.machine.probe.Floor;
 import org.ackmark.wal.io.Joining;
 
 /**
@@ -33,7 +34,9 @@ final class StallTrial {
             .limit(Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()))
             .toList();
     try (MachineWatch watch = MachineWatch.start(directory, System::nanoTime)) {
-      FlushTrial.keepSyncing(directory, durationNs);
+      try (Floor floor = FlushTrial.open(directory)) {
+        floor.slice(durationNs);
+      }
       return watch.stop().use();
     } finally {
       Joining.uninterruptibly(computing);

@@ -79,11 +79,6 @@ public record MachineUse(
     return new BottleneckAnalysis(this, log).ofSlowCommits(slow);
   }
 
-  /** Returns the bytes per second that all processes wrote to the device; 0 if not known. */
-  public double deviceBytesPerSecond() {
-    return device == null ? 0 : device.bytesPerSecond();
-  }
-
   /** Describes how often the machine stalled; empty if that was not measured. */
   public Optional<String> describeStalls() {
     return Optional.ofNullable(pauses.get(Wait.PAUSED_MACHINE))

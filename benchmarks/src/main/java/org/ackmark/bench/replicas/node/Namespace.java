@@ -22,9 +22,9 @@ public final class Namespace implements AutoCloseable {
   private static final int NETWORKS = 250;
   private static final String BURST_BYTES = "65536"; // frames up to this size pass without delay
 
-  private final String name;
+  final String name;
   private final String outside;
-  private final String inside;
+  final String inside;
   private final String network;
   private final int base;
 
@@ -86,15 +86,6 @@ public final class Namespace implements AutoCloseable {
     return List.of("ip", "netns", "exec", name);
   }
 
-  /** Disconnects the link: messages are lost, and neither end is notified. */
-  public void cut() throws IOException, InterruptedException {
-    run("ip -n %s link set %s down".formatted(name, inside));
-  }
-
-  public void reconnect() throws IOException, InterruptedException {
-    run("ip -n %s link set %s up".formatted(name, inside));
-  }
-
   @Override
   public void close() throws IOException {
     boolean interrupted = Thread.interrupted(); // a pending interrupt would kill the cleanup
@@ -136,7 +127,7 @@ public final class Namespace implements AutoCloseable {
     return run("ip netns list").lines().map(line -> line.split(" ")[0]).toList();
   }
 
-  private static String run(String command) throws IOException, InterruptedException {
+  static String run(String command) throws IOException, InterruptedException {
     try {
       return Tool.of(List.of(command.split(" ")), TOOL_TIMEOUT).run();
     } catch (ToolException e) {

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -189,5 +191,12 @@ public final class NodeServer implements AutoCloseable {
     timer.close();
     sessions.values().forEach(each -> each.session.close());
     lock.close();
+  }
+
+  /** Returns 256 random bits as text. */
+  public static String newSecret() {
+    byte[] random = new byte[32];
+    new SecureRandom().nextBytes(random);
+    return HexFormat.of().formatHex(random);
   }
 }

@@ -40,20 +40,10 @@ public record Hosts(List<Host> hosts, String secretFile, Keys tls, long patience
    * @param zone its zone; null if the hosts have no zones
    */
   public record Host(
-      int id, String host, int port, String ssh, String command, String directory, String zone) {
-    /** Creates a node without a zone. */
-    public Host(int id, String host, int port, String ssh, String command, String directory) {
-      this(id, host, port, ssh, command, directory, null);
-    }
-  }
+      int id, String host, int port, String ssh, String command, String directory, String zone) {}
 
   public Hosts {
     hosts = List.copyOf(hosts);
-  }
-
-  /** Creates hosts without zones. */
-  public Hosts(List<Host> hosts, String secretFile, Keys tls, long patienceNs) {
-    this(hosts, secretFile, tls, patienceNs, null);
   }
 
   /** Returns the zones of this machine and of the hosts, without routes; empty for none. */

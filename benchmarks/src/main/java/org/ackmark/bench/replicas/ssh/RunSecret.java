@@ -4,17 +4,15 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.Optional;
 import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.replicas.node.NodeServer;
 
 /**
  * A new secret, in a file that only this user's processes can read. The workers of the run read it
  * there. On Linux the file has no name, so it is gone even if this process is killed.
  */
 final class RunSecret implements AutoCloseable {
-  private static final int BYTES = 32;
 
   final String text;
   final Path file;
@@ -22,9 +20,7 @@ final class RunSecret implements AutoCloseable {
   private final FileChannel open;
 
   RunSecret() throws IOException {
-    byte[] random = new byte[BYTES];
-    new SecureRandom().nextBytes(random);
-    text = HexFormat.of().formatHex(random);
+    text = NodeServer.newSecret();
     created = Files.createTempFile("ackmark-", "").toRealPath();
     open = FileChannel.open(created);
     file = descriptorOf(created);

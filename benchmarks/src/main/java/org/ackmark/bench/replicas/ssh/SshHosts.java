@@ -40,9 +40,10 @@ public final class SshHosts implements AutoCloseable {
   public static Hosts planned(List<Login> logins) {
     List<Host> hosts = new ArrayList<>();
     for (Login login : logins) {
-      hosts.add(new Host(hosts.size() + 1, login.destination(), FIRST_PORT, null, null, null));
+      hosts.add(
+          new Host(hosts.size() + 1, login.destination(), FIRST_PORT, null, null, null, null));
     }
-    return new Hosts(hosts, null, null, Hosts.DEFAULT_PATIENCE_NS);
+    return new Hosts(hosts, null, null, Hosts.DEFAULT_PATIENCE_NS, null);
   }
 
   /**
@@ -91,7 +92,8 @@ public final class SshHosts implements AutoCloseable {
     String login = on.login().destination();
     for (int port = FIRST_PORT; port <= LAST_PORT; port++) {
       Host host =
-          new Host(id, on.address().getHostAddress(), port, login, null, on.login().directory());
+          new Host(
+              id, on.address().getHostAddress(), port, login, null, on.login().directory(), null);
       try {
         nodes.add(SshNode.copied(Ssh.SYSTEM, host, build, secret.text));
       } catch (BindException e) {
@@ -126,11 +128,12 @@ public final class SshHosts implements AutoCloseable {
   public Hosts hosts() {
     return new Hosts(
         hosts.stream()
-            .map(it -> new Host(it.id(), it.host(), it.port(), null, null, null))
+            .map(it -> new Host(it.id(), it.host(), it.port(), null, null, null, null))
             .toList(),
         secret.file.toString(),
         null,
-        Hosts.DEFAULT_PATIENCE_NS);
+        Hosts.DEFAULT_PATIENCE_NS,
+        null);
   }
 
   private interface Step<T> {

@@ -117,7 +117,7 @@ class ProvisionerIT {
   void shouldKeepPathsAsTextTheSecretOffCommandLinesAndNoDataOfItsOwn() throws Exception {
     Files.createDirectory(home.resolve(ODD).resolve("ackmark-run-other"));
     provide();
-    Host host = new Host(1, "127.0.0.1", 7400, "db2", null, ODD);
+    Host host = new Host(1, "127.0.0.1", 7400, "db2", null, ODD, null);
     try (RunSecret secret = new RunSecret();
         SshNode _ = SshNode.copied(ssh, host, program.name, secret.text)) {
       assertEquals(2, namesIn(home.resolve(ODD)).size());
