@@ -11,9 +11,16 @@ package org.ackmark.results;
  * @param fix what to do about it; absent if there is nothing to do
  * @param node the follower whose host was checked, with which the title then begins; absent for the
  *     machine that measures. Since 1.4
+ * @param fact what other code concludes from it, beyond its severity. Since 1.6
  */
 public record Finding(
-    String id, Severity severity, String title, String evidence, String fix, String node) {
+    String id,
+    Severity severity,
+    String title,
+    String evidence,
+    String fix,
+    String node,
+    Fact fact) {
   /** The id of the warning that stands in for the findings of a follower's host. */
   public static final String NOT_EXAMINED = "H03";
 
@@ -26,16 +33,25 @@ public record Finding(
     REFUSAL
   }
 
+  /** What a check has established that its id and severity do not tell. */
+  public enum Fact {
+    NONE,
+    SYNCS_REACH_DEVICE,
+    /** Syncs are too fast only for a spinning disk, which virtual disks claim to be. */
+    DISK_CLAIMS_TO_ROTATE
+  }
+
   public Finding {
     Checks.text("id", id);
     Checks.present("severity", severity);
     Checks.text("title", title);
     Checks.text("evidence", evidence);
+    fact = fact == null ? OlderFiles.fact(id, title, evidence) : fact;
   }
 
   /** Creates a finding about the machine that measures. */
   public Finding(String id, Severity severity, String title, String evidence, String fix) {
-    this(id, severity, title, evidence, fix, null);
+    this(id, severity, title, evidence, fix, null, null);
   }
 
   /** Returns the warning that the doctor has not seen a follower's host. */
@@ -46,6 +62,6 @@ public record Finding(
 
   /** Returns this finding of a follower's own doctor as the leader shows and stores it. */
   public Finding on(String follower) {
-    return new Finding(id, severity, follower + ": " + title, evidence, fix, follower);
+    return new Finding(id, severity, follower + ": " + title, evidence, fix, follower, fact);
   }
 }

@@ -1,6 +1,7 @@
 package org.ackmark.results;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -36,6 +37,8 @@ import java.util.TreeMap;
  * @param metrics further metrics; each name carries its unit, as in {@code responseP99Ns}
  * @param histogram base name of its histogram files; absent if there are none
  */
+@RecordBuilder
+@RecordBuilder.Options(suffix = "Fields")
 public record Observation(
     @JsonUnwrapped Point point,
     String arm,
@@ -57,7 +60,8 @@ public record Observation(
     @JsonUnwrapped Breakdown breakdown,
     Parameters knobs,
     SortedMap<String, Double> metrics,
-    String histogram) {
+    String histogram)
+    implements ObservationFields.With {
 
   /** What disturbed a measurement, as far as comparisons tell it apart. */
   public enum DisturbedBy {
@@ -93,43 +97,14 @@ public record Observation(
     return new ObservationBuilder(point, block, position);
   }
 
-  public Observation inBlock(int number) {
-    return with(number, status, reason, disturbedBy);
-  }
-
   /** Returns a copy that is marked as disturbed. */
   public Observation disturbed(String why) {
-    return with(block, Status.DISTURBED, why, DisturbedBy.CONDITIONS);
+    return with().status(Status.DISTURBED).reason(why).disturbedBy(DisturbedBy.CONDITIONS).build();
   }
 
   /** Returns a copy with status OK, for a caller that prints its own warning. */
   public Observation unmarked() {
-    return with(block, Status.OK, null, null);
-  }
-
-  private Observation with(int block, Status status, String reason, DisturbedBy disturbedBy) {
-    return new Observation(
-        point,
-        arm,
-        block,
-        position,
-        startedAt,
-        durationNs,
-        status,
-        reason,
-        disturbedBy,
-        skipped,
-        cost,
-        latency,
-        probeBeforeP50Ns,
-        probeAfterP50Ns,
-        conditions,
-        limit,
-        hosts,
-        breakdown,
-        knobs,
-        metrics,
-        histogram);
+    return with().status(Status.OK).reason(null).disturbedBy(null).build();
   }
 
   /** Returns whether it is marked only because its code was not fully compiled. */

@@ -11,50 +11,33 @@ import java.util.TreeMap;
  * #skipped}. Not thread-safe.
  */
 public final class ObservationBuilder {
-  private final Point point;
-  private final int block;
-  private final int position;
   private final SortedMap<String, Double> metrics = new TreeMap<>();
-  private String arm;
-  private Instant startedAt;
-  private long durationNs;
-  private Cost cost = Cost.none();
-  private Latency latency = Latency.none();
-  private Long probeBeforeP50Ns;
-  private Long probeAfterP50Ns;
-  private Conditions conditions = Conditions.unknown();
-  private Limit limit;
-  private List<HostUse> hosts = List.of();
-  private Breakdown breakdown = Breakdown.NONE;
-  private Parameters knobs = Parameters.none();
-  private String histogram;
+  private final ObservationFields fields = ObservationFields.builder().breakdown(Breakdown.NONE);
 
   ObservationBuilder(Point point, int block, int position) {
-    this.point = point;
-    this.block = block;
-    this.position = position;
+    fields.point(point).block(block).position(position).metrics(metrics);
   }
 
   public ObservationBuilder arm(String arm) {
-    this.arm = arm;
+    fields.arm(arm);
     return this;
   }
 
   /** Sets the start and the length of the measured time. Required. */
   public ObservationBuilder time(Instant startedAt, long durationNs) {
-    this.startedAt = startedAt;
-    this.durationNs = durationNs;
+    fields.startedAt(startedAt);
+    fields.durationNs(durationNs);
     return this;
   }
 
   public ObservationBuilder cost(Cost cost) {
-    this.cost = cost;
+    fields.cost(cost);
     return this;
   }
 
   /** Sets the cost, if there were commits, and all further metrics that the readings have. */
   public ObservationBuilder readings(Readings readings) {
-    cost = readings.cost();
+    cost(readings.cost());
     readings.values().keySet().stream()
         .filter(Metric::further)
         .forEach(it -> metric(it, readings.get(it)));
@@ -62,40 +45,40 @@ public final class ObservationBuilder {
   }
 
   public ObservationBuilder latency(Latency latency) {
-    this.latency = latency;
+    fields.latency(latency);
     return this;
   }
 
   /** Sets the medians of the device probe around the block, in nanoseconds; null if not taken. */
   public ObservationBuilder probe(Long beforeP50Ns, Long afterP50Ns) {
-    this.probeBeforeP50Ns = beforeP50Ns;
-    this.probeAfterP50Ns = afterP50Ns;
+    fields.probeBeforeP50Ns(beforeP50Ns);
+    fields.probeAfterP50Ns(afterP50Ns);
     return this;
   }
 
   public ObservationBuilder conditions(Conditions conditions) {
-    this.conditions = conditions;
+    fields.conditions(conditions);
     return this;
   }
 
   /** Sets the bottleneck; null if it was not examined. */
   public ObservationBuilder limit(Limit limit) {
-    this.limit = limit;
+    fields.limit(limit);
     return this;
   }
 
   public ObservationBuilder hosts(List<HostUse> hosts) {
-    this.hosts = hosts;
+    fields.hosts(hosts);
     return this;
   }
 
   public ObservationBuilder breakdown(Breakdown breakdown) {
-    this.breakdown = breakdown;
+    fields.breakdown(breakdown);
     return this;
   }
 
   public ObservationBuilder knobs(Parameters knobs) {
-    this.knobs = knobs;
+    fields.knobs(knobs);
     return this;
   }
 
@@ -111,7 +94,7 @@ public final class ObservationBuilder {
   }
 
   public ObservationBuilder histogram(String baseName) {
-    this.histogram = baseName;
+    fields.histogram(baseName);
     return this;
   }
 
@@ -141,27 +124,11 @@ public final class ObservationBuilder {
   }
 
   private Observation ended(Status status, String why, Observation.DisturbedBy disturbedBy) {
-    return new Observation(
-        point,
-        arm,
-        block,
-        position,
-        startedAt,
-        durationNs,
-        status,
-        status == Status.SKIPPED ? null : why,
-        disturbedBy,
-        status == Status.SKIPPED ? why : null,
-        cost,
-        latency,
-        probeBeforeP50Ns,
-        probeAfterP50Ns,
-        conditions,
-        breakdown.explained(limit),
-        hosts,
-        breakdown,
-        knobs,
-        metrics,
-        histogram);
+    boolean skipped = status == Status.SKIPPED;
+    fields.status(status).reason(skipped ? null : why).skipped(skipped ? why : null);
+    return fields
+        .disturbedBy(disturbedBy)
+        .limit(fields.breakdown().explained(fields.limit()))
+        .build();
   }
 }

@@ -13,4 +13,20 @@ public final class OlderFiles {
         ? Observation.DisturbedBy.COMPILER
         : Observation.DisturbedBy.CONDITIONS;
   }
+
+  static Finding.Fact fact(String id, String title, String evidence) {
+    if (id.equals("D14") && title.endsWith("syncs reach the device")) {
+      return Finding.Fact.SYNCS_REACH_DEVICE;
+    }
+    return id.equals("D15") && evidence.contains("rotational=1")
+        ? Finding.Fact.DISK_CLAIMS_TO_ROTATE
+        : Finding.Fact.NONE;
+  }
+
+  /**
+   * Splits the reason why a crash test has no verdict into what is missing and, if named, a remedy.
+   */
+  public static String[] reasonAndRemedy(String text) {
+    return text.split("(?s); (?!.*; )", 2);
+  }
 }

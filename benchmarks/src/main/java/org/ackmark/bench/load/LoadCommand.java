@@ -22,6 +22,7 @@ import org.ackmark.bench.profile.IdleChanges;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.wal.spi.LogProvider;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,6 +44,7 @@ import picocli.CommandLine.Option;
       "3:inconclusive: too few samples, dropped syncs, or a disturbed machine",
       "4:the environment checks failed (see ackmark doctor)",
       "5:a measurement or the command failed, or a given --rate was missed",
+      "6:a log acknowledged commits without the syncs that its guarantee needs",
       "130:interrupted; the results so far are saved"
     },
     footer = {
@@ -188,6 +190,10 @@ public final class LoadCommand extends RecordingCommand {
   }
 
   private static ExitCode code(LoadOutcome outcome) {
+    if (outcome.status() != RunStatus.INTERRUPTED
+        && !CountedSyncs.violations(outcome.observations()).isEmpty()) {
+      return ExitCode.DATA_LOST;
+    }
     if (outcome.status() != RunStatus.COMPLETE || outcome.missedGivenRate()) {
       return outcome.status() == RunStatus.INTERRUPTED ? ExitCode.INTERRUPTED : ExitCode.FAILED;
     }

@@ -133,7 +133,12 @@ final class LoadText {
     }
 
     private void addTable() {
-      text.paragraph(outcome.subject().label() + " survives " + guarantee());
+      text.paragraph(
+          outcome.subject().label()
+              + (VariantOutcome.violation(outcome.trials()).isEmpty()
+                  ? " survives "
+                  : " is BROKEN: it does not survive ")
+              + guarantee());
       text.paragraph(
           String.join(
               style.dot(),

@@ -15,6 +15,7 @@ import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
+import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.results.verdict.Evidence;
 import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.verdict.Verdict;
@@ -47,9 +48,18 @@ record VariantOutcome(
   }
 
   VariantOutcome {
-    if (foundPerSecond.isPresent() && stall(trials, slo, foundPerSecond.getAsLong()).isPresent()) {
+    if (violation(trials).isPresent()
+        || (foundPerSecond.isPresent()
+            && stall(trials, slo, foundPerSecond.getAsLong()).isPresent())) {
       foundPerSecond = OptionalLong.empty();
     }
+  }
+
+  /** Returns how the log broke its guarantee at one rate, after which no rate counts. */
+  static Optional<String> violation(List<RateTrial> trials) {
+    return trials.stream()
+        .flatMap(it -> CountedSyncs.violation(it.observation()).stream())
+        .findFirst();
   }
 
   /**
@@ -96,7 +106,9 @@ record VariantOutcome(
             .filter(trial -> !had(trial, Interference.COMPILER))
             .anyMatch(trial -> trial.outcome(slo.orElse(null)) == Outcome.NOT_MET);
     boolean metOnce = trials.stream().anyMatch(trial -> trial.passed(slo.orElse(null)));
-    return sure && !metOnce ? Outcome.NOT_MET : Outcome.INCONCLUSIVE;
+    return (sure && !metOnce) || violation(trials).isPresent()
+        ? Outcome.NOT_MET
+        : Outcome.INCONCLUSIVE;
   }
 
   private Verdict judged() {
@@ -161,7 +173,8 @@ record VariantOutcome(
                   ? ", despite interference on the machine"
                   : "",
               lowerMiss(bounds));
-      case NOT_MET -> subject.label() + ": no tested rate meets " + bounds + ".";
+      case NOT_MET ->
+          subject.label() + ": " + violation(trials).orElse("no tested rate meets " + bounds) + ".";
       case INCONCLUSIVE ->
           subject.label() + ": inconclusive whether a rate meets " + bounds + ": " + why() + ".";
     };

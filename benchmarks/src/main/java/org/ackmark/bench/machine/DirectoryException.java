@@ -1,6 +1,7 @@
 package org.ackmark.bench.machine;
 
 import java.io.IOException;
+import org.ackmark.results.verdict.Gap;
 
 /**
  * Thrown when a directory can't be used for a benchmark. The one-sentence message names the
@@ -19,10 +20,18 @@ public class DirectoryException extends IOException {
   }
 
   private final Reason reason;
+  private final String problem;
+  private final String remedy;
 
-  public DirectoryException(Reason reason, String message) {
-    super(message);
+  public DirectoryException(Reason reason, String problem, String remedy) {
+    super(problem + "; " + remedy);
     this.reason = reason;
+    this.problem = problem;
+    this.remedy = remedy;
+  }
+
+  public Gap gap() {
+    return new Gap(problem, remedy);
   }
 
   public Reason reason() {

@@ -6,7 +6,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Locale;
 import org.ackmark.bench.machine.DirectoryException.Reason;
 
 /**
@@ -26,12 +25,13 @@ final class UsableDirectory {
   static void check(Path directory, long bytes) throws DirectoryException {
     if (!Files.exists(directory)) {
       throw new DirectoryException(
-          Reason.MISSING, directory + " does not exist; create it on the disk to measure");
+          Reason.MISSING, directory + " does not exist", "create it on the disk to measure");
     }
     if (!Files.isDirectory(directory)) {
       throw new DirectoryException(
           Reason.NOT_A_DIRECTORY,
-          directory + " is not a directory; specify a directory on the disk to measure");
+          directory + " is not a directory",
+          "specify a directory on the disk to measure");
     }
     makeFile(directory);
     checkSpace(directory, bytes);
@@ -49,11 +49,8 @@ final class UsableDirectory {
       DirectoryException refused =
           new DirectoryException(
               Reason.READ_ONLY,
-              "could not create a file in "
-                  + directory
-                  + " ("
-                  + cause(e)
-                  + "); choose another directory");
+              "could not create a file in " + directory + " (" + cause(e) + ")",
+              "choose another directory");
       refused.initCause(e);
       throw refused;
     }
@@ -74,13 +71,9 @@ final class UsableDirectory {
     if (known && free < bytes) {
       throw new DirectoryException(
           Reason.TOO_SMALL,
-          String.format(
-              Locale.ROOT,
-              "%s has %d MiB free, but %d MiB are needed; free some space or choose another"
-                  + " directory",
-              directory,
-              free >> 20,
-              (bytes >> 20) + 1));
+          "%s has %s MiB free, but %s MiB are needed"
+              .formatted(directory, free >> 20, (bytes >> 20) + 1),
+          "free some space or choose another directory");
     }
   }
 }

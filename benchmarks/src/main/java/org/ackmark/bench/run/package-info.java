@@ -22,7 +22,7 @@
  *   Outside the benchmark JVM:
  *     JmhFork                         reads JMH's result
  *     ObservationRunner               reads percentiles from the histograms, not from JMH
- *     ObservationAttempt              combines JMH's result with the percentiles
+ *     ObservationFactory              checks JMH's result, as for load and tune
  *     BlockRecord                     completes the result when the round ends
  *     Summary                         computes the medians over all rounds
  *     Tradeoffs                       adds the ratio, pooled tails and the losses

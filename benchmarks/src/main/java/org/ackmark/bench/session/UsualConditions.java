@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.Conditions;
@@ -51,22 +50,25 @@ public final class UsualConditions {
   private final ForeignSyncs foreignSyncs;
   private final Range foreign; // syncs for 100 of the log
 
-  private UsualConditions(
-      Range disk,
-      Range lostCpu,
-      Map<Point, Long> pausedWindows,
-      ForeignSyncs foreignSyncs,
-      Range foreign) {
-    this.disk = disk;
-    this.lostCpu = lostCpu;
-    this.pausedWindows = pausedWindows;
-    this.foreignSyncs = foreignSyncs;
-    this.foreign = foreign;
+  private UsualConditions(List<Observation> all) {
+    disk =
+        Range.of(
+            all.stream().flatMap(it -> diskNs(it.conditions())).map(Math::log),
+            Math.log(1 + Disturbance.MAX_PERCENT / 100.0));
+    lostCpu =
+        Range.of(
+            all.stream().map(it -> it.conditions().lostCpuPercent()), CpuLoss.SMALL_LOST_PERCENT);
+    pausedWindows =
+        all.stream()
+            .filter(each -> lostPercent(each) > CpuLoss.SMALL_LOST_PERCENT)
+            .collect(Collectors.groupingBy(Observation::point, Collectors.counting()));
+    foreignSyncs = ForeignSyncs.of(all);
+    foreign = Range.of(all.stream().map(foreignSyncs::percent), MIN_FOREIGN_SYNCS);
   }
 
   private record Range(double min, double max) {
     static Range of(Stream<Double> values, double minDistance) {
-      double[] all = values.mapToDouble(Double::doubleValue).toArray();
+      double[] all = values.filter(Objects::nonNull).mapToDouble(Double::doubleValue).toArray();
       if (all.length < MIN_VALUES) {
         return new Range(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);
       }
@@ -83,24 +85,7 @@ public final class UsualConditions {
   }
 
   public static UsualConditions of(List<Observation> observations) {
-    List<Conditions> all = observations.stream().map(Observation::conditions).toList();
-    ForeignSyncs foreignSyncs = ForeignSyncs.of(observations);
-    return new UsualConditions(
-        Range.of(
-            all.stream().flatMap(UsualConditions::diskNs).map(Math::log),
-            Math.log(1 + Disturbance.MAX_PERCENT / 100.0)),
-        Range.of(
-            all.stream().map(Conditions::lostCpuPercent).filter(Objects::nonNull),
-            CpuLoss.SMALL_LOST_PERCENT),
-        observations.stream()
-            .filter(each -> lostPercent(each) > CpuLoss.SMALL_LOST_PERCENT)
-            .collect(Collectors.groupingBy(Observation::point, Collectors.counting())),
-        foreignSyncs,
-        Range.of(
-            observations.stream()
-                .map(foreignSyncs::percent)
-                .flatMap(percent -> percent.stream().boxed()),
-            MIN_FOREIGN_SYNCS));
+    return new UsualConditions(observations);
   }
 
   private static double lostPercent(Observation observation) {
@@ -154,13 +139,13 @@ public final class UsualConditions {
           lost,
           lostCpu.max);
     }
-    OptionalDouble others = foreignSyncs.percent(observation);
-    if (others.isPresent() && others.getAsDouble() > foreign.max) {
+    Double others = foreignSyncs.percent(observation);
+    if (others != null && others > foreign.max) {
       return String.format(
           Locale.ROOT,
           "other processes used the disk: %,.0f syncs per 100 log syncs; up to %,.0f is typical in"
               + " this run",
-          others.getAsDouble(),
+          others,
           foreign.max);
     }
     return null;
@@ -193,16 +178,16 @@ public final class UsualConditions {
     }
 
     /**
-     * Returns the syncs of others for each 100 syncs of the log; empty if acknowledgements wait for
+     * Returns the syncs of others for each 100 syncs of the log; null if acknowledgements wait for
      * no sync, or if the disk counts no flushes.
      */
-    OptionalDouble percent(Observation observation) {
+    Double percent(Observation observation) {
       Double flushes = observation.cost().deviceFlushesPerSync();
       if (flushes == null || observation.point().guarantee() != Guarantee.POWER_LOSS) {
-        return OptionalDouble.empty();
+        return null;
       }
       double own = ownFlushesPerSync.get(Log.of(observation.point()));
-      return OptionalDouble.of(100 * Math.max(0, flushes - own));
+      return 100 * Math.max(0, flushes - own);
     }
   }
 }

@@ -170,7 +170,7 @@ record BackgroundCheck(
     return blocks.stream()
         .flatMap(block -> block.breakdown().problem().stream())
         .findFirst()
-        .map(text -> Gap.parse(text, CheckAnswer.MEASURE_AGAIN))
+        .map(text -> new Gap(text, "then measure again"))
         .or(() ->
             Gap.unless(
                 !lags(blocks, log, windowNs),

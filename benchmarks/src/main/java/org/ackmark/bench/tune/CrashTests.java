@@ -55,7 +55,7 @@ record CrashTests(Losses logs, List<StoreLoss> stores) {
     }
     return logs.of(candidate.log().name())
         .filter(row -> row.broken() || (stores == null && isEvidence(row, crash)))
-        .map(row -> where(row) + ": lost " + LossLabels.found(row).replace("simulated ", ""))
+        .map(row -> where(row) + ": lost " + LossLabels.found(row))
         .or(() -> broken(candidate).map(how -> "simulated: " + how))
         .or(() -> confirmation(candidate, crash))
         .orElse("promised");

@@ -18,6 +18,7 @@ import org.ackmark.results.crash.LogInRun;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.crash.StoreLoss;
+import org.ackmark.results.verdict.CountedSyncs;
 
 /**
  * Checks that log configurations meet their durability guarantees. For each configuration, it uses
@@ -51,6 +52,8 @@ final class LossCheck {
     known = store ? ofStores(builtIn) : ofLogs(logs, builtIn, crash);
     Map<Candidate, String> broken = new HashMap<>();
     candidates.forEach(each -> known.broken(each).ifPresent(how -> broken.put(each, how)));
+    Map<String, String> unsynced = CountedSyncs.violations(recording.observed());
+    candidates.forEach(each -> broken.computeIfAbsent(each, _ -> unsynced.get(each.log().name())));
     return broken;
   }
 

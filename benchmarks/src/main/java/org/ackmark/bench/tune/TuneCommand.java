@@ -41,6 +41,7 @@ import org.ackmark.results.json.JsonText;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneText;
+import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 import picocli.CommandLine.Command;
@@ -334,7 +335,10 @@ public final class TuneCommand extends RecordingCommand {
     unverified.ifPresent(file -> notes().println("Best setting, unverified: " + file));
     printWhere(results, status, NAME);
     ExitCode code = status == RunStatus.COMPLETE ? code(found.orElseThrow()) : ExitCode.of(status);
-    return report(results, recorded.observations(), code);
+    Map<String, String> broken = CountedSyncs.violations(recorded.observations());
+    broken.forEach((log, why) -> terminal.error(log + " is BROKEN: " + why));
+    boolean lost = !broken.isEmpty() && status != RunStatus.INTERRUPTED;
+    return report(results, recorded.observations(), lost ? ExitCode.DATA_LOST : code);
   }
 
   private static ExitCode code(TuneResult result) {

@@ -182,6 +182,8 @@ final class TuneRecords {
     Optional<Double> margin =
         verified.tightest().map(term -> 100 * (1 - verified.shareOfLimit(term)));
     return setting(verified.candidate(), place, problem(verified), p99.ns())
+        .promiseBroken(
+            verified.brokenPromise() != null || losses.broken(verified.candidate()).isPresent())
         .ratePerSecond(verified.finalist().ratePerSecond())
         .p99LowNs(p99.lowNs())
         .p99HighNs(p99.highNs())

@@ -3,6 +3,7 @@ package org.ackmark.bench.load;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Breakdown;
 import org.ackmark.results.Latency;
@@ -132,6 +134,31 @@ class LoadTextTest {
             Stream.of(trials).map(RateTrial::observation).toList(),
             List.of());
     return LoadText.render(outcome, TableStyle.plain().withWidth(width));
+  }
+
+  @Test
+  void shouldNotPassAnyRateOfALogThatAcknowledgedLoneCommitsWithoutASync() {
+    // With 4,096 in flight, the syncs of other processes would be enough for the count.
+    further.put(Metric.DEVICE_SYNCS, 500).put(Metric.LONE_SYNCED_SHARE, 1);
+    RateTrial sound = new RateTrial(withAcknowledged(100_000), false);
+    assertEquals(Status.OK, sound.observation().status());
+    OptionalLong found = OptionalLong.of(sound.ratePerSecond());
+    assertTrue(render(found, sound).contains("group survives"));
+    further.put(Metric.LONE_SYNCED_SHARE, 0.1);
+    RateTrial unsynced = new RateTrial(withAcknowledged(100_000), false);
+    assertEquals(Status.FAILED, unsynced.observation().status());
+    assertNull(unsynced.response().maxNs(), "tune must not rank it");
+    String text = render(found, sound, unsynced);
+    assertTrue(text.contains("BROKEN") && !text.contains("group meets"), text);
+  }
+
+  @Test
+  void shouldBlameOtherProcessesOnlyForAMissThatTheyCanExplain() {
+    UsualConditions usual = UsualConditions.of(List.of(withAcknowledged(100_000)));
+    assertFalse(new RateTrial(withAcknowledged(60_000), false).marked(usual).disturbed());
+    further.put(Metric.CPU_COMPETITION_PERCENT, 50);
+    assertTrue(new RateTrial(withAcknowledged(60_000), false).marked(usual).disturbed());
+    assertFalse(new RateTrial(withAcknowledged(1_000), false).marked(usual).disturbed());
   }
 
   @Test

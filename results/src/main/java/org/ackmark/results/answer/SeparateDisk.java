@@ -114,7 +114,7 @@ public record SeparateDisk(Conclusion conclusion, String sentence) {
                     .map(BackgroundUse::problem)
                     .filter(Objects::nonNull)
                     .findFirst()
-                    .map(text -> Gap.parse(text, AGAIN)))
+                    .map(text -> new Gap(text, "then measure again")))
             .or(() ->
                 Gap.unless(
                     all.stream().allMatch(it -> it.blocks().size() >= MIN_BLOCKS),

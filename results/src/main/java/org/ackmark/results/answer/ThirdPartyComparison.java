@@ -57,10 +57,13 @@ public final class ThirdPartyComparison {
 
   /** An Ackmark variant and the fastest of the third-party logs. */
   private record Pair(CandidateLog other, CandidateLog own, List<CandidateLog> rivals) {
-    String times() {
+    boolean clear() {
       boolean repeated = !own.once() && !other.once() && other.valid();
-      boolean clear = repeated && (own.leads(other) || other.leads(own));
-      return (clear ? "" : UNCLEAR) + Quantities.ratio(own.perSecond() / other.perSecond());
+      return repeated && (own.leads(other) || other.leads(own));
+    }
+
+    String times() {
+      return (clear() ? "" : UNCLEAR) + Quantities.ratio(own.perSecond() / other.perSecond());
     }
 
     String writers() {
@@ -149,7 +152,7 @@ public final class ThirdPartyComparison {
 
   /** Returns the explanation of the table's mark; empty if no row is marked. */
   public Optional<String> legend() {
-    return pairs.stream().anyMatch(pair -> pair.times().startsWith(UNCLEAR))
+    return pairs.stream().anyMatch(pair -> !pair.clear())
         ? Optional.of(
             UNCLEAR
                 + " Not told apart: the 95 % interval of the ratio includes 1, or there are too few"

@@ -143,7 +143,7 @@ public final class InstrumentCheck {
     List<Observation> observations = new ArrayList<>();
     for (int block = 0; block < chosen.length; block++) {
       for (Observation observation : blocks.get(chosen[block])) {
-        observations.add(observation.inBlock(block));
+        observations.add(observation.withBlock(block));
       }
     }
     return new StoredRun(stored.path(), ended, stored.environment(), observations, stored.torn());

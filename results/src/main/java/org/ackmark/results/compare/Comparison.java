@@ -2,6 +2,7 @@ package org.ackmark.results.compare;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import org.ackmark.results.Run;
 import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.verdict.StoredVerdict;
 import org.ackmark.results.verdict.Verdict;
@@ -54,6 +55,21 @@ public record Comparison(
     if ((verdict == null) == (noVerdict == null)) {
       throw new IllegalArgumentException("exactly one of verdict and noVerdict must be present");
     }
+  }
+
+  /** Starts a comparison without excluded blocks, controls or differences of the environment. */
+  static ComparisonBuilder of(Run run, Design design, Side base, Side candidate) {
+    return ComparisonBuilder.builder()
+        .schemaVersion(SCHEMA)
+        .methodVersion(run.methodVersion())
+        .profileName(run.profileName())
+        .design(design)
+        .base(base)
+        .candidate(candidate)
+        .rules(Rules.STANDARD)
+        .dropped(List.of())
+        .controls(List.of())
+        .environment(List.of());
   }
 
   /** Returns a copy with the verdict on the guarantee. Unless that has passed, the copy can't. */

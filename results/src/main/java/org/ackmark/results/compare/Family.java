@@ -32,13 +32,7 @@ final class Family {
   }
 
   private Effect judged(LogEffect e, double pAdjusted, int family) {
-    ChangeKind estimated =
-        VerdictRule.of(
-            e.interval(),
-            pAdjusted,
-            e.margin().log(),
-            Rules.STANDARD.alpha(),
-            e.metric().higherIsBetter());
+    ChangeKind estimated = e.change(pAdjusted);
     boolean hidden = estimated == ChangeKind.SAME && e.margin().blind();
     ChangeKind verdict = e.gaps().allowed(hidden ? ChangeKind.INCONCLUSIVE : estimated);
     if (e.samples() == 0 || estimated != ChangeKind.INCONCLUSIVE && !hidden) {
@@ -64,7 +58,7 @@ final class Family {
     return blocks;
   }
 
-  private static double[] adjusted(List<LogEffect> primaries) {
+  static double[] adjusted(List<LogEffect> primaries) {
     double[] p = primaries.stream().mapToDouble(LogEffect::p).toArray();
     return p.length == 0 ? p : Holm.adjusted(p);
   }

@@ -1,7 +1,6 @@
 package org.ackmark.results.compare;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -74,23 +73,17 @@ public final class JmhComparison {
     Run run = candidate.latest().run();
     List<String> changes = changes(points);
     boolean across = design == Design.ENVIRONMENTS;
-    return new Comparison(
-        Comparison.SCHEMA,
-        run.methodVersion(),
-        run.profileName(),
-        design,
-        base.side(),
-        candidate.side(),
-        Rules.STANDARD,
-        candidate.side().runs().size(),
-        List.of(),
-        byFile ? effects : effects.stream().map(JmhComparison::inForks).toList(),
-        List.of(),
-        across ? changes : List.of(),
-        noVerdict == null ? Overall.of(effects, List.of(), run, Optional.empty()).verdict() : null,
-        noVerdict,
-        notes(effects, across ? List.of() : changes),
-        null);
+    return Comparison.of(run, design, base.side(), candidate.side())
+        .blocks(candidate.side().runs().size())
+        .effects(byFile ? effects : effects.stream().map(JmhComparison::inForks).toList())
+        .environment(across ? changes : List.of())
+        .verdict(
+            noVerdict == null
+                ? Overall.of(effects, List.of(), run, Optional.empty()).verdict()
+                : null)
+        .noVerdict(noVerdict)
+        .notes(notes(effects, across ? List.of() : changes))
+        .build();
   }
 
   private LogEffect estimate(Point point, Set<Point> all) {
@@ -107,10 +100,10 @@ public final class JmhComparison {
     return new LogEffect(
         distinct(point, all),
         metric,
-        Math.exp(mean(before)),
-        Math.exp(mean(after)),
+        Math.exp(Reference.mean(before)),
+        Math.exp(Reference.mean(after)),
         samples,
-        mean(after) - mean(before),
+        Reference.mean(after) - Reference.mean(before),
         enough
             ? SessionSpread.effect(before, after, Rules.STANDARD.confidence())
             : Interval.unbounded(),
@@ -141,10 +134,6 @@ public final class JmhComparison {
                 other.variant().equals(point.variant())
                     && !other.benchmark().equals(point.benchmark()));
     return ambiguous ? point.withJmhPackage() : point;
-  }
-
-  private static double mean(double[] values) {
-    return Arrays.stream(values).average().orElseThrow();
   }
 
   private List<String> changes(Set<Point> points) {

@@ -54,6 +54,12 @@ record LogEffect(
         gaps);
   }
 
+  /** Returns what the estimate alone says, given its corrected p value. */
+  ChangeKind change(double pAdjusted) {
+    return VerdictRule.of(
+        interval, pAdjusted, margin.log(), Rules.STANDARD.alpha(), metric.higherIsBetter());
+  }
+
   private static Double median(double[] logs) {
     return logs.length == 0 ? null : Double.valueOf(Math.exp(Spread.median(logs)));
   }

@@ -102,23 +102,15 @@ public final class PairedComparison {
     if (overall.advice() != null) {
       notes.add(overall.advice());
     }
-    return new Comparison(
-        Comparison.SCHEMA,
-        run.methodVersion(),
-        run.profileName(),
-        Design.PAIRED_BLOCKS,
-        side(base),
-        side(candidate),
-        Rules.STANDARD,
-        blocks.count(),
-        blocks.dropped(),
-        Stream.concat(judged.stream(), others.stream()).toList(),
-        controls,
-        List.of(),
-        obstacle == null ? overall.verdict() : null,
-        obstacle,
-        notes,
-        null);
+    return Comparison.of(run, Design.PAIRED_BLOCKS, side(base), side(candidate))
+        .blocks(blocks.count())
+        .dropped(blocks.dropped())
+        .effects(Stream.concat(judged.stream(), others.stream()).toList())
+        .controls(controls)
+        .verdict(obstacle == null ? overall.verdict() : null)
+        .noVerdict(obstacle)
+        .notes(notes)
+        .build();
   }
 
   private Side side(Arm arm) {

@@ -15,7 +15,6 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.compare.SessionComparison.Estimate;
 import org.ackmark.results.files.StoredRun;
-import org.ackmark.results.stats.Holm;
 import org.ackmark.results.stats.NightlyNoise;
 import org.ackmark.results.text.Phrases;
 
@@ -127,18 +126,15 @@ public final class SeriesComparison {
   private List<Effect> alone() {
     List<LogEffect> primaries =
         sessions.contrast().effects(true, (point, metric) -> effect(point, metric, 1));
-    double[] p = primaries.stream().mapToDouble(LogEffect::p).toArray();
-    double[] adjusted = p.length == 0 ? p : Holm.adjusted(p);
-    return IntStream.range(0, p.length)
+    double[] adjusted = Family.adjusted(primaries);
+    return IntStream.range(0, adjusted.length)
         .mapToObj(i -> alone(primaries.get(i), adjusted[i]))
         .toList();
   }
 
   private Effect alone(LogEffect e, double adjusted) {
     double margin = e.margin().log();
-    ChangeKind verdict =
-        VerdictRule.of(
-            e.interval(), adjusted, margin, Rules.STANDARD.alpha(), e.metric().higherIsBetter());
+    ChangeKind verdict = e.change(adjusted);
     String why = e.note();
     if (noWorse(e)) {
       verdict = -loss(e) > margin && worstLoss(e) < 0 ? ChangeKind.IMPROVED : ChangeKind.SAME;

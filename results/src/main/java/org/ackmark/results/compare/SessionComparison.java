@@ -161,7 +161,7 @@ public final class SessionComparison {
       List<String> differences,
       String noVerdict,
       List<String> lastNotes) {
-    boolean judging = noVerdict == null;
+
     List<Effect> effects = new ArrayList<>(primaries);
     Run run = candidate.getFirst().run();
     Overall overall = Overall.of(effects, List.of(), run, wrongBuild());
@@ -171,23 +171,14 @@ public final class SessionComparison {
       notes.add(overall.advice());
     }
     notes.addAll(lastNotes);
-    return new Comparison(
-        Comparison.SCHEMA,
-        run.methodVersion(),
-        run.profileName(),
-        design,
-        side("base", base),
-        side("candidate", candidate),
-        Rules.STANDARD,
-        candidate.size(),
-        List.of(),
-        effects,
-        List.of(),
-        differences,
-        judging ? overall.verdict() : null,
-        noVerdict,
-        notes,
-        null);
+    return Comparison.of(run, design, side("base", base), side("candidate", candidate))
+        .blocks(candidate.size())
+        .effects(effects)
+        .environment(differences)
+        .verdict(noVerdict == null ? overall.verdict() : null)
+        .noVerdict(noVerdict)
+        .notes(notes)
+        .build();
   }
 
   private Optional<Gap> wrongBuild() {

@@ -53,7 +53,7 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
               .filter(control -> !control.asIntended())
               .findFirst()
               .map(control ->
-                  Gap.parse(
+                  new Gap(
                       "the control \"%s\" failed on %s: %s"
                           .formatted(control.name(), control.fileSystem(), control.seen()),
                       "repeat the test on a quieter machine"));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.ackmark.results.Checks;
+import org.ackmark.results.OlderFiles;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.verdict.Evidence;
 import org.ackmark.results.verdict.Gap;
@@ -21,6 +22,7 @@ import org.ackmark.results.verdict.Verdict;
  * @param fileSystem such as {@code ext4}; for a simulated disk, its ordering model
  * @param verdict whether it lost more than its guarantee allows
  * @param reason why the guarantee is broken or why there is no verdict; absent otherwise
+ * @param gap what is missing for a verdict, and its remedy; absent if there is a verdict. Since 1.6
  * @param lossProbabilityBound the 95 % upper confidence bound on the probability that a run's crash
  *     loses data; absent if data was lost
  * @param outcome the measured losses; absent if the row was skipped
@@ -32,9 +34,12 @@ public record CrashRow(
     String fileSystem,
     CrashVerdict verdict,
     String reason,
+    Gap gap,
     Double lossProbabilityBound,
     CrashOutcome outcome)
     implements CrashRowBuilder.With {
+  private static final String REPEAT = "repeat the test";
+
   /** Checks that the verdict matches the outcome. */
   public CrashRow {
     Checks.present("log", log);
@@ -46,6 +51,10 @@ public record CrashRow(
           "verdict="
               + verdict
               + (reason == null ? " requires a reason" : " does not allow reason=" + reason));
+    }
+    if (gap == null && reason != null && verdict != CrashVerdict.BROKEN) {
+      String[] parts = OlderFiles.reasonAndRemedy(reason);
+      gap = new Gap(parts[0], parts.length > 1 ? parts[1] : REPEAT);
     }
     if ((verdict == CrashVerdict.SKIPPED) != (outcome == null)) {
       throw new IllegalArgumentException(
@@ -78,25 +87,49 @@ public record CrashRow(
         fileSystem,
         implied(log, crashClass, outcome),
         broken.isEmpty() ? null : String.join("; ", broken),
+        null,
         outcome.lostNothing() ? outcome.lossProbabilityBound() : null,
         outcome);
   }
 
   public static CrashRow skipped(
       CrashedLog log, CrashClass crashClass, String fileSystem, String reason) {
-    return new CrashRow(log, crashClass, fileSystem, CrashVerdict.SKIPPED, reason, null, null);
+    return new CrashRow(
+        log,
+        crashClass,
+        fileSystem,
+        CrashVerdict.SKIPPED,
+        reason,
+        new Gap(reason, REPEAT),
+        null,
+        null);
+  }
+
+  /** Returns a skipped row that needs another remedy than a repeat. */
+  public static CrashRow skipped(
+      CrashedLog log, CrashClass crashClass, String fileSystem, Gap gap) {
+    return skipped(log, crashClass, fileSystem, gap.text()).withGap(gap);
   }
 
   /** Returns a copy without a verdict. A skipped row is returned unchanged. */
   public CrashRow notJudged(String why) {
+    return notJudged(why, new Gap(why, REPEAT));
+  }
+
+  public CrashRow notJudged(Gap missing) {
+    return notJudged(missing.text(), missing);
+  }
+
+  private CrashRow notJudged(String why, Gap missing) {
     return outcome == null
         ? this
-        : new CrashRow(log, crashClass, fileSystem, CrashVerdict.NOT_JUDGED, why, null, outcome);
+        : new CrashRow(
+            log, crashClass, fileSystem, CrashVerdict.NOT_JUDGED, why, missing, null, outcome);
   }
 
   /** Returns a copy without a verdict if there is a gap. A loss that was found stands. */
   public CrashRow lacking(Optional<Gap> gap) {
-    return gap.isEmpty() || broken() || !hasVerdict() ? this : notJudged(gap.get().text());
+    return gap.isEmpty() || broken() || !hasVerdict() ? this : notJudged(gap.get());
   }
 
   /** What a row needs to pass. */
@@ -116,10 +149,7 @@ public record CrashRow(
         Needed.class,
         needed ->
             switch (needed) {
-              case VALID_TEST ->
-                  hasVerdict()
-                      ? Optional.empty()
-                      : Optional.of(Gap.parse(reason, "repeat the test"));
+              case VALID_TEST -> hasVerdict() ? Optional.empty() : Optional.of(gap);
               case ENOUGH_STATES ->
                   Gap.unless(
                       outcome.isConclusive(),

@@ -65,9 +65,9 @@ public final class LossLabels {
    * @throws IllegalArgumentException if the row has no verdict
    */
   public static String found(CrashRow row) {
-    String simulated = row.crashClass() == CrashClass.SIMULATED ? "simulated " : "";
+
     long states = row.outcome().statesDistinct();
-    return worst(row) + " in " + Quantities.count(states, simulated + "crash state");
+    return worst(row) + " in " + Quantities.count(states, "crash state");
   }
 
   private static String worst(CrashRow row) {

@@ -20,9 +20,9 @@ import org.ackmark.results.Observation;
  */
 record ExportMetric(String field, String counted, String per) {
   private static final String PER_SECOND = "PerSecond";
-  private static final String PER_COMMIT = "PerCommit";
-  private static final String PER_SYNC = "PerSync";
   private static final String NS = "Ns";
+  private static final Map<String, String> DENOMINATORS =
+      Map.of(PER_SECOND, "s", "PerCommit", "op", "PerSync", "sync");
 
   static final ExportMetric COMMITS_PER_SECOND = named("commitsPerSecond");
   static final ExportMetric P50_NS = named("p50Ns");
@@ -76,21 +76,13 @@ record ExportMetric(String field, String counted, String per) {
   }
 
   private static ExportMetric named(String field) {
-    for (String suffix : List.of(PER_SECOND, PER_COMMIT, PER_SYNC)) {
+    for (String suffix : DENOMINATORS.keySet()) {
       if (field.endsWith(suffix)) {
         String counted = field.substring(0, field.length() - suffix.length());
-        return new ExportMetric(field, dashed(counted), below(suffix));
+        return new ExportMetric(field, dashed(counted), DENOMINATORS.get(suffix));
       }
     }
     return new ExportMetric(field, dashed(field), field.endsWith(NS) ? "op" : "");
-  }
-
-  private static String below(String suffix) {
-    return switch (suffix) {
-      case PER_SECOND -> "s";
-      case PER_COMMIT -> "op";
-      default -> "sync";
-    };
   }
 
   private static String dashed(String camelCase) {

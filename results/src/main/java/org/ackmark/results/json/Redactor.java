@@ -40,7 +40,7 @@ public final class Redactor {
           id arm histogram profileName schemaVersion toolVersion fingerprint commit startedAt
           endedAt takenAt kind fileSystem writeCache scheduler driver architecture mode
           scoreUnit jmhVersion jdkVersion vmName vmVersion warmupTime measurementTime
-          ending waited cause blocks disturbedBy
+          ending waited cause blocks disturbedBy fact
           """
               .split("\\s+"));
 

@@ -158,8 +158,12 @@ final class RunNotes {
     String marks =
         Stream.of(Status.DISTURBED, Status.MISSED, Status.FAILED, Status.SKIPPED)
             .filter(status -> view.count(status) > 0)
-            .map(status -> view.count(status) + " " + Words.status(status))
-            .map(words -> words.startsWith("1 ") ? words : words.replace(" its ", " their "))
+            .map(status ->
+                view.count(status)
+                    + " "
+                    + (status == Status.MISSED && view.count(status) > 1
+                        ? "missed their rate"
+                        : Words.status(status)))
             .collect(Collectors.joining(", "));
     return "%s of %s observations ran as intended; %s."
         .formatted(Quantities.number(view.count(Status.OK)), Quantities.number(all), marks);

@@ -212,7 +212,10 @@ final class TradeoffPicture {
     boolean bounded =
         table.rows().stream()
             .flatMap(row -> row.loses().all().stream())
-            .anyMatch(loss -> loss.label().contains("/"));
+            .anyMatch(loss ->
+                loss.check() == RowLoss.Check.CONFIRMED
+                    && loss.maxNs() != null
+                    && loss.maxCommits() != null);
     return Phrases.joined(
         " ",
         Phrases.joined(", ", table.load().loadWords(), table.work().records())

@@ -1,10 +1,12 @@
 package org.ackmark.results.summary;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -38,6 +40,7 @@ import org.ackmark.results.Status;
  * @param hosts the medians of each host over the used observations; absent without hosts
  * @param reasons the distinct reasons why some observations are not valid, in order
  */
+@RecordBuilder
 public record Summary(
     Point point,
     String arm,
@@ -51,7 +54,8 @@ public record Summary(
     SortedMap<String, Double> metrics,
     Limit limit,
     List<HostUse> hosts,
-    List<String> reasons) {
+    List<String> reasons)
+    implements SummaryBuilder.With {
 
   /**
    * The display order of points of the same work: strongest guarantee first, then by load, then by
@@ -100,24 +104,6 @@ public record Summary(
     return !unreliable && worst != Status.FAILED;
   }
 
-  /** Returns a copy with other percentiles. */
-  public Summary with(Latency other) {
-    return new Summary(
-        point,
-        arm,
-        observations,
-        used,
-        unreliable,
-        worst,
-        cost,
-        minDeviceBytesPerCommit,
-        other,
-        metrics,
-        limit,
-        hosts,
-        reasons);
-  }
-
   public boolean measured() {
     return used > 0;
   }
@@ -135,7 +121,7 @@ public record Summary(
         all.size(),
         used.size(),
         used.stream().anyMatch(observation -> observation.status() != Status.OK),
-        worst(all),
+        worst(all.stream().map(Observation::status)),
         cost(used),
         used.stream()
             .map(observation -> observation.cost().deviceBytesPerCommit())
@@ -157,10 +143,6 @@ public record Summary(
             .filter(o -> o.status() == Status.DISTURBED || o.status() == Status.MISSED)
             .toList()
         : valid;
-  }
-
-  private static Status worst(List<Observation> all) {
-    return worst(all.stream().map(Observation::status));
   }
 
   /** Returns the worst mark of several points. */
@@ -200,13 +182,8 @@ public record Summary(
 
   private static SortedMap<String, Double> metrics(List<Observation> used) {
     SortedMap<String, Double> medians = new TreeMap<>();
-    for (Observation first : used.stream().limit(1).toList()) {
-      for (String name : first.metrics().keySet()) {
-        Double median = median(used, observation -> observation.metrics().get(name));
-        if (median != null) {
-          medians.put(name, median);
-        }
-      }
+    for (String name : used.isEmpty() ? Set.<String>of() : used.getFirst().metrics().keySet()) {
+      medians.computeIfAbsent(name, _ -> median(used, it -> it.metrics().get(name)));
     }
     return medians;
   }
@@ -215,12 +192,16 @@ public record Summary(
    * Returns the median of a field; null if any value lacks it, as the rest would be a biased
    * sample.
    */
-  private static <T> Double median(List<T> values, Function<T, Double> field) {
-    List<Double> present = values.stream().map(field).filter(Objects::nonNull).toList();
-    if (present.isEmpty() || present.size() < values.size()) {
-      return null;
-    }
-    return Quartiles.of(present.stream().mapToDouble(Double::doubleValue).toArray()).median();
+  private static <T> Double median(List<T> values, Function<T, ? extends Number> field) {
+    double[] present =
+        values.stream()
+            .map(field)
+            .filter(Objects::nonNull)
+            .mapToDouble(Number::doubleValue)
+            .toArray();
+    return present.length == 0 || present.length < values.size()
+        ? null
+        : Quartiles.of(present).median();
   }
 
   private static Double median(List<Observation> used, Metric metric) {
@@ -229,11 +210,7 @@ public record Summary(
 
   /** Returns the median of a field, rounded to a whole number. */
   private static <T> Long medianLong(List<T> values, Function<T, Long> field) {
-    Double median = median(values, value -> asDouble(field.apply(value)));
+    Double median = median(values, field);
     return median == null ? null : Math.round(median);
-  }
-
-  private static Double asDouble(Long value) {
-    return value == null ? null : value.doubleValue();
   }
 }

@@ -26,7 +26,7 @@ public record PooledTails(Path run) {
   /** Returns the summary of one point's observations. Blocks while it reads their histograms. */
   public Summary summary(List<Observation> ofPoint) {
     Summary medians = Summary.of(ofPoint).getFirst();
-    return pooled(Summary.used(ofPoint)).map(medians::with).orElse(medians);
+    return pooled(Summary.used(ofPoint)).map(medians::withLatency).orElse(medians);
   }
 
   private Optional<Latency> pooled(List<Observation> used) {

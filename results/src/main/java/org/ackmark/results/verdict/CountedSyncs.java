@@ -2,7 +2,9 @@ package org.ackmark.results.verdict;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
@@ -33,7 +35,7 @@ public final class CountedSyncs {
   /** Returns whether each commit of a point needs a sync on the measured disk. */
   public static boolean applyTo(Point point) {
     return point.guarantee() == Guarantee.POWER_LOSS
-        && List.of("commit", "load").contains(point.benchmark())
+        && List.of("commit", "store-put", "load").contains(point.benchmark())
         && Replication.of(point).isEmpty();
   }
 
@@ -53,9 +55,12 @@ public final class CountedSyncs {
                 "the kernel counted enough syncs for all commits"));
   }
 
-  /** Returns the first contradiction among these observations. */
-  public static Optional<String> violation(List<Observation> observations) {
-    return observations.stream().flatMap(it -> violation(it).stream()).findFirst();
+  /** Returns the first contradiction of each log that has one, by the log's name. */
+  public static Map<String, String> violations(List<Observation> observations) {
+    Map<String, String> byLog = new TreeMap<>();
+    observations.forEach(
+        it -> violation(it).ifPresent(why -> byLog.putIfAbsent(it.point().variant(), why)));
+    return byLog;
   }
 
   /** Returns how the counts contradict the guarantee; empty if they don't, or there are none. */

@@ -75,8 +75,7 @@ public final class DurableSyncs {
   /** Returns the finding that syncs reach a follower's device, or with null this machine's. */
   private static Optional<Finding> reach(List<Finding> findings, String node) {
     return findings.stream()
-        .filter(f -> f.id().equals(REACH) && Objects.equals(f.node(), node))
-        .filter(f -> f.title().endsWith(REACHED))
+        .filter(f -> f.fact() == Finding.Fact.SYNCS_REACH_DEVICE && Objects.equals(f.node(), node))
         .findFirst();
   }
 

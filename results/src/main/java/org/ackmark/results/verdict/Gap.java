@@ -20,14 +20,6 @@ public record Gap(String reason, String remedy) {
     return present ? Optional.empty() : Optional.of(new Gap(reason, remedy));
   }
 
-  /** Reads a stored {@link #text}. One that names no remedy gets the given one. */
-  public static Gap parse(String text, String otherRemedy) {
-    int end = text.lastIndexOf("; ");
-    return end < 0
-        ? new Gap(text, otherRemedy)
-        : new Gap(text.substring(0, end), text.substring(end + 2));
-  }
-
   public String text() {
     return reason + "; " + remedy;
   }

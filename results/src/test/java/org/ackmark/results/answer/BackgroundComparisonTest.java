@@ -109,7 +109,8 @@ class BackgroundComparisonTest {
     SeparateDisk answer =
         compared("10 10 10", "10 10 10", null, null, "it was cut; allow more").separateDisk();
     assertEquals(
-        "Inconclusive whether a separate disk pays: it was cut; allow more.", answer.sentence());
+        "Inconclusive whether a separate disk pays: it was cut; allow more; then measure again.",
+        answer.sentence());
   }
 
   @ParameterizedTest

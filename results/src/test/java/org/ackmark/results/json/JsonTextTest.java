@@ -21,7 +21,7 @@ class JsonTextTest {
         {"benchmark":"commit","variant":"group","guarantee":"POWER_LOSS","writers":64,\
         "threadKind":"callbacks","recordBytes":256,"params":{},"arm":"base","block":1,\
         "position":3,"startedAt":"2026-01-31T12:00:00Z","durationNs":2000000000,\
-        "status":"disturbed","reason":"probe p50 rose by 31 %","commits":82400,\
+        "status":"disturbed","reason":"probe p50 rose by 31 %","disturbedBy":"CONDITIONS","commits":82400,\
         "commitsPerSecond":41200.0,"writesPerCommit":0.03125,"syncsPerCommit":0.015625,\
         "bytesPerCommit":288.5,"deviceFlushesPerSync":1.02,"efficiency":0.86,\
         "allocatedBytesPerCommit":0.0,"deviceBytesPerCommit":352.0,"cpuNsPerCommit":9500.0,\
@@ -107,7 +107,8 @@ class JsonTextTest {
 
   @Test
   void shouldLeaveOutWhatIsAbsent() {
-    String text = "{\"id\":\"a\",\"severity\":\"OK\",\"title\":\"b\",\"evidence\":\"c\"}\n";
+    String text =
+        "{\"id\":\"a\",\"severity\":\"OK\",\"title\":\"b\",\"evidence\":\"c\",\"fact\":\"NONE\"}\n";
     Finding finding = new Finding("a", Finding.Severity.OK, "b", "c", null);
     assertEquals(text, JsonText.line(finding, Redactor.none()));
   }

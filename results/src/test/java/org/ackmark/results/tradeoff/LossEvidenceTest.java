@@ -149,7 +149,8 @@ class LossEvidenceTest {
                         "dropped",
                         "tmpfs",
                         "move",
-                        node)));
+                        node,
+                        null)));
     ObservationBuilder group = alone("group", POWER_LOSS);
 
     assertEquals("none, unbounded, all", cells(droppedOn.apply(null), group));

@@ -66,7 +66,7 @@ final class RecordCodec {
   }
 
   private static Object readValue(Class<?> type, DataInput in) throws IOException {
-    if (type == long.class) {
+    if (type == long.class || type == Long.class) {
       return in.readLong();
     }
     if (type == int.class) {

@@ -48,7 +48,8 @@ final class VictimPipe {
   void found(int log, RecoveryFinding found) {
     String detail = cut(found.detail());
     RecoveryFinding sent =
-        new RecoveryFinding(found.lsn(), found.fault(), detail, found.recoveryNs());
+        new RecoveryFinding(
+            found.lsn(), found.fault(), detail, found.recoveryNs(), found.nextLsn());
     send(Kind.FOUND, log, out -> RecordCodec.write(sent, out));
   }
 

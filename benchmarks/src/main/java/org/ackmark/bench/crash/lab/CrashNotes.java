@@ -86,7 +86,7 @@ public final class CrashNotes {
             .findFirst()
             .orElse(skipped);
     rows.removeIf(skipped::isSameCase);
-    add(found.broken() ? found : found.notJudged(skipped.reason()));
+    add(found.broken() ? found : found.notJudged(skipped.gap()));
   }
 
   /** Adds a control experiment. It replaces an earlier one of the same kind. */

@@ -5,6 +5,7 @@ import java.util.Set;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.verdict.Gap;
 
 /**
  * Decides what becomes of the runs of one trial in which a delay decided a verdict. Such a run is
@@ -15,9 +16,11 @@ public final class DelayedRuns {
   static final int MAX_ATTEMPTS = 8;
 
   /** Why there is no verdict, and the remedy. */
-  public static final String REASON =
-      "Ackmark was paused or short of processor time, so it cannot tell whether the loss exceeded"
-          + " the allowed time; repeat the test on a quieter machine";
+  public static final Gap GAP =
+      new Gap(
+          "Ackmark was paused or short of processor time, so it cannot tell whether the loss"
+              + " exceeded the allowed time",
+          "repeat the test on a quieter machine");
 
   private final Set<CrashClass> violated = EnumSet.noneOf(CrashClass.class); // guarded by this
   private boolean runIsUndecided; // guarded by this, as is all below
@@ -56,6 +59,6 @@ public final class DelayedRuns {
   /** Returns the row, without its verdict if that depends on a delay. */
   public synchronized CrashRow qualify(CrashRow row) {
     boolean open = tallied || runIsUndecided || attempts > 0;
-    return open && !violated.contains(row.crashClass()) ? row.notJudged(REASON) : row;
+    return open && !violated.contains(row.crashClass()) ? row.notJudged(GAP) : row;
   }
 }

@@ -9,23 +9,21 @@ final class FaultException extends IOException {
 
   private final ContentFault fault;
   private final long validLsn;
+  private final Long nextLsn;
 
   FaultException(ContentFault fault, String message) {
-    this(fault, 0, message);
+    this(fault, 0, null, message);
   }
 
   /** Creates a fault that follows {@code validLsn}, the last intact record. */
-  FaultException(ContentFault fault, long validLsn, String message) {
+  FaultException(ContentFault fault, long validLsn, Long nextLsn, String message) {
     super(message);
     this.validLsn = validLsn;
     this.fault = fault;
+    this.nextLsn = nextLsn;
   }
 
-  ContentFault fault() {
-    return fault;
-  }
-
-  long validLsn() {
-    return validLsn;
+  RecoveryFinding finding(long recoveryNs) {
+    return new RecoveryFinding(validLsn, fault, getMessage(), recoveryNs, nextLsn);
   }
 }

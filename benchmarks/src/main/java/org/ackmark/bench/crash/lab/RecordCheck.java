@@ -59,7 +59,7 @@ final class RecordCheck implements RecordVisitor {
   public void visit(long lsn, ByteBuffer record) throws FaultException {
     if (lsn != lastLsn + 1) {
       throw new FaultException(
-          ContentFault.HOLE, lastLsn, "lsn=" + lsn + RecoveryFinding.FOLLOWS + lastLsn);
+          ContentFault.HOLE, lastLsn, lsn, "lsn=" + lsn + " follows " + lastLsn);
     }
     if (!record.equals(script.record(lsn))) {
       throw fault(lsn, record);
@@ -84,6 +84,7 @@ final class RecordCheck implements RecordVisitor {
     return new FaultException(
         ContentFault.WRONG_BYTES,
         lastLsn,
+        null,
         "lsn=" + lsn + " contains data that was never written: " + Bytes.of(record));
   }
 }

@@ -10,10 +10,13 @@ import java.util.function.Supplier;
  *     all records are intact
  * @param detail a description of the failure; empty if there was no failure
  * @param recoveryNs the time taken to open and recover the log
+ * @param nextLsn the record with which one replay went on after a hole; null otherwise
  */
-public record RecoveryFinding(long lsn, ContentFault fault, String detail, long recoveryNs) {
-  /** Marks the detail of a hole that lies between two records of one replay. */
-  static final String FOLLOWS = " follows ";
+public record RecoveryFinding(
+    long lsn, ContentFault fault, String detail, long recoveryNs, Long nextLsn) {
+  public RecoveryFinding(long lsn, ContentFault fault, String detail, long recoveryNs) {
+    this(lsn, fault, detail, recoveryNs, null);
+  }
 
   static RecoveryFinding valid(long lsn, long recoveryNs) {
     return new RecoveryFinding(lsn, ContentFault.NONE, "", recoveryNs);
@@ -43,7 +46,7 @@ public record RecoveryFinding(long lsn, ContentFault fault, String detail, long 
    * that stores records by key guarantees no order among unacknowledged ones.
    */
   public RecoveryFinding withGapAfter(long neededLsn) {
-    return fault == ContentFault.HOLE && detail.contains(FOLLOWS) && lsn >= neededLsn
+    return fault == ContentFault.HOLE && nextLsn != null && lsn >= neededLsn
         ? new RecoveryFinding(lsn, ContentFault.TORN_TAIL, detail, recoveryNs)
         : this;
   }

@@ -96,8 +96,7 @@ public interface ScriptedLog extends AutoCloseable {
       sequel.with(log);
       return RecoveryFinding.valid(lsn, recoveryNs);
     } catch (FaultException e) {
-      return new RecoveryFinding(
-          e.validLsn(), e.fault(), e.getMessage(), System.nanoTime() - startNs);
+      return e.finding(System.nanoTime() - startNs);
     } catch (IOException | RuntimeException | Error e) { // any error counts as a refusal
       return new RecoveryFinding(
           0, ContentFault.REFUSED, Reason.of(e), System.nanoTime() - startNs);

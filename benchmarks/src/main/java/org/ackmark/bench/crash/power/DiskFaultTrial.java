@@ -228,6 +228,6 @@ final class DiskFaultTrial {
             Optional.of(StateBudget.OUT_OF_TIME).filter(_ -> hasPlanned() && tally.isTelling()))
         .or(() ->
             Optional.ofNullable(breach)
-                .map(why -> Gap.parse("after a fault, " + why, "correct the driver")));
+                .map(why -> new Gap("after a fault, " + why, "correct the driver")));
   }
 }

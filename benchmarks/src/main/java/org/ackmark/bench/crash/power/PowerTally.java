@@ -15,6 +15,7 @@ import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.verdict.Gap;
 
 /**
  * Checks crash states of recorded runs, and counts them as kernel crashes and as power losses. Each
@@ -156,7 +157,9 @@ final class PowerTally {
             log,
             crashClass,
             fileSystem,
-            "the sample was too small to include this kind of crash; increase --states or --time")
+            new Gap(
+                "the sample was too small to include this kind of crash",
+                "increase --states or --time"))
         : delayed.qualify(CrashRow.of(log, crashClass, fileSystem, of(crashClass).outcome(true)));
   }
 }

@@ -61,7 +61,7 @@ final class BriefDiagnosis {
   private static boolean isUsualWhenVirtual(Finding finding) {
     return finding.fix() != null
         && switch (finding.id()) {
-          case SYNC_TIME -> finding.evidence().contains("rotational=1");
+          case SYNC_TIME -> finding.fact() == Finding.Fact.DISK_CLAIMS_TO_ROTATE;
           case DISCARD, VIRTUAL -> true;
           default -> false;
         };

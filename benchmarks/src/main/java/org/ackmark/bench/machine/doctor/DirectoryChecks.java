@@ -50,13 +50,8 @@ final class DirectoryChecks {
         });
   }
 
-  /** Splits the exception's message: after the last semicolon it says what to do. */
   private static Symptom refusal(String title, DirectoryException e) {
-    String sentence = e.getMessage();
-    int end = sentence.lastIndexOf("; ");
-    return end < 0
-        ? Symptom.refusal(title, sentence, "choose another directory with --dir")
-        : Symptom.refusal(title, sentence.substring(0, end), sentence.substring(end + 2));
+    return Symptom.refusal(title, e.gap().reason(), e.gap().remedy());
   }
 
   private static Symptom free(ExaminedMachine s) {

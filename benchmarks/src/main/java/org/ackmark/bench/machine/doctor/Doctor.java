@@ -120,8 +120,10 @@ public final class Doctor {
     } catch (DirectoryException e) {
       return Optional.of(e);
     } catch (IOException e) {
-      String why = path + " can't be read (" + e.getMessage() + "); choose another directory";
-      return Optional.of(new DirectoryException(DirectoryException.Reason.READ_ONLY, why));
+      String why = path + " can't be read (" + e.getMessage() + ")";
+      return Optional.of(
+          new DirectoryException(
+              DirectoryException.Reason.READ_ONLY, why, "choose another directory"));
     }
   }
 }

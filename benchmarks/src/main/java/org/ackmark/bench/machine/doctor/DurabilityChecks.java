@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.ackmark.bench.machine.SyncWitness;
+import org.ackmark.results.Finding;
 import org.ackmark.results.verdict.DurableSyncs;
 import org.ackmark.results.verdict.Gap;
 
@@ -39,10 +40,11 @@ final class DurabilityChecks {
       return Symptom.unknown(DurableSyncs.REACHED);
     }
     return Symptom.fine(
-        DurableSyncs.REACHED,
-        witness(s)
-            .map(DurabilityChecks::counted)
-            .orElseGet(() -> s.syncPath().verdict().sentence()));
+            DurableSyncs.REACHED,
+            witness(s)
+                .map(DurabilityChecks::counted)
+                .orElseGet(() -> s.syncPath().verdict().sentence()))
+        .showing(Finding.Fact.SYNCS_REACH_DEVICE);
   }
 
   private static Symptom followed(ExaminedMachine s) {

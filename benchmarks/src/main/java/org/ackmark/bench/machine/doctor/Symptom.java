@@ -8,7 +8,11 @@ import org.ackmark.results.Finding.Severity;
  *
  * @param fix what to do; null if nothing has to be done
  */
-record Symptom(Severity severity, String title, String evidence, String fix) {
+record Symptom(Severity severity, String title, String evidence, String fix, Finding.Fact fact) {
+  Symptom(Severity severity, String title, String evidence, String fix) {
+    this(severity, title, evidence, fix, Finding.Fact.NONE);
+  }
+
   /** Returns a result without a problem, also if the check does not apply. */
   static Symptom fine(String title, String evidence) {
     return new Symptom(Severity.OK, title, evidence, null);
@@ -32,7 +36,11 @@ record Symptom(Severity severity, String title, String evidence, String fix) {
     return new Symptom(Severity.REFUSAL, title, evidence, fix);
   }
 
+  Symptom showing(Finding.Fact shown) {
+    return new Symptom(severity, title, evidence, fix, shown);
+  }
+
   Finding finding(String id) {
-    return new Finding(id, severity, title, evidence, fix);
+    return new Finding(id, severity, title, evidence, fix, null, fact);
   }
 }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.ackmark.bench.machine.IdleWatch;
+import org.ackmark.results.Finding;
 import org.ackmark.results.Quantities;
 
 /** Tests whether syncs take a plausible time, and whether other processes use the disk. */
@@ -39,10 +40,11 @@ final class SyncChecks {
         s.disks().stream().anyMatch(d -> Boolean.TRUE.equals(d.recorded().rotational()));
     return rotates && medianNs < FASTEST_ROTATION_NS
         ? Symptom.warning(
-            "sync latency is too low for a spinning disk",
-            evidence + ", yet " + s.diskNames() + " reports rotational=1",
-            "check for a cache that acknowledges syncs early; in a virtual machine, the rotational"
-                + " flag is unreliable")
+                "sync latency is too low for a spinning disk",
+                evidence + ", yet " + s.diskNames() + " reports rotational=1",
+                "check for a cache that acknowledges syncs early; in a virtual machine, the"
+                    + " rotational flag is unreliable")
+            .showing(Finding.Fact.DISK_CLAIMS_TO_ROTATE)
         : Symptom.fine("sync latency", evidence);
   }
 

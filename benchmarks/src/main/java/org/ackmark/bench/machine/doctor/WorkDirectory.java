@@ -120,9 +120,8 @@ public final class WorkDirectory implements AutoCloseable {
     if (resolved(second).startsWith(resolved(first))) {
       throw new DirectoryException(
           Reason.IN_USE,
-          second
-              + " is the log's directory or lies in it; use another directory for the background"
-              + " I/O");
+          second + " is the log's directory or lies in it",
+          "use another directory for the background I/O");
     }
     check(second, bytes);
   }
@@ -166,8 +165,8 @@ public final class WorkDirectory implements AutoCloseable {
               + " contains files that ackmark did not create ("
               + String.join(", ", foreign.subList(0, Math.min(3, foreign.size())))
               + (foreign.size() > 3 ? ", …" : "")
-              + "); use a dedicated directory, such as "
-              + path.resolve(DEFAULT_NAME));
+              + ")",
+          "use a dedicated directory, such as " + path.resolve(DEFAULT_NAME));
     }
   }
 
@@ -195,9 +194,8 @@ public final class WorkDirectory implements AutoCloseable {
   private static DirectoryException inUse(Path directory) {
     return new DirectoryException(
         Reason.IN_USE,
-        directory
-            + " is in use by another ackmark process; wait for it to finish, or use another"
-            + " directory");
+        directory + " is in use by another ackmark process",
+        "wait for it to finish, or use another directory");
   }
 
   public Path path() {

@@ -74,6 +74,7 @@ final class NodeDoctor {
     if (fix != null) {
       fix = fix.contains("--dir") ? OTHER_DIRECTORY : redactor.redact(fix);
     }
-    return new Finding(finding.id(), finding.severity(), finding.title(), evidence, fix);
+    return new Finding(
+        finding.id(), finding.severity(), finding.title(), evidence, fix, null, finding.fact());
   }
 }

@@ -75,7 +75,8 @@ final class Subjects {
         subject.machine(),
         subject.directory(),
         subject.syncPath(),
-        Optional.of(new DirectoryException(reason, "the reason")),
+        Optional.of(
+            new DirectoryException(reason, "the reason", "choose another directory with --dir")),
         List.of("JMH, process 1"),
         subject.trials(),
         subject.options());
