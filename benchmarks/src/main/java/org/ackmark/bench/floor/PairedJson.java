@@ -23,7 +23,7 @@ final class PairedJson {
     tree.put("commitsPerSecond", pairing.commitsPerSecond());
     tree.put("floorNs", pairing.floorNs());
     tree.put("syncsPerCommit", pairing.syncsPerCommit());
-    tree.put(load.fair() ? "efficiency" : "ratio", pairing.efficiency());
+    tree.put(load.ratioName(), pairing.efficiency());
     tree.put("compilerCores", pairing.compilerCores());
     tree.put("pairs", pairing.pairs());
     if (!pairing.parts().isEmpty()) {

@@ -44,4 +44,8 @@ record PairedLoad(LogSpec log, ThreadKind kind, int writers, int recordBytes) {
   boolean fair() {
     return log.guarantee() == Guarantee.POWER_LOSS;
   }
+
+  String ratioName() {
+    return fair() ? "efficiency" : "ratio";
+  }
 }

@@ -76,15 +76,8 @@ final class PairedText {
     if (!pairing.parts().isEmpty()) {
       lines.addAll(parts(load, pairing));
     }
-    lines.add(
-        load.fair()
-            ? new Line(
-                "efficiency",
-                pairing.efficiency(),
-                Quantities::ratio,
-                "1 is all that the device can sync")
-            : new Line(
-                "ratio", pairing.efficiency(), Quantities::ratio, "no efficiency: see below"));
+    String meaning = load.fair() ? "1 is all that the device can sync" : "no efficiency: see below";
+    lines.add(new Line(load.ratioName(), pairing.efficiency(), Quantities::ratio, meaning));
     return lines;
   }
 
@@ -105,7 +98,7 @@ final class PairedText {
     List<String> notes = new ArrayList<>();
     notes.add(
         "floor: time for one synced write holding one record per writer; %s: commits/s × floor ÷ writers, computed for each pair of time slices"
-            .formatted(load.fair() ? "efficiency" : "ratio"));
+            .formatted(load.ratioName()));
     if (!load.fair()) {
       notes.add(
           "%s acknowledges commits before syncing them, so it is less durable than the raw writes, which are all synced"

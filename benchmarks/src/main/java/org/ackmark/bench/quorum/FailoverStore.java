@@ -3,7 +3,6 @@ package org.ackmark.bench.quorum;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -216,43 +215,37 @@ public final class FailoverStore implements KeyValue {
   }
 
   private LogStore store() throws IOException {
+    return atLeader(store -> store);
+  }
+
+  private interface Query<T> {
+    T on(LogStore store) throws IOException;
+  }
+
+  /** Asks the leader's store, and holds off a failover meanwhile. */
+  private <T> T atLeader(Query<T> query) throws IOException {
     gate.readLock().lock();
     try {
-      return present();
+      if (failure != null) {
+        throw new IOException(
+            "no replica could take over as leader: " + failure.getMessage(), failure);
+      }
+      return query.on(lead.store);
     } finally {
       gate.readLock().unlock();
     }
-  }
-
-  /** Returns the leader's store. The caller must hold the gate. */
-  private LogStore present() throws IOException {
-    if (failure != null) {
-      throw new IOException(
-          "no replica could take over as leader: " + failure.getMessage(), failure);
-    }
-    return lead.store;
   }
 
   /** {@inheritDoc} Reads from the current leader, which can't be lost meanwhile. */
   @Override
   public Versioned read(Bytes key) throws IOException {
     changeWhenDue();
-    gate.readLock().lock();
-    try {
-      return present().read(key);
-    } finally {
-      gate.readLock().unlock();
-    }
+    return atLeader(store -> store.read(key));
   }
 
   @Override
   public List<Entry> scan(Bytes from, Bytes to, int limit) throws IOException {
-    gate.readLock().lock();
-    try {
-      return present().scan(from, to, limit);
-    } finally {
-      gate.readLock().unlock();
-    }
+    return atLeader(store -> store.scan(from, to, limit));
   }
 
   /**
@@ -287,13 +280,8 @@ public final class FailoverStore implements KeyValue {
   public void close() throws IOException {
     gate.writeLock().lock();
     try {
-      List<AutoCloseable> all = new ArrayList<>();
-      if (lead != null) {
-        all.add(lead.store);
-      }
-      all.add(nodes);
-      all.add(timer);
-      Closing.all("a replica", all);
+      Closing.all(
+          "a replica", lead == null ? List.of(nodes, timer) : List.of(lead.store, nodes, timer));
     } finally {
       gate.writeLock().unlock();
     }

@@ -28,11 +28,7 @@ record AnswerJudge(RunStatus status, SyncDoubts syncs, boolean onHosts) {
 
   /** Returns the answer to a need that no row meets. */
   Answer none(String need, boolean needsSyncs) {
-    return syncs
-        .dropped()
-        .filter(_ -> needsSyncs)
-        .map(dropped -> unmet(need, dropped))
-        .orElseGet(() -> new Answer(need, "no log with this guarantee has reliable results."));
+    return onDisk(new Answer(need, "no log with this guarantee has reliable results."), needsSyncs);
   }
 
   /**
@@ -61,14 +57,14 @@ record AnswerJudge(RunStatus status, SyncDoubts syncs, boolean onHosts) {
                   case TEST -> untested;
                 },
             "the logs were measured and tested");
-    return syncs
-        .dropped()
-        .filter(_ -> needsSyncs)
-        .map(dropped -> unmet(need, dropped))
-        .orElseGet(() -> new Answer(need, picks, remark, verdict, null));
+    return onDisk(new Answer(need, picks, remark, verdict, null), needsSyncs);
   }
 
-  private Answer unmet(String need, Gap dropped) {
+  /** Returns the answer, unless this disk drops the syncs that it needs. */
+  private Answer onDisk(Answer answer, boolean needsSyncs) {
+    if (!needsSyncs || syncs.dropped().isEmpty()) {
+      return answer;
+    }
     String remark =
         onHosts
             ? "no setting can guarantee that on these hosts."
@@ -77,6 +73,7 @@ record AnswerJudge(RunStatus status, SyncDoubts syncs, boolean onHosts) {
         onHosts
             ? "When the power fails, a replica loses writes that it has acknowledged: "
             : "When the power fails, every log loses acknowledged writes here: ";
-    return new Answer(need, List.of(), remark, new Verdict.Failed(loss + dropped.text()), null);
+    Verdict failed = new Verdict.Failed(loss + syncs.dropped().get().text());
+    return new Answer(answer.need(), List.of(), remark, failed, null);
   }
 }

@@ -47,12 +47,16 @@ public record BackgroundBlocks(BackgroundPlace place, List<Block> blocks) {
 
   /** Returns a statistic of each block, sorted; none unless all blocks have it. */
   double[] each(Function<Latency, Long> statistic) {
-    return sorted(block -> statistic.apply(block.latency));
+    return sorted(blocks, block -> statistic.apply(block.latency));
   }
 
   /** Returns the median over the blocks; null unless all have the value. */
   Double median(Function<Block, Number> value) {
-    double[] all = sorted(value);
+    return median(blocks, value);
+  }
+
+  static <B> Double median(List<B> blocks, Function<B, Number> value) {
+    double[] all = sorted(blocks, value);
     return all.length == 0 ? null : Quartiles.of(all).median();
   }
 
@@ -60,7 +64,7 @@ public record BackgroundBlocks(BackgroundPlace place, List<Block> blocks) {
     return median(block -> statistic.apply(block.latency));
   }
 
-  private double[] sorted(Function<Block, Number> value) {
+  private static <B> double[] sorted(List<B> blocks, Function<B, Number> value) {
     List<Number> all = blocks.stream().map(value).filter(Objects::nonNull).toList();
     return all.size() < blocks.size()
         ? new double[0]

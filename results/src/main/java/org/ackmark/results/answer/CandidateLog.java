@@ -3,10 +3,12 @@ package org.ackmark.results.answer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.DoubleStream;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 import org.ackmark.results.ThreadKind;
@@ -53,25 +55,37 @@ public record CandidateLog(Summary summary, List<Observation> all) {
             .filter(observation -> BackgroundPlace.of(observation.point()) == BackgroundPlace.ALONE)
             .filter(observation -> Replication.of(observation.point()).isEmpty())
             .toList();
-    List<CandidateLog> contenders =
-        Groups.by(competing, Observation::point).values().stream()
-            .map(all -> new CandidateLog(Summary.of(all).getFirst(), all))
-            .toList();
-    return Groups.by(contenders, contender -> Work.of(contender.summary)).values().stream()
+
+    return Groups.by(byPoint(competing), log -> Work.of(log.summary)).values().stream()
         .reduce((largest, next) -> next.size() > largest.size() ? next : largest)
         .orElse(List.of());
   }
 
+  /** Returns one log for each point of the observations. */
+  static List<CandidateLog> byPoint(List<Observation> observations) {
+    return Groups.by(observations, Observation::point).values().stream()
+        .map(all -> new CandidateLog(Summary.of(all).getFirst(), all))
+        .toList();
+  }
+
+  public Point point() {
+    return summary.point();
+  }
+
+  Optional<String> knob(String name) {
+    return all.getFirst().knobs().value(name).map(String::valueOf);
+  }
+
   String variant() {
-    return summary.point().variant();
+    return point().variant();
   }
 
   Guarantee guarantee() {
-    return summary.point().guarantee();
+    return point().guarantee();
   }
 
   LoadLevel load() {
-    return new LoadLevel(summary.point().writers(), summary.point().threadKind());
+    return new LoadLevel(point().writers(), point().threadKind());
   }
 
   /** Returns whether its results are valid: no block failed, and all used blocks are valid. */
@@ -99,6 +113,11 @@ public record CandidateLog(Summary summary, List<Observation> all) {
         && (shift.bounded()
             ? shift.low() > 0
             : rates().min().orElseThrow() > other.rates().max().orElseThrow());
+  }
+
+  /** Returns whether repeated measurements show that one of the two is faster. */
+  boolean toldApartFrom(CandidateLog other) {
+    return !once() && !other.once() && other.valid() && (leads(other) || other.leads(this));
   }
 
   public boolean once() {

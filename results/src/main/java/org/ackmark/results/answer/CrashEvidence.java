@@ -13,9 +13,8 @@ public final class CrashEvidence {
 
   /** Returns whether a test of this kind of crash, or of a worse one, was judged and passed. */
   public static boolean exists(Losses losses, String variant, CrashClass crash) {
-    return losses.results().stream()
-        .flatMap(result -> result.rows().stream())
-        .filter(row -> row.log().variant().equals(variant))
+    return losses
+        .rows(variant)
         .filter(row -> row.judged().passed() && !mayUnderstateTime(row))
         .anyMatch(row -> covers(row, crash));
   }

@@ -72,6 +72,11 @@ public record SeparateDisk(Conclusion conclusion, String sentence) {
           && ns < worseFactor * others[0];
     }
 
+    String harm(BackgroundBlocks alone, BackgroundBlocks beside) {
+      return "%s is %s beside the background I/O, and %s alone"
+          .formatted(words, of(beside), of(alone));
+    }
+
     String of(BackgroundBlocks place) {
       return Quantities.time(place.medianNs(value));
     }
@@ -126,7 +131,7 @@ public record SeparateDisk(Conclusion conclusion, String sentence) {
     Optional<Statistic> gain = worse(beside, second == null ? alone : second);
     if (gain.isPresent()) {
       return second == null
-          ? mayPay(gain.get(), alone, beside)
+          ? mayPay(gain.get().harm(alone, beside))
           : pays(gain.get(), alone, beside, second);
     }
     if (disks == BackgroundUse.Disks.SAME_BELOW) {
@@ -151,8 +156,7 @@ public record SeparateDisk(Conclusion conclusion, String sentence) {
     if (isNoWorse(beside, alone)) {
       return new SeparateDisk(
           Conclusion.DOES_NOT_PAY,
-          "A separate disk does not pay: p99 is %s beside the background I/O, and %s alone."
-              .formatted(Statistic.P99.of(beside), Statistic.P99.of(alone)));
+          "A separate disk does not pay: " + Statistic.P99.harm(alone, beside) + ".");
     }
     if (second == null || !isNoWorse(beside, second)) {
       return inconclusive(new Gap("the measurements differ too much among themselves", AGAIN));
@@ -186,12 +190,10 @@ public record SeparateDisk(Conclusion conclusion, String sentence) {
             .formatted(by.words, by.of(beside), by.of(second), by.of(alone)));
   }
 
-  private static SeparateDisk mayPay(
-      Statistic by, BackgroundBlocks alone, BackgroundBlocks beside) {
+  private static SeparateDisk mayPay(String harm) {
     return new SeparateDisk(
         Conclusion.MAY_PAY,
-        "A separate disk may pay: %s is %s beside the background I/O, and %s alone; measure one with --background-dir."
-            .formatted(by.words, by.of(beside), by.of(alone)));
+        "A separate disk may pay: " + harm + "; measure one with --background-dir.");
   }
 
   private static SeparateDisk oneDisk(BackgroundBlocks alone, BackgroundBlocks beside) {
@@ -200,9 +202,7 @@ public record SeparateDisk(Conclusion conclusion, String sentence) {
             .or(() ->
                 Optional.of(Statistic.MAX)
                     .filter(_ -> !alone.blocks().isEmpty() && !beside.blocks().isEmpty()))
-            .map(by ->
-                " (%s is %s beside the background I/O, and %s alone)"
-                    .formatted(by.words, by.of(beside), by.of(alone)))
+            .map(by -> " (" + by.harm(alone, beside) + ")")
             .orElse("");
     return new SeparateDisk(
         Conclusion.ONE_DISK,

@@ -3,14 +3,11 @@ package org.ackmark.results.answer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Breakdown;
-import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.Quartiles;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
@@ -64,23 +61,13 @@ public record SizeLatencies(String title, List<Row> rows) {
     return new Row(
         blocks.getFirst().recordBytes(),
         blocks.stream().mapToLong(Breakdown.OfSize::commits).sum(),
-        median(blocks, Latency::p50Ns),
-        median(blocks, Latency::p99Ns),
+        BackgroundBlocks.median(blocks, each -> each.latency().p50Ns()),
+        BackgroundBlocks.median(blocks, each -> each.latency().p99Ns()),
         blocks.stream()
             .map(each -> each.latency().maxNs())
             .filter(Objects::nonNull)
             .max(Long::compare)
             .orElse(null));
-  }
-
-  private static Double median(List<Breakdown.OfSize> blocks, Function<Latency, Long> statistic) {
-    double[] all =
-        blocks.stream()
-            .map(each -> statistic.apply(each.latency()))
-            .filter(Objects::nonNull)
-            .mapToDouble(Long::doubleValue)
-            .toArray();
-    return all.length < blocks.size() ? null : Quartiles.of(all).median();
   }
 
   /** Adds the columns of the figures to others. */

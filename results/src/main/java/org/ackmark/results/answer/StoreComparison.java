@@ -10,7 +10,6 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
@@ -44,8 +43,7 @@ public final class StoreComparison {
             .filter(each -> Replication.of(each.point()).isPresent())
             .toList();
     List<CandidateLog> measured =
-        Groups.by(puts, Observation::point).values().stream()
-            .map(all -> new CandidateLog(Summary.of(all).getFirst(), all))
+        CandidateLog.byPoint(puts).stream()
             .filter(each -> each.summary().cost().commitsPerSecond() != null)
             .filter(each -> List.of(LOG, RATIS, ETCD).contains(protocol(each)))
             .sorted(Comparator.comparingDouble(CandidateLog::perSecond).reversed())
@@ -62,7 +60,7 @@ public final class StoreComparison {
   }
 
   private static Replication replication(CandidateLog row) {
-    return Replication.of(row.summary().point()).orElseThrow();
+    return Replication.of(row.point()).orElseThrow();
   }
 
   private static String protocol(CandidateLog row) {
@@ -85,15 +83,8 @@ public final class StoreComparison {
   private static String name(CandidateLog row) {
     return switch (protocol(row)) {
       case LOG -> "Ackmark " + row.variant();
-      case ETCD ->
-          ETCD
-              + row.all()
-                  .getFirst()
-                  .knobs()
-                  .value(ThirdPartyComparison.VERSION)
-                  .map(v -> " " + v)
-                  .orElse("");
-      default -> Replication.protocolOf(row.summary().point());
+      case ETCD -> ETCD + row.knob(ThirdPartyComparison.VERSION).map(v -> " " + v).orElse("");
+      default -> Replication.protocolOf(row.point());
     };
   }
 

@@ -83,10 +83,7 @@ public final class StoreRace {
             .filter(each -> BackgroundPlace.of(each.point()) == BackgroundPlace.ALONE)
             .filter(each -> each.arm() == null && Replication.of(each.point()).isEmpty())
             .toList();
-    List<CandidateLog> points =
-        Groups.by(single, Observation::point).values().stream()
-            .map(all -> new CandidateLog(Summary.of(all).getFirst(), all))
-            .toList();
+    List<CandidateLog> points = CandidateLog.byPoint(single);
     List<CandidateLog> stores =
         points.stream().filter(it -> SHOWN.contains(benchmark(it))).toList();
     if (stores.stream().noneMatch(it -> isForeign(it) || benchmark(it).equals(REOPEN))) {
@@ -96,7 +93,7 @@ public final class StoreRace {
     for (List<CandidateLog> alike : Groups.by(stores, StoreRace::benchmark).values()) {
       for (CandidateLog point :
           Groups.by(alike, StoreRace::load).values().stream().max(HEAVIEST).orElseThrow()) {
-        int valueBytes = point.summary().point().recordBytes();
+        int valueBytes = point.point().recordBytes();
         rows.computeIfAbsent(
                 List.of(point.variant(), keys(point), valueBytes),
                 _ -> new Row(point.variant(), keys(point), valueBytes, new TreeMap<>()))
@@ -113,24 +110,20 @@ public final class StoreRace {
   }
 
   private static String benchmark(CandidateLog point) {
-    return point.summary().point().benchmark();
+    return point.point().benchmark();
   }
 
   private static long keys(CandidateLog point) {
-    return ((Number) point.summary().point().params().value("keys").orElse(0)).longValue();
+    return ((Number) point.point().params().value("keys").orElse(0)).longValue();
   }
 
   /** All that two points must share, besides their size, to stand in one column. */
   private static List<Object> load(CandidateLog point) {
-    return List.of(point.load(), point.summary().point().params().without(Set.of("keys")));
-  }
-
-  private static Optional<String> knob(CandidateLog point, String name) {
-    return point.all().getFirst().knobs().value(name).map(String::valueOf);
+    return List.of(point.load(), point.point().params().without(Set.of("keys")));
   }
 
   private static boolean isForeign(CandidateLog point) {
-    return knob(point, DIFFERENCES).isPresent();
+    return point.knob(DIFFERENCES).isPresent();
   }
 
   public boolean isEmpty() {
@@ -184,12 +177,11 @@ public final class StoreRace {
 
   /** The same log under the same load, with records that are about as long as a put's. */
   private Optional<CandidateLog> bareLog(CandidateLog own) {
-    int valueBytes = own.summary().point().recordBytes();
+    int valueBytes = own.point().recordBytes();
     return points.stream()
         .filter(it -> benchmark(it).equals("commit") && it.variant().equals(own.variant()))
         .filter(it -> it.load().equals(own.load()) && Throughput.of(it.summary()) != null)
-        .filter(
-            it -> Math.abs(it.summary().point().recordBytes() - valueBytes) <= BESIDE_VALUE_BYTES)
+        .filter(it -> Math.abs(it.point().recordBytes() - valueBytes) <= BESIDE_VALUE_BYTES)
         .findFirst();
   }
 
@@ -223,27 +215,27 @@ public final class StoreRace {
   }
 
   private static String times(CandidateLog own, CandidateLog other) {
-    boolean repeated = !own.once() && !other.once() && other.valid();
-    boolean clear = repeated && (own.leads(other) || other.leads(own));
+
     return Quantities.ratio(own.perSecond() / other.perSecond())
-        + (clear ? " times" : " times (not told apart)");
+        + (own.toldApartFrom(other) ? " times" : " times (not told apart)");
   }
 
   /** Returns a paragraph on how to read the table, and one on each store in it. */
   public List<String> differences() {
     Map<String, String> others = new TreeMap<>();
     for (CandidateLog point : points) {
-      knob(point, DIFFERENCES)
+      point
+          .knob(DIFFERENCES)
           .ifPresent(text ->
               others.put(
                   point.variant(),
                   "%s (%s; survives: %s): %s Settings: %s."
                       .formatted(
                           point.variant(),
-                          knob(point, ThirdPartyComparison.VERSION).orElse("version unknown"),
+                          point.knob(ThirdPartyComparison.VERSION).orElse("version unknown"),
                           point.guarantee().label(),
                           text,
-                          knob(point, ThirdPartyComparison.SETTINGS).orElse("defaults"))));
+                          point.knob(ThirdPartyComparison.SETTINGS).orElse("defaults"))));
     }
     String legend =
         "A scan reads 100 entries. Reopening starts with an empty page cache and ends with the"

@@ -58,8 +58,7 @@ public final class ThirdPartyComparison {
   /** An Ackmark variant and the fastest of the third-party logs. */
   private record Pair(CandidateLog other, CandidateLog own, List<CandidateLog> rivals) {
     boolean clear() {
-      boolean repeated = !own.once() && !other.once() && other.valid();
-      return repeated && (own.leads(other) || other.leads(own));
+      return own.toldApartFrom(other);
     }
 
     String times() {
@@ -126,7 +125,7 @@ public final class ThirdPartyComparison {
         .map(best ->
             new Peak(
                 best.other.perSecond(),
-                best.other.summary().point().recordBytes(),
+                best.other.point().recordBytes(),
                 Stream.of(
                         best.rivals.stream(),
                         pairs.stream().map(Pair::other),

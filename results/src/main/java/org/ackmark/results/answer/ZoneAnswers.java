@@ -1,12 +1,9 @@
 package org.ackmark.results.answer;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.ackmark.results.Observation;
@@ -16,6 +13,7 @@ import org.ackmark.results.Replication;
 import org.ackmark.results.Zoning;
 import org.ackmark.results.crash.ReplicaLoss;
 import org.ackmark.results.crash.ReplicaLosses;
+import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.verdict.Gap;
 
@@ -54,19 +52,13 @@ final class ZoneAnswers {
             .filter(each -> each.arm() == null && Zoning.of(each.point()).isPresent())
             .toList();
     List<ZonedPoint> points =
-        groups(zoned, Observation::point).stream().map(ZonedPoint::of).toList();
-    return groups(points, each -> Zoning.anywhere(each.summary().point())).stream()
+        Groups.by(zoned, Observation::point).values().stream().map(ZonedPoint::of).toList();
+    return Groups.by(points, each -> Zoning.anywhere(each.summary().point())).values().stream()
         .sorted(
             Comparator.comparing(
                 log -> Replication.of(log.getFirst().summary().point()).orElseThrow().label()))
         .flatMap(log -> new ZoneAnswers(log, losses).answers(judge).stream())
         .toList();
-  }
-
-  private static <T> Collection<List<T>> groups(List<T> all, Function<T, Point> key) {
-    return all.stream()
-        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
-        .values();
   }
 
   private List<Answer> answers(AnswerJudge judge) {

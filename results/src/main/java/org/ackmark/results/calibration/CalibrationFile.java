@@ -66,15 +66,11 @@ public final class CalibrationFile {
   private static Calibration checked(Calibration read, Path file, String fingerprint, Run run) {
     same(file, "fingerprint", read.fingerprint(), fingerprint);
     same(file, "profile", read.profileHash(), ProfileHash.of(run.profile()));
-    same(
-        file,
-        "method version",
-        String.valueOf(read.methodVersion()),
-        String.valueOf(run.methodVersion()));
+    same(file, "method version", read.methodVersion(), run.methodVersion());
     return read;
   }
 
-  private static void same(Path file, String what, String calibrated, String run) {
+  private static void same(Path file, String what, Object calibrated, Object run) {
     if (!calibrated.equals(run)) {
       throw new ResultsException(
           file, "was calibrated for " + what + " " + calibrated + ", but the run has " + run);

@@ -18,6 +18,7 @@ import org.ackmark.results.compare.Effect;
 import org.ackmark.results.compare.Margins;
 import org.ackmark.results.compare.PairedComparison;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.summary.Groups;
 
 /**
  * Measures how often the regression check reaches the correct verdict. The input is one long
@@ -73,10 +74,7 @@ public final class InstrumentCheck {
     this.ended = stored.run().ended(RunStatus.COMPLETE, null, stored.run().startedAt());
     this.length = blocksEach;
     this.margins = margins;
-    TreeMap<Integer, List<Observation>> byBlock = new TreeMap<>();
-    stored
-        .observations()
-        .forEach(o -> byBlock.computeIfAbsent(o.block(), _ -> new ArrayList<>()).add(o));
+    var byBlock = new TreeMap<>(Groups.by(stored.observations(), Observation::block));
     this.blocks = List.copyOf(byBlock.values());
     if (blocksEach < 2 || blocks.size() < 2 * blocksEach) {
       throw new IllegalArgumentException(

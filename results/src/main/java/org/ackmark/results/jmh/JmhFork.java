@@ -93,7 +93,7 @@ record JmhFork(Metric metric, double value, long durationNs) {
   }
 
   /** JMH writes NaN and the infinities as text. */
-  private static double number(JsonNode node) {
+  static double number(JsonNode node) {
     return node.isNumber() ? node.doubleValue() : Double.NaN;
   }
 

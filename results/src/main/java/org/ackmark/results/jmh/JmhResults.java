@@ -6,11 +6,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.json.JsonReader;
+import org.ackmark.results.summary.Groups;
 
 /**
  * Reads and merges JMH's JSON result files, which list one result per benchmark and parameter set.
@@ -30,14 +29,9 @@ public final class JmhResults {
    * Merges the results in the files; throws a ResultsException for a file that JMH did not write.
    */
   public static ArrayNode merged(List<Path> files) {
-    Map<JsonNode, List<ObjectNode>> groups = new LinkedHashMap<>();
-    for (Path file : files) {
-      for (ObjectNode result : read(file)) {
-        groups.computeIfAbsent(key(result), _ -> new ArrayList<>()).add(result);
-      }
-    }
+    List<ObjectNode> all = files.stream().flatMap(file -> read(file).stream()).toList();
     ArrayNode merged = JsonNodeFactory.instance.arrayNode();
-    groups.values().forEach(group -> merged.addAll(joined(group)));
+    Groups.by(all, JmhResults::key).values().forEach(group -> merged.addAll(joined(group)));
     return merged;
   }
 
@@ -104,20 +98,12 @@ public final class JmhResults {
   private static ArrayNode commonArguments(List<ObjectNode> group) {
     ArrayNode common = JsonNodeFactory.instance.arrayNode();
     for (JsonNode argument : group.getFirst().path("jvmArgs")) {
-      if (group.stream().allMatch(result -> contains(result.path("jvmArgs"), argument))) {
+      if (group.stream()
+          .allMatch(result -> result.path("jvmArgs").valueStream().anyMatch(argument::equals))) {
         common.add(argument);
       }
     }
     return common;
-  }
-
-  private static boolean contains(JsonNode list, JsonNode element) {
-    for (JsonNode candidate : list) {
-      if (candidate.equals(element)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private static void joinSecondary(ObjectNode joined, List<ObjectNode> group) {
@@ -140,21 +126,18 @@ public final class JmhResults {
     ObjectNode metric = parts.getFirst().deepCopy();
     ArrayNode forks = JsonNodeFactory.instance.arrayNode();
     parts.forEach(part -> part.path("rawData").forEach(forks::add));
-    double[] scores = parts.stream().mapToDouble(part -> number(part.path("score"))).toArray();
+    double[] scores =
+        parts.stream().mapToDouble(part -> JmhFork.number(part.path("score"))).toArray();
     new JmhScore(values(forks)).putInto(metric, scores);
     metric.set("rawData", forks);
     return metric;
   }
 
   private static double[] values(ArrayNode forks) {
-    List<Double> values = new ArrayList<>();
-    for (JsonNode fork : forks) {
-      fork.forEach(value -> values.add(number(value)));
-    }
-    return values.stream().mapToDouble(Double::doubleValue).toArray();
-  }
-
-  private static double number(JsonNode node) {
-    return node.isNumber() ? node.doubleValue() : Double.NaN;
+    return forks
+        .valueStream()
+        .flatMap(JsonNode::valueStream)
+        .mapToDouble(JmhFork::number)
+        .toArray();
   }
 }

@@ -20,7 +20,7 @@ import org.ackmark.results.text.Phrases;
 
 /** Plots commit times over time, alone and beside background I/O, with its bursts shaded. */
 final class BurstChart extends Chart<BackgroundComparison> {
-  private static final int MAX_SHOWN = 3;
+  private static final int MAX_PANELS = 3;
   private static final double HEIGHT = 250;
   private static final double NS_PER_SECOND = 1e9;
 
@@ -30,17 +30,14 @@ final class BurstChart extends Chart<BackgroundComparison> {
         "Commits beside background I/O",
         "The line shows the longest commit that began at each moment: its response time under an"
             + " offered rate, otherwise its service time. The bursts of background I/O are shaded."
-            + " Each panel shows the measurement with the median maximum.");
+            + " Each panel shows the measurement with the median maximum.",
+        MAX_PANELS,
+        "with the longest stalls");
   }
 
   @Override
   public List<BackgroundComparison> panels(RunView run) {
     return BackgroundComparison.in(run.observations(), run.findings());
-  }
-
-  @Override
-  public List<BackgroundComparison> shown(List<BackgroundComparison> all) {
-    return all.subList(0, Math.min(MAX_SHOWN, all.size()));
   }
 
   @Override
@@ -52,7 +49,7 @@ final class BurstChart extends Chart<BackgroundComparison> {
   @Override
   public String remark(List<BackgroundComparison> shown, List<BackgroundComparison> all) {
     String notes = String.join(" ", shown.getFirst().notes());
-    return Phrases.joined(" ", notes, shownOnly(shown, "with the longest stalls", all));
+    return Phrases.joined(" ", notes, super.remark(shown, all));
   }
 
   @Override

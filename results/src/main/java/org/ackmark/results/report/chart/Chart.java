@@ -20,7 +20,19 @@ public abstract class Chart<P> {
   /** The caption that explains the axes and markers. */
   public final String reading;
 
+  private final int maxPanels;
+  private final String which;
+
   Chart(String id, String heading, String reading) {
+    this(id, heading, reading, Integer.MAX_VALUE, "");
+  }
+
+  /**
+   * Creates a chart that shows only its first panels; {@code which} describes them after "those".
+   */
+  Chart(String id, String heading, String reading, int maxPanels, String which) {
+    this.maxPanels = maxPanels;
+    this.which = which;
     this.id = id;
     this.heading = heading;
     this.reading = reading;
@@ -31,7 +43,7 @@ public abstract class Chart<P> {
 
   /** Selects the panels to show. */
   public List<P> shown(List<P> all) {
-    return all;
+    return all.stream().limit(maxPanels).toList();
   }
 
   /** Returns the main finding of the panels in one sentence. */
@@ -39,14 +51,9 @@ public abstract class Chart<P> {
 
   /** Returns an additional note, such as which panels are not shown; empty if there is none. */
   public String remark(List<P> panels, List<P> all) {
-    return "";
-  }
-
-  /** Returns a sentence that says how many panels are shown; empty if all are. */
-  static String shownOnly(List<?> shown, String which, List<?> all) {
-    return shown.size() == all.size()
+    return panels.size() == all.size()
         ? ""
-        : "Showing %s of %s measurements: those %s.".formatted(shown.size(), all.size(), which);
+        : "Showing %s of %s measurements: those %s.".formatted(panels.size(), all.size(), which);
   }
 
   /** Returns whether a drawing adds anything to the message. */

@@ -92,7 +92,9 @@ final class FaultChart extends Chart<FaultChart.Panel> {
         "Top: throughput per interval. Bottom: p99 latency, or maximum latency (thin line) where"
             + " there are too few samples. Each line is one measurement block, dashed if"
             + " unreliable. The fault starts at time zero and lasts for the shaded period. A thick"
-            + " line on the axis marks periods without acknowledgements.");
+            + " line on the axis marks periods without acknowledgements.",
+        MAX_PANELS,
+        "most affected by the fault");
   }
 
   @Override
@@ -111,7 +113,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
   @Override
   public List<Panel> shown(List<Panel> all) {
     List<Panel> recorded = withCourses(all);
-    List<Panel> worst = recorded.stream().sorted(WORST_FIRST).limit(MAX_PANELS).toList();
+    List<Panel> worst = super.shown(recorded.stream().sorted(WORST_FIRST).toList());
     return recorded.stream().filter(worst::contains).toList();
   }
 
@@ -180,8 +182,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
             ? ""
             : "No time series was recorded for %s."
                 .formatted(Quantities.count(all.size() - recorded.size(), "point"));
-    return Phrases.joined(
-        " ", shownOnly(shown, "most affected by the fault", recorded), unrecorded);
+    return Phrases.joined(" ", super.remark(shown, recorded), unrecorded);
   }
 
   private record Line(int block, String seconds, double perSecond, String p99) {}

@@ -62,7 +62,9 @@ final class HeatChart extends Chart<HeatChart.Panel> {
         "Commit latency over time",
         "Each column is a time interval. A more intense colour means more commits at that latency."
             + " The line shows each interval's maximum latency. A stall appears as a spike, and a"
-            + " cache filling up appears as a step.");
+            + " cache filling up appears as a step.",
+        MAX_PANELS,
+        "with the most pronounced stalls");
   }
 
   @Override
@@ -71,11 +73,6 @@ final class HeatChart extends Chart<HeatChart.Panel> {
         .flatMap(point -> worstBlock(point).stream())
         .sorted(Comparator.comparingDouble(Panel::stall).reversed())
         .toList();
-  }
-
-  @Override
-  public List<Panel> shown(List<Panel> all) {
-    return all.subList(0, Math.min(MAX_PANELS, all.size()));
   }
 
   private static Optional<Panel> worstBlock(PointResult measured) {
@@ -109,11 +106,6 @@ final class HeatChart extends Chart<HeatChart.Panel> {
             LatencySeries.seconds(worst.worst().startSeconds()),
             Quantities.times(worst.stall()),
             worst.title);
-  }
-
-  @Override
-  public String remark(List<Panel> shown, List<Panel> all) {
-    return shownOnly(shown, "with the most pronounced stalls", all);
   }
 
   @Override

@@ -35,26 +35,18 @@ final class HostsChart extends Chart<Summary> {
         "Hosts and links",
         "Each box is a host, with the mean time of its syncs and the use of its disk and CPUs. Each"
             + " line is the link from the leader to a follower, with its use and its idle round"
-            + " trip. Lag is the number of records by which a follower was behind at the end.");
+            + " trip. Lag is the number of records by which a follower was behind at the end.",
+        MAX_PANELS,
+        "that wait for the most");
   }
 
+  /** Puts a setting whose bottleneck is on one host before those without. */
   @Override
   public List<Summary> panels(RunView run) {
-    return HostTable.mostDemandingFirst(run.points().stream().map(PointResult::summary).toList());
-  }
-
-  /** Shows a setting whose bottleneck is on one host before those without. */
-  @Override
-  public List<Summary> shown(List<Summary> all) {
-    return all.stream()
+    List<Summary> rows = run.points().stream().map(PointResult::summary).toList();
+    return HostTable.mostDemandingFirst(rows).stream()
         .sorted(Comparator.comparing(row -> row.limit() == null || row.limit().host() == null))
-        .limit(MAX_PANELS)
         .toList();
-  }
-
-  @Override
-  public String remark(List<Summary> panels, List<Summary> all) {
-    return shownOnly(panels, "that wait for the most", all);
   }
 
   @Override

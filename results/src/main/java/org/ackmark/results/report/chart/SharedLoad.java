@@ -39,7 +39,7 @@ record SharedLoad(Work work, ThreadKind threadKind, int writers) {
     return Phrases.joined(
         " · ",
         distinguishing(all, Work::benchmark),
-        load(),
+        Words.load(writers, threadKind),
         distinguishing(all, Work::records),
         distinguishing(all, Work::settings));
   }
@@ -47,13 +47,5 @@ record SharedLoad(Work work, ThreadKind threadKind, int writers) {
   private String distinguishing(Collection<SharedLoad> all, Function<Work, String> part) {
     String own = part.apply(work);
     return all.stream().allMatch(other -> part.apply(other.work).equals(own)) ? "" : own;
-  }
-
-  String loadInFull() {
-    return Words.loadInFull(writers, threadKind);
-  }
-
-  String load() {
-    return Words.load(writers, threadKind);
   }
 }

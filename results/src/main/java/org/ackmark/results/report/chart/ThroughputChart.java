@@ -61,7 +61,9 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
         "Throughput over time",
         "Acknowledged commits per second in each interval. Each line is one measurement block,"
             + " dashed if unreliable. A flat line means that the average is representative. If"
-            + " throughput shifted between two plateaus, both are drawn.");
+            + " throughput shifted between two plateaus, both are drawn.",
+        MAX_PANELS,
+        "with the most variable throughput");
   }
 
   @Override
@@ -86,16 +88,6 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
         block.timing(),
         block.beginSeconds(),
         block.intervals().stream().filter(i -> i.lengthSeconds() > longest / 2).toList());
-  }
-
-  @Override
-  public List<Panel> shown(List<Panel> all) {
-    return all.subList(0, Math.min(MAX_PANELS, all.size()));
-  }
-
-  @Override
-  public String remark(List<Panel> shown, List<Panel> all) {
-    return shownOnly(shown, "with the most variable throughput", all);
   }
 
   @Override

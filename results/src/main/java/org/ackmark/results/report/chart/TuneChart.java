@@ -134,7 +134,7 @@ final class TuneChart extends Chart<TuneResult> {
     double x = frame.x(times, result.p99LimitNs());
     double top = frame.top() - 18;
     canvas.path("promise", SvgPath.from(x, top).to(x, bottom).to(frame.left() - INSET, bottom));
-    Lanes.beside(canvas, "best", frame, x, x, frame.top() - 12, "required: " + result.bounds(), "");
+    Lanes.beside(canvas, "best", frame, x, x, frame.top() - 12, "required: " + result.bounds());
   }
 
   private static void draw(
@@ -159,8 +159,7 @@ final class TuneChart extends Chart<TuneResult> {
                     Quantities.time(setting.p99Ns()),
                     Quantities.count(setting.blocks(), "load test")));
     String label = best ? "best label inband" : "label inband";
-    Lanes.beside(
-        canvas, label, frame, left, right, y, setting.setting() + remark(setting, best), "");
+    Lanes.beside(canvas, label, frame, left, right, y, setting.setting() + remark(setting, best));
   }
 
   /** Returns a label for what a mark's position does not show: the fastest need not be the best. */

@@ -1,6 +1,6 @@
 package org.ackmark.results.report.svg;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -48,10 +48,6 @@ public final class Labels {
       placed[index] = Math.min(placed[index], max);
       max = placed[index] - room;
     }
-    List<Double> places = new ArrayList<>();
-    for (double place : placed) {
-      places.add(place);
-    }
-    return places;
+    return Arrays.stream(placed).boxed().toList();
   }
 }

@@ -110,7 +110,6 @@ public final class Lanes<R> {
    *
    * @param left the left edge of the mark
    * @param right the right edge of the mark
-   * @param detail fainter text after the label; may be empty
    */
   public static void beside(
       Canvas canvas,
@@ -119,19 +118,13 @@ public final class Lanes<R> {
       double left,
       double right,
       double y,
-      String text,
-      String detail) {
+      String text) {
     double after = frame.right() + INSET - right;
     double before = left - frame.left() + INSET;
-    double rest = detail.isEmpty() ? 0 : Labels.width(detail) + 6;
-    boolean fits = after >= Labels.width(text) + rest || after >= before;
-    String fitted = Labels.fitted(text, (fits ? after : before) - rest);
-    Element label =
-        fits
-            ? canvas.text(cssClass, right + 7, y + 4, fitted)
-            : canvas.textBefore(cssClass, left - 7, y + 4, fitted);
-    if (!detail.isEmpty()) {
-      label.add(Element.of("tspan", "quiet").with("dx", 6).text(detail));
+    if (after >= Labels.width(text) || after >= before) {
+      canvas.text(cssClass, right + 7, y + 4, Labels.fitted(text, after));
+    } else {
+      canvas.textBefore(cssClass, left - 7, y + 4, Labels.fitted(text, before));
     }
   }
 }

@@ -48,11 +48,6 @@ public record PointResult(
     return ns == null ? null : (Double) Math.max(1.0, ns);
   }
 
-  /** Returns the commits per second; null for other work. */
-  public Double perSecond() {
-    return summary.cost().commitsPerSecond();
-  }
-
   /** Returns the variant, with its quorum, fault and arm if it has them. */
   public String name() {
     String arm = summary.arm() == null ? "" : " (" + summary.arm() + ")";

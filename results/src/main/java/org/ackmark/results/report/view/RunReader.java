@@ -3,16 +3,9 @@ package org.ackmark.results.report.view;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ackmark.results.Observation;
@@ -27,11 +20,6 @@ import org.ackmark.results.environment.Environment;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.json.JsonReader;
-import org.ackmark.results.latency.HistogramFiles;
-import org.ackmark.results.latency.LatencyHistogram;
-import org.ackmark.results.latency.LatencyInterval;
-import org.ackmark.results.latency.Quantile;
-import org.ackmark.results.latency.Timing;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.tune.TuneResult;
@@ -67,9 +55,9 @@ public final class RunReader {
   private RunView read() {
     Run run = directory.run();
     RunDirectory.Observations observations = measured();
-    Optional<Environment> environment = optional(() -> Optional.of(directory.environment()));
-    var findings = optional(() -> Optional.of(directory.findings())).orElse(List.of());
-    var probe = optional(() -> Optional.of(directory.probe())).orElse(List.of());
+    Optional<Environment> environment = optional(directory::environment);
+    var findings = optional(directory::findings).orElse(List.of());
+    var probe = optional(directory::probe).orElse(List.of());
     List<PointResult> points = points(observations.all());
     if (observations.torn()) {
       gaps.add("The last line of observations.jsonl is truncated and was skipped.");
@@ -84,10 +72,9 @@ public final class RunReader {
         points,
         files(),
         comparisons(),
-        new Losses(optional(() -> Optional.of(CrashResult.read(directory))).orElse(List.of()))
-            .on(findings),
-        optional(() -> Optional.of(ReplicaLosses.read(directory))).orElse(ReplicaLosses.NONE),
-        optional(() -> TuneResult.read(directory)),
+        new Losses(optional(() -> CrashResult.read(directory)).orElse(List.of())).on(findings),
+        optional(() -> ReplicaLosses.read(directory)).orElse(ReplicaLosses.NONE),
+        optional(() -> TuneResult.read(directory).orElse(null)),
         gaps);
   }
 
@@ -117,13 +104,13 @@ public final class RunReader {
       return List.of();
     }
     JsonReader reader = new JsonReader(Comparison.SCHEMA);
-    return optional(() -> Optional.of(reader.list(file, Comparison.class))).orElse(List.of());
+    return optional(() -> reader.list(file, Comparison.class)).orElse(List.of());
   }
 
   /** Reads an optional file, and records a gap if that fails. */
-  private <T> Optional<T> optional(Supplier<Optional<T>> reading) {
+  private <T> Optional<T> optional(Supplier<T> reading) {
     try {
-      return reading.get();
+      return Optional.ofNullable(reading.get());
     } catch (ResultsException e) {
       String place = e.line().isPresent() ? ", line " + e.line().getAsInt() : "";
       gaps.add(e.file().getFileName() + place + ": " + e.problem() + ".");
@@ -151,141 +138,6 @@ public final class RunReader {
           .toList();
     } catch (IOException e) {
       throw ResultsException.unreadable(directory.path(), e);
-    }
-  }
-
-  /**
-   * Reads the histogram logs point by point and keeps only what the charts need, since the
-   * histograms of hundreds of observations would not fit in memory. Blocks are added, never
-   * averaged. Not thread-safe.
-   */
-  private static final class HistogramReader {
-    /** Further gaps are counted instead of named. */
-    private static final int MAX_NAMED = 3;
-
-    private final RunDirectory directory;
-    private final List<String> faults = new ArrayList<>();
-
-    HistogramReader(RunDirectory directory) {
-      this.directory = directory;
-    }
-
-    PointResult measured(Summary summary, List<Observation> all) {
-      List<Observation> used = Summary.used(all);
-      Map<Timing, LatencyHistogram> sums = new EnumMap<>(Timing.class);
-      List<LatencySeries> courses = new ArrayList<>();
-      for (Observation observation : all) {
-        List<LatencyInterval> intervals = intervals(observation);
-        courses.addAll(CourseReader.courses(observation, intervals));
-        if (used.contains(observation)) {
-          intervals.forEach(interval ->
-              sums.computeIfAbsent(interval.timing(), _ -> new LatencyHistogram())
-                  .add(interval.histogram()));
-        }
-      }
-      return new PointResult(summary, all, distributions(sums), courses);
-    }
-
-    /** Returns one sentence for each file that could not be read. */
-    List<String> gaps() {
-      List<String> gaps = new ArrayList<>(faults.subList(0, Math.min(MAX_NAMED, faults.size())));
-      if (faults.size() > MAX_NAMED) {
-        gaps.add(faults.size() - MAX_NAMED + " more histogram files cannot be read.");
-      }
-      return gaps;
-    }
-
-    private List<LatencyInterval> intervals(Observation observation) {
-      String name = observation.histogram();
-      if (name == null) {
-        return List.of();
-      }
-      if (name.indexOf('/') >= 0 || name.indexOf('\0') >= 0) {
-        faults.add("The histogram " + name + " is not a file in the run directory.");
-        return List.of();
-      }
-      try {
-        return HistogramFiles.readLog(directory.file(name + ".hlog"));
-      } catch (ResultsException e) {
-        faults.add(name + ".hlog: " + e.problem() + ".");
-        return List.of();
-      }
-    }
-
-    private static Map<Timing, Distribution> distributions(Map<Timing, LatencyHistogram> sums) {
-      Map<Timing, Distribution> distributions = new EnumMap<>(Timing.class);
-      sums.forEach((timing, sum) ->
-          Distribution.of(sum).ifPresent(found -> distributions.put(timing, found)));
-      return distributions;
-    }
-
-    /**
-     * Reduces histogram logs to time series, which are small enough to keep for hundreds of
-     * observations.
-     */
-    private static final class CourseReader {
-      private CourseReader() {}
-
-      /** Returns one time series for each timing that has enough intervals. */
-      static List<LatencySeries> courses(Observation observation, List<LatencyInterval> intervals) {
-        List<LatencySeries> courses = new ArrayList<>();
-        for (Timing timing : Timing.values()) {
-          List<LatencyInterval> own =
-              intervals.stream()
-                  .filter(interval -> interval.timing() == timing)
-                  .sorted(Comparator.comparing(LatencyInterval::startedAt))
-                  .toList();
-          if (own.size() >= LatencySeries.MIN_INTERVALS) {
-            Instant start = own.getFirst().startedAt();
-            List<LatencySeries.Interval> course =
-                own.stream().map(i -> interval(i, start)).toList();
-            courses.add(new LatencySeries(observation, timing, begin(observation, start), course));
-          }
-        }
-        return courses;
-      }
-
-      /**
-       * Returns the offset of the first interval. The times come from two processes' clocks, so an
-       * impossible offset is taken as 0.
-       */
-      private static double begin(Observation observation, Instant start) {
-        double begin = seconds(observation.startedAt(), start);
-        return begin < 0 || begin * 1e9 > observation.durationNs() ? 0 : begin;
-      }
-
-      private static LatencySeries.Interval interval(LatencyInterval interval, Instant start) {
-        return new LatencySeries.Interval(
-            seconds(start, interval.startedAt()),
-            seconds(interval.startedAt(), interval.endedAt()),
-            interval.histogram().count(),
-            interval.histogram().maxNs(),
-            p99Ns(interval.histogram()),
-            classes(interval.histogram()));
-      }
-
-      private static Long p99Ns(LatencyHistogram histogram) {
-        OptionalLong found = histogram.quantileNs(Quantile.P99);
-        return found.isPresent() ? found.getAsLong() : null;
-      }
-
-      private static double seconds(Instant from, Instant to) {
-        return Duration.between(from, to).toMillis() / 1e3;
-      }
-
-      private static Map<Integer, Long> classes(LatencyHistogram histogram) {
-        Map<Integer, Long> classes = new TreeMap<>();
-        long below = 0;
-        for (int timeClass = 0; below < histogram.count(); timeClass++) {
-          long upTo =
-              histogram.count() - histogram.countAbove((long) LatencySeries.lowerNs(timeClass + 1));
-          if (upTo > below) {
-            classes.put(timeClass, upTo - below);
-          }
-          below = upTo;
-        }
-        return classes;
-      }
     }
   }
 }

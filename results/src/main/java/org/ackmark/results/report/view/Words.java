@@ -19,13 +19,6 @@ public final class Words {
     return load(point.writers(), point.threadKind());
   }
 
-  /** Describes the load for a column headed "writers": {@code 64 callbacks}, but {@code 8}. */
-  public static String writers(Point point) {
-    return point.threadKind() == ThreadKind.PLATFORM
-        ? Integer.toString(point.writers())
-        : load(point);
-  }
-
   public static String load(int writers, ThreadKind threadKind) {
     String noun =
         switch (threadKind) {
