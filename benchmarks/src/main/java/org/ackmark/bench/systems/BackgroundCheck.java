@@ -24,11 +24,10 @@ import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Breakdown;
-import org.ackmark.results.Finding;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.answer.BackgroundBlocks;
+import org.ackmark.results.answer.BackgroundBlocks.Block;
 import org.ackmark.results.answer.BackgroundComparison;
 import org.ackmark.results.answer.SeparateDisk;
 import org.ackmark.results.latency.Quantile;
@@ -107,15 +106,9 @@ record BackgroundCheck(
   /**
    * Measures all blocks, and blocks meanwhile.
    *
-   * @param progress is told of each block
    * @throws IOException if a write or a sync failed, of the log or of the background I/O
    */
-  Result run(
-      MeasuredDirectory directory,
-      Writes writes,
-      List<Finding> syncs,
-      WorkloadCheck.Progress progress)
-      throws IOException, UnavailableException {
+  Result run(CheckedDisk disk, Writes writes) throws IOException, UnavailableException {
     WriteStream log = writes.streams.getFirst();
     long values = Math.max(Quantile.P99.minCount(), writes.slo.map(Slo::minCount).orElse(0L));
     long windowNs =
@@ -124,49 +117,35 @@ record BackgroundCheck(
                 (long) (SPARE_VALUES * 1e9 * values / log.stepsPerSecond()),
                 MIN_WINDOW_NS,
                 MAX_WINDOW_NS));
-    List<BackgroundPlace> places =
-        new ArrayList<>(List.of(BackgroundPlace.values()).subList(0, folders.size() + 1));
-    Map<BackgroundPlace, List<BackgroundBlocks.Block>> blocks =
-        new EnumMap<>(BackgroundPlace.class);
+    List<BackgroundPlace> places = List.of(BackgroundPlace.values()).subList(0, folders.size() + 1);
+    Map<BackgroundPlace, List<Block>> blocks = new EnumMap<>(BackgroundPlace.class);
     List<Paced> ofJudged = new ArrayList<>();
-    try (MixedProbe probe = MixedProbe.open(directory, writes.streams, writes.oneSyncAtATime);
+    try (MixedProbe probe =
+            MixedProbe.open(disk.directory(), writes.streams, writes.oneSyncAtATime);
         CpuLoad _ = CpuLoad.start(writes.cpuBusyPercent).orElse(null)) {
       probe.paced(WARM_UP_NS);
       int total = SeparateDisk.MIN_BLOCKS * places.size();
       for (int i = 0; i < total; i++) {
-        progress.passed((int) (i * windowNs / 1e9), (int) (total * windowNs / 1e9));
+        disk.progress().passed((int) (i * windowNs / 1e9), (int) (total * windowNs / 1e9));
         BackgroundPlace place = places.get((i + i / places.size()) % places.size());
-        Measured measured = measure(probe, directory, place, windowNs);
-        blocks
-            .computeIfAbsent(place, _ -> new ArrayList<>())
-            .add(
-                new BackgroundBlocks.Block(
-                    measured.paced.responses(),
-                    measured.paced.stepsPerSecond(),
-                    measured.breakdown,
-                    false));
+        Measured measured = measure(probe, disk.directory(), place, windowNs);
+        blocks.computeIfAbsent(place, _ -> new ArrayList<>()).add(measured.block());
         if (place == judged) {
           ofJudged.add(measured.paced);
         }
       }
     }
     String title = "%s at %s syncs/s".formatted(writes.name, Quantities.rate(log.stepsPerSecond()));
+    boolean overloaded = lags(blocks.get(BackgroundPlace.ALONE), log, windowNs);
+    Optional<Gap> doubt =
+        SyncDoubts.of(disk.syncs()).dropped().or(() -> BackgroundComparison.overload(overloaded));
     return new Result(
-        BackgroundComparison.of(
-            title,
-            io.toString(),
-            blocks,
-            SyncDoubts.of(syncs)
-                .dropped()
-                .or(() ->
-                    BackgroundComparison.overload(
-                        lags(blocks.get(BackgroundPlace.ALONE), log, windowNs)))),
+        BackgroundComparison.of(title, io.toString(), blocks, doubt),
         ofJudged,
         gap(blocks.get(judged), log, windowNs));
   }
 
-  private static Optional<Gap> gap(
-      List<BackgroundBlocks.Block> blocks, WriteStream log, long windowNs) {
+  private static Optional<Gap> gap(List<Block> blocks, WriteStream log, long windowNs) {
     return blocks.stream()
         .flatMap(block -> block.breakdown().problem().stream())
         .findFirst()
@@ -178,12 +157,16 @@ record BackgroundCheck(
                 "move that I/O to another disk"));
   }
 
-  private static boolean lags(List<BackgroundBlocks.Block> blocks, WriteStream log, long windowNs) {
+  private static boolean lags(List<Block> blocks, WriteStream log, long windowNs) {
     double allowed = (1 - MAX_LAG) * log.stepsPerSecond() - log.threads() * 1e9 / windowNs;
     return blocks.stream().anyMatch(block -> block.commitsPerSecond() < allowed);
   }
 
-  private record Measured(Paced paced, Breakdown breakdown) {}
+  private record Measured(Paced paced, Breakdown breakdown) {
+    Block block() {
+      return new Block(paced.responses(), paced.stepsPerSecond(), breakdown, false);
+    }
+  }
 
   private Measured measure(
       MixedProbe probe, MeasuredDirectory directory, BackgroundPlace place, long windowNs)

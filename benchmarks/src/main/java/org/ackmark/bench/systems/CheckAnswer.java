@@ -3,15 +3,21 @@ package org.ackmark.bench.systems;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Finding;
+import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.verdict.DurableSyncs;
 import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.SyncDoubts;
 import org.ackmark.results.verdict.Verdict;
 
 /** The evidence and the words that both forms of {@code ackmark check} share. */
 final class CheckAnswer {
   static final String MEASURE_AGAIN = "repeat the check with a longer --time on an idle disk";
+
+  /** It needs no reason in a result, because the figures say all. */
+  static final Verdict TOO_SLOW = new Verdict.Failed("the disk is too slow");
 
   private static final Set<String> ABOUT_SYNCS =
       Set.of("D10", DurableSyncs.REACH, DurableSyncs.FOLLOWED);
@@ -29,9 +35,7 @@ final class CheckAnswer {
 
   /** Returns the failure of a directory that drops syncs, whatever its speed. */
   static Optional<Verdict> dropped(List<Finding> syncs) {
-    return DurableSyncs.of(syncs) instanceof Verdict.Failed
-        ? DurableSyncs.gap(syncs).map(gap -> new Verdict.Failed(gap.text()))
-        : Optional.empty();
+    return SyncDoubts.of(syncs).dropped().map(gap -> new Verdict.Failed(gap.text()));
   }
 
   static Optional<Gap> implausible(boolean tooFast) {
@@ -39,6 +43,18 @@ final class CheckAnswer {
         !tooFast,
         "syncs were implausibly fast for a real device",
         "look for a layer that acknowledges syncs without writing");
+  }
+
+  /** Returns a gap if the times lack a statistic that has a bound. */
+  static Optional<Gap> tooFew(String what, Optional<Slo> slo, Latency times) {
+    return slo.filter(bounds -> bounds.statistics().stream().anyMatch(it -> it.of(times) == null))
+        .map(_ -> "too few %s (%s)".formatted(what, times.percentilesSkipped()))
+        .map(why -> new Gap(why, "use a longer --time"));
+  }
+
+  static Optional<Gap> tooClose(String drift, String limit) {
+    String why = "measurement rounds differ by %s, and the result is too close to %s to decide";
+    return Optional.of(new Gap(why.formatted(drift, limit), MEASURE_AGAIN));
   }
 
   static Gap unsupported(String why) {
@@ -60,5 +76,14 @@ final class CheckAnswer {
 
   static String unsafe(String program, String why) {
     return "NO, this directory is not safe for " + program + ": " + why + ".";
+  }
+
+  /** Returns the start of an answer; {@code proviso} qualifies only a yes. */
+  static String opening(Outcome outcome, String proviso, String program) {
+    return switch (outcome) {
+      case MET -> "YES, " + proviso + "this disk is fast enough for " + program;
+      case NOT_MET -> "NO, this disk is too slow for " + program;
+      case INCONCLUSIVE -> "INCONCLUSIVE whether this disk is fast enough for " + program;
+    };
   }
 }

@@ -150,26 +150,9 @@ final class CheckText {
     if (CheckAnswer.dropped(result.syncs()).isPresent()) {
       return CheckAnswer.unsafe(result.system(), result.reason());
     }
-    return switch (result.outcome()) {
-      case MET ->
-          "YES, %sthis disk is fast enough for %s (%s): %s."
-              .formatted(
-                  result.notJudged() == null ? "" : "on the criteria checked, ",
-                  result.system(),
-                  asked,
-                  carries);
-      case NOT_MET ->
-          "NO, this disk is too slow for "
-              + result.system()
-              + " ("
-              + asked
-              + "): "
-              + Objects.requireNonNullElse(result.reason(), carries)
-              + ".";
-      case INCONCLUSIVE ->
-          "INCONCLUSIVE whether this disk is fast enough for %s (%s): %s."
-              .formatted(result.system(), asked, result.reason());
-    };
+    String proviso = result.notJudged() == null ? "" : "on the criteria checked, ";
+    return CheckAnswer.opening(result.outcome(), proviso, result.system())
+        + " (%s): %s.".formatted(asked, Objects.requireNonNullElse(result.reason(), carries));
   }
 
   /** Returns the measured value of each bounded statistic; the p99 if there is no bound. */

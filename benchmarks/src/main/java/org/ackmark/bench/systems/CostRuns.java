@@ -79,7 +79,7 @@ record CostRuns(WorkDirectory work, Path folder, String fileSystem, long timeNs)
                     "this Ackmark version has not yet measured the log with one writer and 1 KiB"
                         + " records; run "
                         + command));
-    String workload = "a record of 1 KiB, " + caller(one.summary().point().threadKind());
+    String workload = "a record of 1 KiB, " + caller(one.point().threadKind());
     return cost(setting, version, command, 1, one.perSecond(), one.summary().latency(), workload);
   }
 
@@ -98,7 +98,7 @@ record CostRuns(WorkDirectory work, Path folder, String fileSystem, long timeNs)
             .toList();
     return CandidateLog.of(alike).stream()
         .filter(CandidateLog::valid)
-        .min(Comparator.comparing(each -> each.summary().point().threadKind()));
+        .min(Comparator.comparing(each -> each.point().threadKind()));
   }
 
   private static String caller(ThreadKind kind) {

@@ -1,13 +1,11 @@
 package org.ackmark.bench.systems;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.ackmark.bench.machine.MeasuredDirectory;
-import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.probe.MixedProbe;
 import org.ackmark.bench.machine.probe.Probe;
 import org.ackmark.bench.machine.probe.ProbePlan;
@@ -31,7 +29,11 @@ import org.ackmark.results.verdict.Verdict;
  * Imitates a storage system's write pattern on a disk, and checks whether the disk is fast enough.
  * Immutable.
  */
-final class DiskCheck {
+record DiskCheck(
+    StorageSystem system,
+    DurabilitySetting setting,
+    DiskRequirement need,
+    Optional<BackgroundCheck.Result> beside) {
   private enum Needed implements Evidence {
     WRITE_METHOD,
     DURABLE_SYNCS,
@@ -49,72 +51,45 @@ final class DiskCheck {
    */
   private static final double USUAL_SYNCS_PER_SECOND = 500;
 
-  private final StorageSystem system;
-  private final DurabilitySetting setting;
-  private final WritePattern pattern;
-  private final DiskRequirement need;
-  private final Optional<BackgroundCheck.Result> beside;
-
   DiskCheck(StorageSystem system, DurabilitySetting setting, DiskRequirement need) {
     this(system, setting, need, Optional.empty());
   }
 
-  DiskCheck(
-      StorageSystem system,
-      DurabilitySetting setting,
-      DiskRequirement need,
-      Optional<BackgroundCheck.Result> beside) {
-    this.beside = beside;
-    this.system = system;
-    this.setting = setting;
-    this.pattern = WritePattern.of(system.writes(), setting);
-    this.need = need;
+  private WritePattern pattern() {
+    return WritePattern.of(system.writes(), setting);
   }
 
   ProbePlan plan(long totalNs) {
-    return totalNs > MAX_SHORT_NS ? pattern.repeatedPlan() : pattern.plan(totalNs);
+    return totalNs > MAX_SHORT_NS ? pattern().repeatedPlan() : pattern().plan(totalNs);
   }
 
   /**
-   * Writes to the disk and evaluates the result. Blocks for {@code totalNs} and up to 3 s more; a
+   * Writes to the disk and evaluates the result. Blocks for the given time and up to 3 s more; a
    * short check of a fast disk ends earlier.
    *
-   * @param diagnosis diagnosis of the same directory
    * @throws IOException if a write or a sync failed, so the device can't be trusted
    */
-  CheckResult run(
-      Path folder,
-      long totalNs,
-      Optional<BackgroundCheck> background,
-      Diagnosis diagnosis,
-      WorkloadCheck.Progress progress)
-      throws IOException {
-    MeasuredDirectory directory = MeasuredDirectory.of(folder);
-    List<Finding> findings = diagnosis.findings();
+  CheckResult run(CheckedDisk disk) throws IOException {
+    MeasuredDirectory directory = disk.directory();
+    long totalNs = disk.totalNs();
     Probe probe = new Probe(directory, plan(totalNs));
-    Probe.Progress ofProbe = (_, done, total) -> progress.passed(done, total);
+    Probe.Progress ofProbe = (_, done, total) -> disk.progress().passed(done, total);
     Function<DiskCheck, CheckResult> judge;
     if (totalNs > MAX_SHORT_NS) {
       ProbeSeries series = probe.sustain(totalNs, ofProbe);
-      judge = check -> check.judged(series, directory, findings);
+      judge = check -> check.judged(series, directory, disk.syncs());
     } else {
-      MeasuredWrites carried = MeasuredWrites.of(pattern, probe.run(ofProbe), directory);
-      judge = check -> check.judged(carried, directory, findings);
+      MeasuredWrites carried = MeasuredWrites.of(pattern(), probe.run(ofProbe), directory);
+      judge = check -> check.judged(carried, directory, disk.syncs());
     }
     CheckResult result = judge.apply(this);
-    Limit limit = new BottleneckTrial(directory).run(BottleneckTrial.plan(pattern, totalNs));
-    if (background.isPresent() && result.alone().skipped() == null) {
+    Limit limit = new BottleneckTrial(directory).run(BottleneckTrial.plan(pattern(), totalNs));
+    if (disk.background().isPresent() && result.alone().skipped() == null) {
       BackgroundCheck.Writes writes =
           new BackgroundCheck.Writes(
               system.name(), List.of(paced(result.alone().opsPerSecond())), false, need.slo(), 0);
       try {
-        result =
-            judge.apply(
-                new DiskCheck(
-                    system,
-                    setting,
-                    need,
-                    Optional.of(background.get().run(directory, writes, findings, progress))));
+        result = judge.apply(new DiskCheck(system, setting, need, disk.beside(writes)));
       } catch (UnavailableException e) {
         throw new IOException("a write method that has worked failed later: " + e.getMessage(), e);
       }
@@ -128,7 +103,7 @@ final class DiskCheck {
    */
   private WriteStream paced(double maxSyncsPerSecond) {
     if (need.ratePerSecond().isEmpty()) {
-      return pattern.stream(
+      return pattern().stream(
           Math.max(
               need.syncsPerSecond().orElse(0),
               Math.rint(Math.clamp(maxSyncsPerSecond / 4, 1, USUAL_SYNCS_PER_SECOND))),
@@ -136,8 +111,8 @@ final class DiskCheck {
     }
     double syncs = (double) need.ratePerSecond().getAsLong() * setting.syncs();
     long commits =
-        Math.clamp((long) Math.ceil(2 * syncs / maxSyncsPerSecond), 1, pattern.groupSize());
-    return pattern.stream(syncs / commits, commits);
+        Math.clamp((long) Math.ceil(2 * syncs / maxSyncsPerSecond), 1, pattern().groupSize());
+    return pattern().stream(syncs / commits, commits);
   }
 
   /**
@@ -145,7 +120,7 @@ final class DiskCheck {
    * two.
    */
   CheckResult judged(ProbeSeries series, MeasuredDirectory directory, List<Finding> findings) {
-    MeasuredWrites carried = MeasuredWrites.of(pattern, series.result(), directory);
+    MeasuredWrites carried = MeasuredWrites.of(pattern(), series.result(), directory);
     if (carried.alone().skipped() != null) {
       return judged(carried, directory, findings);
     }
@@ -155,7 +130,7 @@ final class DiskCheck {
     int from = 0;
     for (int to : ends) {
       ProbeSeries level = series.range(from == 0 ? 0 : from + 1, to == series.size() ? to : to - 1);
-      carried = MeasuredWrites.of(pattern, level.result(), directory);
+      carried = MeasuredWrites.of(pattern(), level.result(), directory);
       plateaus.add(
           new Plateau(
               series.intervals().get(from).fromNs(),
@@ -189,7 +164,8 @@ final class DiskCheck {
         system.note(),
         directory.describe(),
         directory.writeCache().orElse(null),
-        pattern.words(system.writes()) + (setting.waits() ? "" : "; no commit waits for its sync"),
+        pattern().words(system.writes())
+            + (setting.waits() ? "" : "; no commit waits for its sync"),
         carried.alone(),
         carried.groupedIfShared(),
         measured ? carried.perSecond(setting) : null,
@@ -219,7 +195,7 @@ final class DiskCheck {
   private Verdict verdict(MeasuredWrites carried, List<Finding> syncs) {
     Optional<String> skipped = Optional.ofNullable(carried.alone().skipped());
     if (skipped.isEmpty() && carried.outcome(setting, need) == Outcome.NOT_MET) {
-      return new Verdict.Failed("the disk is too slow");
+      return CheckAnswer.TOO_SLOW;
     }
     if (failureBeside().isPresent()) {
       return failureBeside().get();
@@ -268,18 +244,9 @@ final class DiskCheck {
     if (carried.outcome(setting, need) == Outcome.MET) {
       return Optional.empty();
     }
-    Latency latency = carried.alone().latency();
-    if (need.slo().stream()
-        .flatMap(slo -> slo.statistics().stream())
-        .anyMatch(each -> each.of(latency) == null)) {
-      return Optional.of(
-          new Gap("too few writes (" + latency.percentilesSkipped() + ")", "use a longer --time"));
-    }
-    return Optional.of(
-        new Gap(
-            "measurement rounds differ by %s %%, and the result is too close to the requirement to decide"
-                .formatted(Math.round(carried.driftPercent())),
-            CheckAnswer.MEASURE_AGAIN));
+    String drift = Math.round(carried.driftPercent()) + " %";
+    return CheckAnswer.tooFew("writes", need.slo(), carried.alone().latency())
+        .or(() -> CheckAnswer.tooClose(drift, "the requirement"));
   }
 
   /**
@@ -291,7 +258,7 @@ final class DiskCheck {
         .filter(each -> !each.equals(setting) && each.sync().isMade() && each.advisable())
         .filter(each -> !each.waits() || each.guarantee() == Guarantee.POWER_LOSS)
         .filter(each ->
-            !each.waits() || WritePattern.of(system.writes(), each).method() == pattern.method())
+            !each.waits() || WritePattern.of(system.writes(), each).method() == pattern().method())
         .filter(each ->
             (each.waits() ? carried.outcome(each, need) : carried.often(each, need)) == Outcome.MET)
         .toList();

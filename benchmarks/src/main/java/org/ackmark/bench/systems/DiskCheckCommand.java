@@ -12,6 +12,7 @@ import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.doctor.Doctor;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
@@ -21,6 +22,7 @@ import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.json.Redactor;
+import org.ackmark.results.text.TableStyle;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -115,9 +117,7 @@ final class DiskCheckCommand extends ResultCommand {
     }
     if (workload != null) {
       WorkloadCheck check = workloadCheck();
-      return new Plan(
-          check.occupiedBytes(),
-          (folder, beside, diagnosis) -> run(check, folder, beside, diagnosis));
+      return new Plan(check.occupiedBytes(), disk -> show(check.run(disk)));
     }
     Optional<StorageSystem> named = asked.system();
     if (named.isEmpty()) {
@@ -129,9 +129,7 @@ final class DiskCheckCommand extends ResultCommand {
             system,
             asked.one(system),
             DiskRequirement.of(Optional.ofNullable(slo), OptionValues.optional(rate), named));
-    return new Plan(
-        check.plan(time).occupiedBytes(),
-        (folder, beside, diagnosis) -> run(check, folder, beside, diagnosis));
+    return new Plan(check.plan(time).occupiedBytes(), disk -> show(check.run(disk)));
   }
 
   private WorkloadCheck workloadCheck() {
@@ -147,8 +145,7 @@ final class DiskCheckCommand extends ResultCommand {
   }
 
   private interface Writing {
-    ExitCode in(Path folder, Optional<BackgroundCheck> beside, Diagnosis diagnosis)
-        throws IOException;
+    ExitCode on(CheckedDisk disk) throws IOException;
   }
 
   /** Claims the directory, and writes in it unless the doctor refuses. */
@@ -169,10 +166,14 @@ final class DiskCheckCommand extends ResultCommand {
               terminal.err().print(diagnosis.text());
               return ExitCode.REFUSED;
             }
-            return writing.in(
-                work.folder("check"),
-                io.isEmpty() ? Optional.empty() : Optional.of(beside(io.get(), work, second)),
-                diagnosis);
+            return writing.on(
+                new CheckedDisk(
+                    MeasuredDirectory.of(work.folder("check")),
+                    CheckAnswer.aboutSyncs(diagnosis.findings()),
+                    time,
+                    typed().has("--time"),
+                    io.isEmpty() ? Optional.empty() : Optional.of(beside(io.get(), work, second)),
+                    (done, total) -> terminal.overwrite("writing " + done + "/" + total)));
           }
         });
   }
@@ -187,37 +188,20 @@ final class DiskCheckCommand extends ResultCommand {
     return new BackgroundCheck(io, folders, background.place());
   }
 
-  private ExitCode run(
-      DiskCheck check, Path folder, Optional<BackgroundCheck> beside, Diagnosis diagnosis)
-      throws IOException {
-    CheckResult result = check.run(folder, time, beside, diagnosis, this::progress);
-    terminal.overwrite("");
-    print(shown(result));
+  private ExitCode show(CheckResult result) {
+    TableStyle style = terminal.style();
+    show(result, quiet ? CheckText.line(result, style) : CheckText.render(result, style));
     return result.outcome() == null ? ExitCode.OK : ExitCode.of(result.outcome());
   }
 
-  private ExitCode run(
-      WorkloadCheck check, Path folder, Optional<BackgroundCheck> beside, Diagnosis diagnosis)
-      throws IOException {
-    boolean given = typed().has("--time");
-    WorkloadResult result =
-        check.run(folder, new WorkloadCheck.Time(time, given), beside, diagnosis, this::progress);
-    terminal.overwrite("");
+  private ExitCode show(WorkloadResult result) {
     WorkloadText text = new WorkloadText(result, terminal.style());
-    print(json ? JsonText.pretty(result, Redactor.standard()) : quiet ? text.line() : text.all());
+    show(result, quiet ? text.line() : text.all());
     return ExitCode.of(result.outcome());
   }
 
-  private void progress(int done, int total) {
-    terminal.overwrite("writing " + done + "/" + total);
-  }
-
-  private String shown(CheckResult result) {
-    if (json) {
-      return JsonText.pretty(result, Redactor.standard());
-    }
-    return quiet
-        ? CheckText.line(result, terminal.style())
-        : CheckText.render(result, terminal.style());
+  private void show(Record result, String text) {
+    terminal.overwrite("");
+    print(json ? JsonText.pretty(result, Redactor.standard()) : text);
   }
 }

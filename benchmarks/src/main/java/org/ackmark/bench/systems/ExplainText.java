@@ -52,7 +52,7 @@ final class ExplainText {
    * Returns a system and its settings.
    *
    * @param shown the system with all settings, or only with the requested ones
-   * @param measured the measurements of the systems themselves
+   * @param measured the measurements of the system itself
    */
   static String system(
       StorageSystem system,
@@ -100,7 +100,6 @@ final class ExplainText {
       field("copies", setting.replication());
       field("costs as", cost(setting, here.get(setting.variant())));
       measured.stream()
-          .filter(each -> each.system().equalsIgnoreCase(system.name()))
           .filter(each -> setting.isPartOf(each.setting()))
           .forEach(each -> field("measured", measured(each, setting)));
       field("note", setting.note() == null ? "" : setting.note());

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.ackmark.bench.measure.RateDrops;
 import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.Quartiles;
 
 /**
  * A disk's maximum throughput as a multiple of a workload's rate. A value of 1 means no spare
@@ -30,19 +31,15 @@ record Headroom(
     double[] last = sorted(rounds, drops.isEmpty() ? 0 : drops.getLast() + 1, rounds.length);
     int tenth = last.length / 10;
     return new Headroom(
-        median(last),
+        Quartiles.of(last).median(),
         last[tenth],
         last[last.length - 1 - tenth],
         drops.isEmpty() ? null : drops.getFirst() * roundNs,
-        drops.isEmpty() ? null : median(sorted(rounds, 0, drops.getFirst())));
+        drops.isEmpty() ? null : Quartiles.of(sorted(rounds, 0, drops.getFirst())).median());
   }
 
   private static double[] sorted(double[] rounds, int from, int to) {
     return Arrays.stream(rounds, from, to).sorted().toArray();
-  }
-
-  private static double median(double[] sorted) {
-    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
   }
 
   double driftPercent() {

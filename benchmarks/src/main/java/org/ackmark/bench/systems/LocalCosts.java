@@ -3,7 +3,6 @@ package org.ackmark.bench.systems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -15,6 +14,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.session.KnownLosses;
+import org.ackmark.bench.systems.MeasuredVariant.Load;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.answer.CandidateLog;
 import org.ackmark.results.compare.EnvironmentDifference;
@@ -23,6 +23,7 @@ import org.ackmark.results.crash.Losses;
 import org.ackmark.results.environment.Environment;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.summary.Groups;
 import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.verdict.SyncDoubts;
 
@@ -97,20 +98,12 @@ record LocalCosts(Path runs, Environment here) {
   }
 
   private Map<String, MeasuredVariant> measured(StoredRun run) {
-    Map<String, List<MeasuredVariant.Load>> loads = new LinkedHashMap<>();
-    if (claimsFigures(run)) {
-      CandidateLog.of(run.observations()).stream()
-          .filter(CandidateLog::valid)
-          .sorted(Comparator.comparingInt(each -> each.summary().point().writers()))
-          .forEach(each ->
-              loads
-                  .computeIfAbsent(each.summary().point().variant(), _ -> new ArrayList<>())
-                  .add(
-                      new MeasuredVariant.Load(
-                          each.summary().point().writers(),
-                          each.perSecond(),
-                          each.summary().latency())));
-    }
+    List<CandidateLog> logs =
+        CandidateLog.of(run.observations()).stream()
+            .filter(each -> claimsFigures(run) && each.valid())
+            .sorted(Comparator.comparingInt(each -> each.point().writers()))
+            .toList();
+    Map<String, List<Load>> loads = Groups.by(logs, each -> each.point().variant(), Load::of);
     Losses losses = loads.isEmpty() ? Losses.unknown() : KnownLosses.stored().read(run.path());
     Gap dropped = droppedSyncs(run);
     Map<String, MeasuredVariant> measured = new LinkedHashMap<>();

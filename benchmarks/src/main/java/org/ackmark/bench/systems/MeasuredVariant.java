@@ -4,6 +4,7 @@ import java.util.List;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.answer.CandidateLog;
 import org.ackmark.results.verdict.Gap;
 
 /**
@@ -26,6 +27,10 @@ record MeasuredVariant(
    * @param latency time from submit to acknowledgement
    */
   record Load(int writers, double commitsPerSecond, Latency latency) {
+    static Load of(CandidateLog log) {
+      return new Load(log.point().writers(), log.perSecond(), log.summary().latency());
+    }
+
     String words() {
       Long p99Ns = latency.p99Ns();
       return rate() + (p99Ns == null ? "" : ", p99 " + Quantities.time(p99Ns));

@@ -1,14 +1,9 @@
 package org.ackmark.bench.systems;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -53,13 +48,7 @@ final class SettingList {
 
   /** Returns the settings that come with this program. */
   static List<ListedSetting> embedded() {
-    String name = "settings.yaml";
-    try (InputStream in = SettingList.class.getResourceAsStream(name)) {
-      String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-      return new SettingList().settings(YamlReader.read(name, NOUN, text));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new SettingList().settings(Systems.bundled("settings.yaml"));
   }
 
   /**
@@ -85,7 +74,7 @@ final class SettingList {
   }
 
   private ListedSetting setting(Fields fields) {
-    Map<String, String> set = set(fields);
+    Map<String, String> set = SettingReader.set(fields);
     Kind kind = kind(fields);
     String command =
         switch (kind) {
@@ -119,14 +108,6 @@ final class SettingList {
       shared.put(name, fields.required(key, Rule.text()));
     }
     return shared.get(name);
-  }
-
-  private static Map<String, String> set(Fields fields) {
-    Mapping mapping = fields.requiredNode("set").mapping("'set'");
-    Fields given = new Fields(mapping, mapping.entries().keySet());
-    Map<String, String> set = new LinkedHashMap<>();
-    given.given().forEach(name -> set.put(name, given.required(name, Rule.text())));
-    return set;
   }
 
   private static Kind kind(Fields fields) {

@@ -45,7 +45,10 @@ final class SettingReader {
    */
   static DurabilitySetting read(Mapping mapping, String line) {
     Fields fields = new Fields(mapping, KEYS);
-    Map<String, String> set = Systems.texts("set", fields.requiredNode("set").mapping("'set'"));
+    Map<String, String> set = set(fields);
+    if (set.isEmpty()) {
+      throw new UsageException(fields.requiredNode("set").place(), "'set' is empty");
+    }
     boolean equal = fields.node("variant").isPresent();
     if (equal == fields.node("nearest").isPresent()) {
       throw new UsageException(
@@ -69,6 +72,14 @@ final class SettingReader {
               .formatted(setting.variant(), setting.variant()));
     }
     return setting;
+  }
+
+  /** Returns the names and values under the key {@code set}, in the order written. */
+  static Map<String, String> set(Fields setting) {
+    Fields given = new Fields(setting.requiredNode("set").mapping("'set'"));
+    Map<String, String> set = new LinkedHashMap<>();
+    given.given().forEach(name -> set.put(name, given.required(name, Rule.text())));
+    return set;
   }
 
   private static boolean isEqual(DurabilitySetting setting, Variant variant) {

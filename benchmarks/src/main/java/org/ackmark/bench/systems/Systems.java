@@ -44,18 +44,18 @@ record Systems(List<StorageSystem> all) {
   }
 
   static Systems embedded() {
-    return new Systems(embedded("systems.yaml"));
+    return new Systems(systems(bundled("systems.yaml")));
   }
 
   /** Returns a log with commits of 4 KiB, whose waiting commits share each sync. */
   static StorageSystem plainLog() {
-    return embedded("plain-log.yaml").getFirst();
+    return systems(bundled("plain-log.yaml")).getFirst();
   }
 
-  private static List<StorageSystem> embedded(String name) {
+  /** Reads a YAML file that comes with this package. */
+  static Mapping bundled(String name) {
     try (InputStream in = Systems.class.getResourceAsStream(name)) {
-      String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-      return systems(YamlReader.read(name, NOUN, text));
+      return YamlReader.read(name, NOUN, new String(in.readAllBytes(), StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -185,15 +185,5 @@ record Systems(List<StorageSystem> all) {
 
   private static List<YamlNode> items(Fields fields, String key) {
     return Fields.items(key, fields.requiredNode(key));
-  }
-
-  /** Returns the entries of a mapping with any keys, in the order written. */
-  static Map<String, String> texts(String key, Mapping mapping) {
-    Fields fields = new Fields(mapping, mapping.entries().keySet());
-    Map<String, String> texts = new LinkedHashMap<>();
-    fields.given().forEach(name -> texts.put(name, fields.required(name, Rule.text())));
-    return Optional.of(texts)
-        .filter(each -> !each.isEmpty())
-        .orElseThrow(() -> new UsageException(mapping.place(), "'" + key + "' is empty"));
   }
 }

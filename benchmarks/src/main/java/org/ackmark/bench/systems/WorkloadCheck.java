@@ -1,15 +1,12 @@
 package org.ackmark.bench.systems;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.BusyCpus;
-import org.ackmark.bench.machine.MeasuredDirectory;
-import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.probe.MixedProbe.Paced;
 import org.ackmark.bench.machine.probe.UnavailableException;
 import org.ackmark.bench.machine.probe.WriteStream;
@@ -44,9 +41,6 @@ final class WorkloadCheck {
 
   private static final double NS_PER_SECOND = 1e9;
 
-  /** It needs no reason in the result, because the headroom says all. */
-  private static final Verdict TOO_SLOW = new Verdict.Failed("the disk is too slow");
-
   private final WatchedWorkload workload;
   private final Optional<Slo> slo;
   private final List<Imitation> imitations;
@@ -67,10 +61,6 @@ final class WorkloadCheck {
     BACKGROUND
   }
 
-  interface Progress {
-    void passed(int seconds, int totalSeconds);
-  }
-
   /** What the probe measured. Immutable. */
   record Measured(
       List<Paced> paced,
@@ -80,14 +70,6 @@ final class WorkloadCheck {
       boolean tooFast,
       boolean onWatchedDisk,
       Optional<BackgroundCheck.Result> background) {}
-
-  /**
-   * How long a check writes.
-   *
-   * @param given whether the user chose it; otherwise the paced phase is extended to the length of
-   *     the trace
-   */
-  record Time(long totalNs, boolean given) {}
 
   /** Throws a {@link UsageException} if there are bounds, but no syncs that they could bound. */
   WorkloadCheck(WatchedWorkload workload, Optional<Slo> slo) {
@@ -122,66 +104,46 @@ final class WorkloadCheck {
   /**
    * Writes to the disk and evaluates the result. Blocks meanwhile.
    *
-   * @param diagnosis diagnosis of the same directory
    * @throws IOException if a write or a sync failed, so the device can't be trusted
    */
-  WorkloadResult run(
-      Path folder,
-      Time time,
-      Optional<BackgroundCheck> background,
-      Diagnosis diagnosis,
-      Progress progress)
-      throws IOException {
-    MeasuredDirectory directory = MeasuredDirectory.of(folder);
-    List<Finding> syncs = CheckAnswer.aboutSyncs(diagnosis.findings());
+  WorkloadResult run(CheckedDisk disk) throws IOException {
+    String directory = disk.directory().describe();
     try {
-      return judged(
-          player.measure(directory, time, background, syncs, progress),
-          directory.describe(),
-          syncs);
+      return judged(player.measure(disk), directory, disk.syncs());
     } catch (UnavailableException e) {
-      Verdict verdict =
-          CheckAnswer.dropped(syncs)
-              .orElseGet(() -> new Verdict.NotJudged(CheckAnswer.unsupported(e.getMessage())));
-      return new WorkloadResult(
-          workload.program(),
-          directory.describe(),
-          CheckAnswer.outcome(verdict),
-          verdict.sentence(),
-          null,
-          null,
-          slo.map(Slo::toString).orElse(null),
-          List.of(),
-          null,
-          workload.leftOut(),
-          workload.leftOutPercent(),
-          workload.unseen(),
-          syncs,
-          null,
-          null);
+      Verdict unsupported = new Verdict.NotJudged(CheckAnswer.unsupported(e.getMessage()));
+      return result(unsupported, directory, disk.syncs()).files(List.of()).build();
     }
   }
 
   WorkloadResult judged(Measured measured, String directory, List<Finding> syncs) {
-    Verdict verdict = CheckAnswer.dropped(syncs).orElseGet(() -> verdict(measured, syncs));
-    return new WorkloadResult(
-        workload.program(),
-        directory,
-        CheckAnswer.outcome(verdict),
-        verdict.passed() || verdict.equals(TOO_SLOW) ? null : verdict.sentence(),
-        verdict.passed() ? verdict.sentence() : null,
-        measured.headroom(),
-        slo.map(Slo::toString).orElse(null),
-        IntStream.range(0, streams.size())
-            .mapToObj(i -> entry(imitations.get(i), measured.paced().get(i)))
-            .toList(),
-        measured.grouped(),
-        workload.leftOut(),
-        workload.leftOutPercent(),
-        workload.unseen(),
-        syncs,
-        imitation(measured),
-        measured.background().map(BackgroundCheck.Result::comparison).orElse(null));
+    return result(verdict(measured, syncs), directory, syncs)
+        .headroom(measured.headroom())
+        .files(
+            IntStream.range(0, streams.size())
+                .mapToObj(i -> entry(imitations.get(i), measured.paced().get(i)))
+                .toList())
+        .grouped(measured.grouped())
+        .imitation(imitation(measured))
+        .background(measured.background().map(BackgroundCheck.Result::comparison).orElse(null))
+        .build();
+  }
+
+  /** Returns the part of a result that needs no measurement. Dropped syncs overrule the speed. */
+  private WorkloadResultBuilder result(Verdict bySpeed, String directory, List<Finding> syncs) {
+    Verdict verdict = CheckAnswer.dropped(syncs).orElse(bySpeed);
+    return WorkloadResultBuilder.builder()
+        .program(workload.program())
+        .directory(directory)
+        .outcome(CheckAnswer.outcome(verdict))
+        .reason(
+            verdict.passed() || verdict.equals(CheckAnswer.TOO_SLOW) ? null : verdict.sentence())
+        .tried(verdict.passed() ? verdict.sentence() : null)
+        .bounds(slo.map(Slo::toString).orElse(null))
+        .leftOut(workload.leftOut())
+        .leftOutPercent(workload.leftOutPercent())
+        .unseen(workload.unseen())
+        .syncs(syncs);
   }
 
   private String imitation(Measured measured) {
@@ -235,7 +197,7 @@ final class WorkloadCheck {
             headroom.driftPercent(),
             slower -> slo.map(each -> each.outcome(commits.times(slower))).orElse(Outcome.MET));
     if (often == Outcome.NOT_MET) {
-      return TOO_SLOW;
+      return CheckAnswer.TOO_SLOW;
     }
     if (soon == Outcome.NOT_MET) {
       return unlike(measured)
@@ -256,9 +218,7 @@ final class WorkloadCheck {
               case PLAUSIBLE_TIMES -> CheckAnswer.implausible(measured.tooFast());
               case HEADROOM ->
                   Gap.unless(often == Outcome.MET, tight(headroom), CheckAnswer.MEASURE_AGAIN);
-              case LATENCY ->
-                  slo.filter(_ -> soon != Outcome.MET)
-                      .map(each -> undecided(each, headroom, commits));
+              case LATENCY -> soon == Outcome.MET ? Optional.empty() : undecided(headroom, commits);
               case PACE -> lag(measured).map(why -> new Gap(why, CheckAnswer.MEASURE_AGAIN));
               case ROOM_FOR_THE_REST ->
                   Gap.unless(
@@ -319,13 +279,10 @@ final class WorkloadCheck {
         : "some measurement rounds were too slow";
   }
 
-  private static Gap undecided(Slo bounds, Headroom headroom, Latency commits) {
-    return bounds.statistics().stream().anyMatch(each -> each.of(commits) == null)
-        ? new Gap("too few syncs (" + commits.percentilesSkipped() + ")", "use a longer --time")
-        : new Gap(
-            "measurement rounds differ by %s, and the result is too close to %s to decide"
-                .formatted(Quantities.percent(headroom.driftPercent()), bounds),
-            CheckAnswer.MEASURE_AGAIN);
+  private Optional<Gap> undecided(Headroom headroom, Latency commits) {
+    String drift = Quantities.percent(headroom.driftPercent());
+    return CheckAnswer.tooFew("syncs", slo, commits)
+        .or(() -> CheckAnswer.tooClose(drift, slo.orElseThrow().toString()));
   }
 
   private static Entry entry(Imitation imitation, Paced paced) {

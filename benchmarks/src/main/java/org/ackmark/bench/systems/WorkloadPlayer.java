@@ -14,10 +14,7 @@ import org.ackmark.bench.machine.probe.WriteStream;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.profile.WatchedWorkload;
 import org.ackmark.bench.systems.WorkloadCheck.Measured;
-import org.ackmark.bench.systems.WorkloadCheck.Progress;
-import org.ackmark.bench.systems.WorkloadCheck.Time;
 import org.ackmark.bench.systems.WorkloadResult.Grouped;
-import org.ackmark.results.Finding;
 
 /**
  * Writes a workload to a disk for {@link WorkloadCheck}: at its own pace, at full speed, and beside
@@ -43,32 +40,27 @@ record WorkloadPlayer(
    * A short check measures sync latency first, before heavy writing slows the disk. A long check
    * measures it last, to capture the effect of sustained load.
    */
-  Measured measure(
-      MeasuredDirectory directory,
-      Time time,
-      Optional<BackgroundCheck> background,
-      List<Finding> syncs,
-      Progress progress)
-      throws IOException, UnavailableException {
-    boolean isShort = time.totalNs() <= DiskCheck.MAX_SHORT_NS;
-    long plannedNs = Math.min(time.totalNs() / (isShort ? 2 : 4), MAX_PACED_NS);
+  Measured measure(CheckedDisk disk) throws IOException, UnavailableException {
+    MeasuredDirectory directory = disk.directory();
+    boolean isShort = disk.totalNs() <= DiskCheck.MAX_SHORT_NS;
+    long plannedNs = Math.min(disk.totalNs() / (isShort ? 2 : 4), MAX_PACED_NS);
     long roundNs = isShort ? plannedNs / ROUNDS : LONG_ROUND_NS;
-    long pacedNs = pacedNs(plannedNs, time.given());
-    long totalNs = time.totalNs() - plannedNs + pacedNs;
+    long pacedNs = pacedNs(plannedNs, disk.timeGiven());
+    long totalNs = disk.totalNs() - plannedNs + pacedNs;
     List<Paced> paced = List.of();
     DoubleStream.Builder rounds = DoubleStream.builder();
     long unpacedNs = 0;
     int count = 0;
     int totalSeconds = seconds(totalNs);
     try (MixedProbe probe = MixedProbe.open(directory, streams, workload.oneSyncAtATime())) {
-      progress.passed(0, totalSeconds);
+      disk.progress().passed(0, totalSeconds);
       probe.paced(Math.min(roundNs, MAX_WARM_UP_NS)); // compiles the code and wakes the device
       if (isShort) {
         paced = paced(probe, pacedNs, roundNs);
       }
       long startNs = System.nanoTime();
       for (; isShort ? count < ROUNDS : unpacedNs < totalNs - pacedNs; count++) {
-        progress.passed(seconds(unpacedNs + (isShort ? pacedNs : 0)), totalSeconds);
+        disk.progress().passed(seconds(unpacedNs + (isShort ? pacedNs : 0)), totalSeconds);
         rounds.add(probe.unpaced(roundNs, isShort ? ROUND_BYTES : Long.MAX_VALUE));
         unpacedNs = System.nanoTime() - startNs;
       }
@@ -92,9 +84,7 @@ record WorkloadPlayer(
         headroom.median() < 1 ? grouped(directory, roundNs) : null,
         p50Ns != null && streams.getFirst().usualBytes() > 0 && directory.isImplausiblyFast(p50Ns),
         Likeness.isWatchedDisk(workload, directory),
-        background.isEmpty()
-            ? Optional.empty()
-            : Optional.of(background.get().run(directory, writes, syncs, progress)));
+        disk.beside(writes));
   }
 
   /** Returns a time of whole periods. A maximum can be compared only over the same time. */

@@ -1,5 +1,6 @@
 package org.ackmark.bench.systems;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Latency;
@@ -30,6 +31,7 @@ import org.ackmark.results.answer.BackgroundComparison;
  *     sizes
  * @param background the log's latency alone and beside background I/O; absent if none was asked for
  */
+@RecordBuilder
 record WorkloadResult(
     String program,
     String directory,

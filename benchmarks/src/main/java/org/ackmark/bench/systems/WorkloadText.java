@@ -89,13 +89,8 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
     }
     String tried = result.tried() == null ? null : result.tried() + ".";
     String why = result.reason() == null ? "" : ": " + result.reason();
-    String verdict =
-        switch (result.outcome()) {
-          case MET -> "YES, this disk is fast enough for " + program + reservation() + ".";
-          case NOT_MET -> "NO, this disk is too slow for " + program + why + ".";
-          case INCONCLUSIVE ->
-              "INCONCLUSIVE whether this disk is fast enough for " + program + why + ".";
-        };
+    String end = result.outcome() == Outcome.MET ? reservation() : why;
+    String verdict = CheckAnswer.opening(result.outcome(), "", program) + end + ".";
     return result.headroom() == null
         ? verdict
         : Phrases.joined(
