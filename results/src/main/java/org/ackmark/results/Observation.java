@@ -102,11 +102,6 @@ public record Observation(
     return with().status(Status.DISTURBED).reason(why).disturbedBy(DisturbedBy.CONDITIONS).build();
   }
 
-  /** Returns a copy with status OK, for a caller that prints its own warning. */
-  public Observation unmarked() {
-    return with().status(Status.OK).reason(null).disturbedBy(null).build();
-  }
-
   /** Returns whether it is marked only because its code was not fully compiled. */
   public boolean cold() {
     return status == Status.DISTURBED && disturbedBy == DisturbedBy.COMPILER;

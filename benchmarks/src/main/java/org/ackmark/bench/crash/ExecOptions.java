@@ -181,7 +181,7 @@ final class ExecOptions {
     }
     typed().refuse("needs --run", "--prepare", "--cut-after", "--user", "--recover-within");
     typed().refuse("needs --exec", "--promise", "--operations", "--cost");
-    return stored.with(stored.commands().withCheck(check()));
+    return stored.withCommands(stored.commands().withCheck(check()));
   }
 
   Optional<Driver> driver() {
@@ -207,7 +207,7 @@ final class ExecOptions {
       throw new UsageException("--run needs a command");
     }
     return Driver.of(run, user, DriverGuarantee.POWER, recoverWithinNs)
-        .with(new Commands(prepare, check(), cutAfterNs, typed().has("--cut-after")));
+        .withCommands(new Commands(prepare, check(), cutAfterNs, typed().has("--cut-after")));
   }
 
   private String check() {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.ackmark.bench.input.UsageException;
 
 /**
@@ -38,13 +39,9 @@ public final class BuildTrees implements AutoCloseable {
     // Some builds name their product after the directory.
     Path tree =
         Files.createTempDirectory(scratch(repository), "tree-")
-            .resolve(Path.of("/").equals(repository.top()) ? "root" : name(repository));
+            .resolve(Objects.toString(repository.top().getFileName(), "root"));
     repository.unpack(commit, tree, err::println);
     return tree;
-  }
-
-  private static String name(Repository repository) {
-    return repository.top().getFileName().toString();
   }
 
   /**

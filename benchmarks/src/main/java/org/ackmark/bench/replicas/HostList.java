@@ -44,11 +44,6 @@ final class HostList implements AutoCloseable {
       NodeId node, ControlMessage.Description description, long clockAheadNs, long roundTripNs) {}
 
   /** Starts the nodes that have to be started by ssh. */
-  static HostList start(Hosts hosts) throws IOException, InterruptedException {
-    return start(hosts, Ssh.SYSTEM);
-  }
-
-  /** Starts them with another command in place of ssh. */
   static HostList start(Hosts hosts, Ssh ssh) throws IOException, InterruptedException {
     HostList list = new HostList();
     try {

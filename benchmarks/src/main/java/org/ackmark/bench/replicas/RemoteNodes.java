@@ -195,11 +195,7 @@ final class RemoteNodes implements Nodes {
   }
 
   NicProbe probe() {
-    return probe(elsewhere().getFirst());
-  }
-
-  NicProbe probe(NodeId node) {
-    return new NicProbe(network, here(), node);
+    return new NicProbe(network, here(), elsewhere().getFirst());
   }
 
   /** Delays each sync of a node's log by this time from now on. */

@@ -18,6 +18,7 @@ import org.ackmark.bench.replicas.HostList.Described;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.bench.replicas.ssh.Ssh;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.SchemaVersion;
@@ -68,7 +69,7 @@ public record ReplicaHosts(
     if (hosts.isEmpty()) {
       return new ReplicaHosts(null, List.of(), List.of(), MeasuredRoutes.NONE);
     }
-    HostList list = HostList.start(hosts.get());
+    HostList list = HostList.start(hosts.get(), Ssh.SYSTEM);
     try {
       List<Described> nodes = HostList.describe(hosts.get());
       requireAlike(nodes, Build.own().toString());

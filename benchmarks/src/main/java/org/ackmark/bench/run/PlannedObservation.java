@@ -59,12 +59,9 @@ record PlannedObservation(int block, int position, Point point, String arm) {
       return Optional.empty();
     }
     FileMethod method = log().fileMethod().get();
-    int sizeBytes = method.direct() ? blocks(groupBytes) : (int) groupBytes;
+    int unitBytes = method.direct() ? DIRECT_BLOCK_BYTES : 1;
+    int sizeBytes = Math.ceilDiv((int) groupBytes, unitBytes) * unitBytes;
     return probed(method).map(each -> new Setting(each, sizeBytes, 1));
-  }
-
-  private static int blocks(long bytes) {
-    return (int) ((bytes + DIRECT_BLOCK_BYTES - 1) / DIRECT_BLOCK_BYTES) * DIRECT_BLOCK_BYTES;
   }
 
   private static Optional<ProbeMethod> probed(FileMethod method) {

@@ -46,11 +46,7 @@ public final class RunArchive implements AutoCloseable {
   /** Unpacks an archive; throws a ResultsException if it can't be read. */
   public RunArchive(Path archive) {
     this.archive = archive;
-    try {
-      this.unpacked = Files.createTempDirectory("ackmark-runs-");
-    } catch (IOException e) {
-      throw ResultsException.unwritable(Path.of(System.getProperty("java.io.tmpdir")), e);
-    }
+    this.unpacked = TemporaryRun.newFolder("ackmark-runs-");
     boolean opened = false;
     try (InputStream in = new BufferedInputStream(Files.newInputStream(archive))) {
       unpack(in);

@@ -16,12 +16,7 @@ final class TemporaryRun {
    * @throws ResultsException if the temporary directory can't be written
    */
   static StoredRun of(StoredRun run) {
-    Path folder;
-    try {
-      folder = Files.createTempDirectory("ackmark-jmh-");
-    } catch (IOException e) {
-      throw ResultsException.unwritable(Path.of(System.getProperty("java.io.tmpdir")), e);
-    }
+    Path folder = newFolder("ackmark-jmh-");
     folder.toFile().deleteOnExit(); // in reverse order, so after its files
     folder.resolve(RunDirectory.RUN).toFile().deleteOnExit();
     folder.resolve(RunDirectory.OBSERVATIONS).toFile().deleteOnExit();
@@ -32,5 +27,13 @@ final class TemporaryRun {
     }
     return new StoredRun(
         folder, run.run(), run.environment(), run.observations(), false, run.path());
+  }
+
+  static Path newFolder(String prefix) {
+    try {
+      return Files.createTempDirectory(prefix);
+    } catch (IOException e) {
+      throw ResultsException.unwritable(Path.of(System.getProperty("java.io.tmpdir")), e);
+    }
   }
 }

@@ -95,11 +95,6 @@ public record Driver(
     return withRecoveryNs(recoveryNs == UNLESS_HUNG ? ns : Math.min(ns, recoveryNs));
   }
 
-  /** Returns a copy that crash-tests {@link #command} as a plain shell command. */
-  public Driver with(Commands commands) {
-    return withCommands(commands);
-  }
-
   /**
    * Returns the command in one line, without its directory, and without its middle if it is long.
    */

@@ -112,11 +112,13 @@ record ControlCrashes(PowerHarness harness, SplittableRandom random) {
         stoppedNs =
             harness
                 .recorder()
-                .runUnrecorded(
+                .victims
+                .run(
                     subject,
                     volume.folder().resolve(TestedFileSystem.DIRECTORY),
                     acks,
                     SHORT_LOAD,
+                    /* mayFail= */ false,
                     volume::shutDown);
       }
       BlockTrace trace = new BlockTrace(device.contents(), List.of(new DeviceEvent.Cut(stoppedNs)));

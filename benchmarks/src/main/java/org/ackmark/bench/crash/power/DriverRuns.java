@@ -19,6 +19,7 @@ import org.ackmark.bench.machine.trace.CallTracer;
 import org.ackmark.bench.machine.trace.DirectoryListing;
 import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.RecordedCalls;
+import org.ackmark.bench.process.Tasks;
 import org.ackmark.bench.process.Tasks.Task;
 import org.ackmark.results.crash.CrashedLog;
 
@@ -139,7 +140,7 @@ record DriverRuns(
 
   /** Runs the driver with its calls traced. Other processes are started outside it. */
   interface Traced {
-    void run(CallTracer.Work work) throws IOException, InterruptedException;
+    void run(Tasks.Action<CallGate> work) throws IOException, InterruptedException;
   }
 
   /** All that happens on the test disk during one run. */

@@ -10,7 +10,6 @@ import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.lab.WakeUpDelay;
 import org.ackmark.bench.machine.device.FuseBlockDevices;
 import org.ackmark.bench.machine.device.MountedFileSystem;
-import org.ackmark.bench.process.Tasks.Task;
 
 /**
  * Records the writes and flushes that other processes send to an emulated block device, and then
@@ -25,7 +24,7 @@ final class Recorder implements AutoCloseable {
 
   private final FuseBlockDevices devices;
   private final Path folder;
-  private final VictimRunner victims;
+  final VictimRunner victims;
 
   /** Creates a recorder that uses {@code folder} for its mounts and the output of its processes. */
   Recorder(Path folder) throws IOException {
@@ -121,17 +120,6 @@ final class Recorder implements AutoCloseable {
       work.in(volume.folder().resolve(TestedFileSystem.DIRECTORY), recording);
     }
     return recording.cut();
-  }
-
-  /**
-   * Runs a log in a directory without recording its device.
-   *
-   * @return the {@link System#nanoTime} just before the crash
-   */
-  long runUnrecorded(
-      TestedLog subject, Path directory, AcknowledgementTimes acks, Load load, Task crash)
-      throws IOException, InterruptedException {
-    return victims.run(subject, directory, acks, load, false, crash);
   }
 
   private static void end(Recording recording, AcknowledgementTimes acks, Recording.Defect defect)

@@ -100,18 +100,13 @@ final class Attribution {
 
     long coveredNs(Span stretch) {
       long covered = 0;
-      for (int i = firstEndingAfter(stretch.startNs());
-          i < apart.size() && apart.get(i).startNs() < stretch.endNs();
-          i++) {
+      int first = Bisection.first(0, apart.size(), i -> apart.get(i).endNs() > stretch.startNs());
+      for (int i = first; i < apart.size() && apart.get(i).startNs() < stretch.endNs(); i++) {
         Span span = apart.get(i);
         covered +=
             Math.min(stretch.endNs(), span.endNs()) - Math.max(stretch.startNs(), span.startNs());
       }
       return covered;
-    }
-
-    private int firstEndingAfter(long ns) {
-      return Bisection.first(0, apart.size(), i -> apart.get(i).endNs() > ns);
     }
   }
 }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.Mount;
 import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.bench.process.Tasks.Action;
 import org.ackmark.results.Reason;
 
 /**
@@ -30,19 +31,14 @@ public final class CallTracer implements AutoCloseable {
     this.pausing = pausing;
   }
 
-  /** Starts processes through the gate, on the calling thread, and waits for their end. */
-  @FunctionalInterface
-  public interface Work {
-    void run(CallGate gate) throws IOException, InterruptedException;
-  }
-
   /**
    * Runs {@code work} and returns the file system calls of the processes that it starts, from their
    * start. If tracing is unavailable, the work still runs and the result gives the reason.
    *
    * @param listing the content of the directory before the work
+   * @param work starts processes through the gate, on the calling thread, and waits for their end
    */
-  public RecordedCalls record(Path folder, DirectoryListing listing, Work work)
+  public RecordedCalls record(Path folder, DirectoryListing listing, Action<CallGate> work)
       throws IOException, InterruptedException {
     Optional<PausedPaths> paths = pausedPaths();
     NameTree names =
@@ -55,12 +51,12 @@ public final class CallTracer implements AutoCloseable {
             Mount.all(KernelFiles.live()),
             CallCollector.MAX_CALLS);
     if (!start(names, collector, paths)) {
-      work.run(CallGate.OPEN);
+      work.on(CallGate.OPEN);
       return RecordedCalls.none(unavailable);
     }
     RecordedCalls calls;
     try {
-      work.run(paths.map(PausedPaths::gate).orElse(CallGate.OPEN));
+      work.on(paths.map(PausedPaths::gate).orElse(CallGate.OPEN));
     } finally {
       calls = stop(names, collector);
     }

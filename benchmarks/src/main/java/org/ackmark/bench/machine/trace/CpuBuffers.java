@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.ackmark.results.stats.Bisection;
 
 /**
  * Reads the per-CPU ring buffers of a tracefs instance and merges their events in timestamp order.
@@ -47,10 +48,7 @@ final class CpuBuffers {
       read(cpu);
     }
     held.sort(Comparator.comparingLong(TraceEvent::ns));
-    int count = held.size();
-    while (count > 0 && held.get(count - 1).ns() >= ns) {
-      count--;
-    }
+    int count = Bisection.first(0, held.size(), i -> held.get(i).ns() >= ns);
     List<TraceEvent> taken = List.copyOf(held.subList(0, count));
     held.subList(0, count).clear();
     return taken;

@@ -68,7 +68,8 @@ final class RemoteShell implements AutoCloseable {
    */
   static RemoteShell call(Ssh ssh, String destination, List<String> call)
       throws IOException, InterruptedException {
-    String script = script() + String.join(" ", call) + "; exit\n";
+    String functions = IOUtils.toString(RemoteShell.class.getResource("host.sh"), UTF_8);
+    String script = functions + String.join(" ", call) + "; exit\n";
     RemoteShell shell = new RemoteShell(destination, start(ssh.shellOn(destination)));
     try {
       shell.send(script);
@@ -88,10 +89,6 @@ final class RemoteShell implements AutoCloseable {
     } catch (IOException e) {
       throw new UsageException("ssh can't be started; install the OpenSSH client", e);
     }
-  }
-
-  private static String script() throws IOException {
-    return IOUtils.toString(RemoteShell.class.getResource("host.sh"), UTF_8);
   }
 
   /** Quotes the name of a program, but leaves {@code ~} or {@code ~user} for the shell. */

@@ -33,7 +33,7 @@ class CommandsIT {
 
   private static Driver commands(String prepare, String run, String check, long cutAfterNs) {
     return Driver.of(run, "", DriverGuarantee.POWER, Driver.UNLESS_HUNG)
-        .with(new Commands(prepare, check, cutAfterNs, true));
+        .withCommands(new Commands(prepare, check, cutAfterNs, true));
   }
 
   private String refusal(String run, String check) {
@@ -58,7 +58,7 @@ class CommandsIT {
   void shouldQuoteAHungCheckAndNotTheNoiseOfItsKill() throws Exception {
     Driver hanging =
         Driver.of("true", "", DriverGuarantee.POWER, 1_000_000_000)
-            .with(new Commands("", "echo waiting; sleep 86400", MINUTE_NS, true));
+            .withCommands(new Commands("", "echo waiting; sleep 86400", MINUTE_NS, true));
     String found = hanging.judge(folder, new OperationHistory(Map.of()), 0).text();
     // On a busy machine it may not have said anything yet.
     assertTrue(found.matches(".* took longer than 1 s(; error output: waiting)?"), found);
@@ -130,7 +130,7 @@ class CommandsIT {
   @Test
   void shouldNotPassAnUnfinishedCommandUnlessTheUserChoseTheCut() {
     Driver chosen = commands("", "sleep 86400", "true", MINUTE_NS);
-    Driver byDefault = chosen.with(new Commands("", "true", Commands.CUT_AFTER_NS, false));
+    Driver byDefault = chosen.withCommands(new Commands("", "true", Commands.CUT_AFTER_NS, false));
     assertTrue(
         new RehearsedDriver(byDefault, false)
             .unfinished()

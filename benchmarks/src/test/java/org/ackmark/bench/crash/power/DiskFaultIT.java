@@ -110,7 +110,7 @@ class DiskFaultIT {
     FaultTiming littleSpace = new FaultTiming(1, 1, 1, 1, STALL_NS); // so that chance finds nothing
     Driver driver =
         Driver.of(run, "", DriverGuarantee.POWER, Driver.UNLESS_HUNG)
-            .with(new Commands("echo old >f", check, 60_000_000_000L, true));
+            .withCommands(new Commands("echo old >f", check, 60_000_000_000L, true));
     DriverRuns runs = DriverRuns.of(driver, harness);
     DiskFaultTrial trial =
         new DiskFaultTrial(harness, runs, CrashClass.FULL, littleSpace, new SplittableRandom(SEED));

@@ -266,7 +266,7 @@ class DriverPowerIT {
   void shouldNotPassACommandSilentlyThatNeverEnded(boolean ends) throws Exception {
     Driver driver =
         command(ends ? "true" : "sleep 60")
-            .with(new Commands("", "true", ends ? 60_000_000_000L : 50_000_000, true));
+            .withCommands(new Commands("", "true", ends ? 60_000_000_000L : 50_000_000, true));
     DriverRun run = DriverRuns.of(driver, harness).next();
     assumeTrue(run.calls().missing().isEmpty(), "SKIPPED: " + run.calls().missing());
     assertEquals(ends, run.warning(harness.lanes().first()).isEmpty());
@@ -286,7 +286,8 @@ class DriverPowerIT {
   void shouldStillReplayASavedTruncation(String rewritten) throws Exception {
     Driver driver =
         command("echo new >" + rewritten)
-            .with(new Commands("echo old >f; echo old >spare", "test -s f", 60_000_000_000L, true));
+            .withCommands(
+                new Commands("echo old >f; echo old >spare", "test -s f", 60_000_000_000L, true));
     DriverRun run = DriverRuns.of(driver, harness).next();
     assumeTrue(run.calls().missing().isEmpty(), "SKIPPED: " + run.calls().missing());
     FileCall call =
@@ -317,7 +318,7 @@ class DriverPowerIT {
   void shouldFindAFileThatIsEmptyOnlyForMicroseconds(String run) throws Exception {
     Commands commands =
         new Commands("echo old >f; echo old >g", "test -s f", 60_000_000_000L, true);
-    assertCaught(crash(command(run).with(commands)), "`f` was truncated by `open");
+    assertCaught(crash(command(run).withCommands(commands)), "`f` was truncated by `open");
   }
 
   private static PowerTally newTally() {
@@ -331,7 +332,8 @@ class DriverPowerIT {
         "echo begin >log; date >b; %s echo commit >>log".formatted(ordered ? "sync b;" : "");
     Driver driver =
         command(run)
-            .with(new Commands("", "! grep -qs commit log || test -s b", 60_000_000_000L, true));
+            .withCommands(
+                new Commands("", "! grep -qs commit log || test -s b", 60_000_000_000L, true));
     PowerTally tally = newTally();
     assertEquals(
         Optional.empty(),
@@ -355,7 +357,7 @@ class DriverPowerIT {
 
   private static Driver command(String run) {
     return Driver.of(run, "", DriverGuarantee.POWER, 60_000_000_000L)
-        .with(new Commands("", "test ! -e f -o -s f", 60_000_000_000L, true));
+        .withCommands(new Commands("", "test ! -e f -o -s f", 60_000_000_000L, true));
   }
 
   @Test

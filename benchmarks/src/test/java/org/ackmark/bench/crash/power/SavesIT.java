@@ -70,7 +70,7 @@ class SavesIT {
     String call = "%s '%s' ".formatted(interpreter, program);
     Driver driver =
         Driver.of(call + "run", "", DriverGuarantee.POWER, Driver.UNLESS_HUNG)
-            .with(new Commands(call + "prepare", call + "check", 60_000_000_000L, true));
+            .withCommands(new Commands(call + "prepare", call + "check", 60_000_000_000L, true));
     CrashNotes notes = new CrashNotes(_ -> {}, _ -> {});
 
     new PowerTrial(harness, new SmallestFailures(folder, 0), new SplittableRandom(SEED))
