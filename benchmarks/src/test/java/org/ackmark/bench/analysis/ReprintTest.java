@@ -16,10 +16,14 @@ import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.report.Printout;
+import org.ackmark.results.text.Document;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReprintTest {
   private static final Path RELEASED = Path.of("src/test/resources/released");
@@ -39,6 +43,7 @@ class ReprintTest {
     "runs/replicated, 2 of 3, machineLoss.extent",
     "runs/load, offered/s, params.ratePerSecond",
     "runs/tune, Take group, place",
+    "run/jmh.json, PerSecond, block",
     "losses/driver, BROKEN, verdict",
     "losses/systems, SQLite, ext4"
   })
@@ -51,6 +56,15 @@ class ReprintTest {
     }
     List<String> csv = printed("export", run, "--format", "csv").lines().toList();
     assertTrue(csv.size() > 1 && List.of(csv.getFirst().split(",")).contains(field), csv::toString);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"local", "replicated", "load", "tune"})
+  void shouldNotPrintOtherTextThanTheCommandDid(String kind) throws IOException {
+    String ending = Files.readString(RELEASED.resolve("expected", kind, "terminal.txt"));
+    Document again = Printout.read(RELEASED.resolve("runs", kind), false).document();
+    String text = again.render(TableStyle.plain().withWidth(80));
+    assertTrue(text.startsWith(ending.replaceAll("(?m)^\\w+: RUN.*\n", "")), text);
   }
 
   @Test

@@ -1,19 +1,16 @@
 package org.ackmark.results.ci;
 
-import java.io.StringWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import javax.xml.stream.XMLOutputFactory;
-import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamWriter;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.compare.Side;
 import org.ackmark.results.environment.MachineLines;
 import org.ackmark.results.export.PointName;
+import org.ackmark.results.report.svg.Element;
 
 /**
  * Writes the result of a regression check as JUnit XML, for CI servers such as Jenkins and GitLab.
@@ -32,62 +29,44 @@ import org.ackmark.results.export.PointName;
 public final class JUnitReport {
   private static final String VERDICT = "verdict of all";
 
-  private final XMLStreamWriter xml;
   private final GateResult result;
 
-  private JUnitReport(XMLStreamWriter xml, GateResult result) {
-    this.xml = xml;
+  private JUnitReport(GateResult result) {
+
     this.result = result;
   }
 
   public static String render(GateResult result) {
-    StringWriter text = new StringWriter();
-    try {
-      XMLStreamWriter xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text);
-      new JUnitReport(xml, result).write();
-      xml.close();
-    } catch (XMLStreamException e) {
-      throw new IllegalStateException("could not write the JUnit XML to a string", e);
-    }
-    return text + "\n";
+    return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>" + new JUnitReport(result).suite() + "\n";
   }
 
-  private void write() throws XMLStreamException {
+  private Element suite() {
     List<EvaluatedEffect> judged =
         result.comparisons().stream().flatMap(EvaluatedEffect::of).toList();
     Outcome outcome = result.outcome();
     boolean error = Set.of(Outcome.BROKEN, Outcome.FAILED, Outcome.INCONCLUSIVE).contains(outcome);
-    xml.writeStartDocument("UTF-8", "1.0");
-    xml.writeStartElement("testsuite");
-    attribute("name", "ackmark." + result.profileName());
-    attribute("tests", judged.size() + 1);
-    attribute("failures", count(judged, Outcome.REGRESSED));
-    attribute("errors", count(judged, Outcome.FAILED) + (error ? 1 : 0));
-    attribute("skipped", count(judged, Outcome.INCONCLUSIVE));
-    attribute("time", 0);
-    writeProperties();
+    Element properties = Element.of("properties");
+    properties()
+        .forEach((name, value) ->
+            properties.add(Element.of("property").with("name", name).with("value", value)));
+    Element suite =
+        Element.of("testsuite")
+            .with("name", "ackmark." + result.profileName())
+            .with("tests", Integer.toString(judged.size() + 1))
+            .with("failures", Integer.toString(count(judged, Outcome.REGRESSED)))
+            .with("errors", Integer.toString(count(judged, Outcome.FAILED) + (error ? 1 : 0)))
+            .with("skipped", Integer.toString(count(judged, Outcome.INCONCLUSIVE)))
+            .with("time", "0")
+            .add(properties);
     for (EvaluatedEffect effect : judged) {
       String benchmark = effect.effect().point().benchmark();
-      writeCase(name(effect), benchmark, effect.outcome(), effect.sentence());
+      suite.add(testCase(name(effect), benchmark, outcome(effect.outcome(), effect.sentence())));
     }
-    if (error) {
-      writeCase(
-          VERDICT, "gate", "error", outcome.name().toLowerCase(Locale.ROOT), result.sentence());
-    } else {
-      writeCase(VERDICT, "gate", "system-out", null, outcome + ": " + result.sentence());
-    }
-    xml.writeEndElement();
-    xml.writeEndDocument();
-  }
-
-  private void writeProperties() throws XMLStreamException {
-    xml.writeStartElement("properties");
-    for (Map.Entry<String, String> property : properties().entrySet()) {
-      xml.writeEmptyElement("property");
-      attribute("name", property.getKey());
-      attribute("value", property.getValue());
-    }
-    xml.writeEndElement();
+    Element verdict =
+        error
+            ? problem("error", outcome.name().toLowerCase(Locale.ROOT), result.sentence())
+            : Element.of("system-out").text(outcome + ": " + result.sentence());
+    return suite.add(testCase(VERDICT, "gate", verdict));
   }
 
   private Map<String, String> properties() {
@@ -108,16 +87,6 @@ public final class JUnitReport {
     properties.put(name + ".commits", String.join(" ", side.commits()));
   }
 
-  private void writeCase(String name, String className, Outcome outcome, String text)
-      throws XMLStreamException {
-    switch (outcome) {
-      case BROKEN, FAILED -> writeCase(name, className, "error", "failed", text);
-      case REGRESSED -> writeCase(name, className, "failure", "regressed", text);
-      case INCONCLUSIVE -> writeCase(name, className, "skipped", null, text);
-      case IMPROVED, SAME -> writeCase(name, className, "system-out", null, text);
-    }
-  }
-
   /** Returns a case name that is stable across runs. It names the arm only if there are several. */
   private String name(EvaluatedEffect judged) {
     String point = PointName.of(judged.effect().point());
@@ -126,46 +95,29 @@ public final class JUnitReport {
         : judged.comparison().candidate().name() + ": " + point;
   }
 
-  /** Writes a case that holds one element; {@code type} is null for those that have none. */
-  private void writeCase(String name, String className, String element, String type, String text)
-      throws XMLStreamException {
-    xml.writeStartElement("testcase");
-    attribute("name", name);
-    attribute("classname", "ackmark." + result.profileName() + "." + className);
-    attribute("time", 0);
-    xml.writeStartElement(element);
-    if (type != null) {
-      attribute("type", type);
-    }
-    if (!element.equals("system-out")) {
-      attribute("message", text);
-    }
-    xml.writeCharacters(writable(text));
-    xml.writeEndElement();
-    xml.writeEndElement();
+  /** Returns a case that holds the element for its outcome. */
+  private Element testCase(String name, String className, Element outcome) {
+    return Element.of("testcase")
+        .with("name", name)
+        .with("classname", "ackmark." + result.profileName() + "." + className)
+        .with("time", "0")
+        .add(outcome);
   }
 
-  private void attribute(String name, Object value) throws XMLStreamException {
-    xml.writeAttribute(name, writable(value.toString()));
+  private static Element outcome(Outcome outcome, String text) {
+    return switch (outcome) {
+      case BROKEN, FAILED -> problem("error", "failed", text);
+      case REGRESSED -> problem("failure", "regressed", text);
+      case INCONCLUSIVE -> Element.of("skipped").with("message", text).text(text);
+      case IMPROVED, SAME -> Element.of("system-out").text(text);
+    };
+  }
+
+  private static Element problem(String element, String type, String text) {
+    return Element.of(element).with("type", type).with("message", text).text(text);
   }
 
   private static int count(List<EvaluatedEffect> judged, Outcome outcome) {
     return (int) judged.stream().filter(effect -> effect.outcome() == outcome).count();
-  }
-
-  private static String writable(String text) {
-    StringBuilder writable = new StringBuilder();
-    text.codePoints().map(c -> inXml(c) ? c : '?').forEach(writable::appendCodePoint);
-    return writable.toString();
-  }
-
-  /** Returns whether XML 1.0 allows the character (production Char), even as a reference. */
-  private static boolean inXml(int c) {
-    return c == '\t'
-        || c == '\n'
-        || c == '\r'
-        || c >= 0x20 && c <= 0xd7ff
-        || c >= 0xe000 && c <= 0xfffd
-        || c >= 0x10000;
   }
 }

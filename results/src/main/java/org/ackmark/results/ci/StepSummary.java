@@ -9,6 +9,7 @@ import org.ackmark.results.compare.EffectCells;
 import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.compare.Side;
+import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Markdown;
 import org.ackmark.results.verdict.StoredVerdict;
 
@@ -23,12 +24,6 @@ public final class StepSummary {
 
   private static final int MAX_ROWS_SHOWN = 20;
   private static final int MAX_NOTES = 20;
-  private static final String TABLE_HEAD =
-      """
-
-      | Verdict | Point | Metric | Base | Candidate | Change | Interval | Margin | Remark |
-      |---|---|---|--:|--:|--:|---|--:|---|
-      """;
   private static final String FOLDED_END = "\n</details>\n";
   private static final String CUT = "\nTruncated to fit the size limit of a step summary.\n";
 
@@ -64,16 +59,10 @@ public final class StepSummary {
     List<String> parts = new ArrayList<>();
     parts.add(head(result));
     List<EvaluatedEffect> judged = result.worstFirst();
-    for (int i = 0; i < judged.size(); i++) {
-      if (i == MAX_ROWS_SHOWN) {
-        parts.add("\n<details><summary>" + (judged.size() - i) + " more</summary>\n");
-      }
-      if (i == 0 || i == MAX_ROWS_SHOWN) {
-        parts.add(TABLE_HEAD);
-      }
-      parts.add(row(judged.get(i)));
-    }
+    parts.addAll(table(judged.stream().limit(MAX_ROWS_SHOWN).toList()));
     if (judged.size() > MAX_ROWS_SHOWN) {
+      parts.add("\n<details><summary>" + (judged.size() - MAX_ROWS_SHOWN) + " more</summary>\n");
+      parts.addAll(table(judged.subList(MAX_ROWS_SHOWN, judged.size())));
       parts.add(FOLDED_END);
     }
     if (result.outcome() != Outcome.BROKEN) {
@@ -111,18 +100,22 @@ public final class StepSummary {
     return side.commits().isEmpty() ? side.name() : side.name() + " (" + side.builds() + ")";
   }
 
-  private static String row(EvaluatedEffect judged) {
-    List<String> cells = new ArrayList<>();
-    cells.add(judged.outcome().toString());
-    cells.add(judged.title());
-    cells.add(judged.effect().metric());
-    cells.add(EffectCells.value(judged.effect(), judged.effect().base()));
-    cells.add(EffectCells.value(judged.effect(), judged.effect().candidate()));
-    cells.add(EffectCells.effect(judged.effect()));
-    cells.add(EffectCells.interval(judged.effect()));
-    cells.add(Margin.range(judged.effect().marginPercent()));
-    cells.add(judged.remark());
-    return "| " + String.join(" | ", cells.stream().map(Markdown::escaped).toList()) + " |\n";
+  /** Returns the lines of a table, so that it can be cut after any row. */
+  private static List<String> table(List<EvaluatedEffect> rows) {
+    Columns<EvaluatedEffect> table =
+        Columns.of(rows)
+            .text("Verdict", it -> it.outcome().toString())
+            .text("Point", EvaluatedEffect::title)
+            .text("Metric", it -> it.effect().metric())
+            .number("Base", it -> EffectCells.value(it.effect(), it.effect().base()))
+            .number("Candidate", it -> EffectCells.value(it.effect(), it.effect().candidate()))
+            .number("Change", it -> EffectCells.effect(it.effect()))
+            .text("Interval", it -> EffectCells.interval(it.effect()))
+            .number("Margin", it -> Margin.range(it.effect().marginPercent()))
+            .text("Remark", EvaluatedEffect::remark);
+    return rows.isEmpty()
+        ? List.of()
+        : ("\n" + Markdown.table(table)).lines().map(it -> it + "\n").toList();
   }
 
   private static List<String> notes(List<Comparison> comparisons) {

@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.report.Printout;
 import org.ackmark.results.text.Phrases;
 
 /** Exports the main table of any stored result, with the field names and values of its JSON. */
 final class CsvExporter {
-  private static final String RUN = "run";
   private static final JsonMapper JSON = new JsonMapper();
 
   private CsvExporter() {}
@@ -23,12 +23,14 @@ final class CsvExporter {
     List<Map<String, Object>> rows = new ArrayList<>();
     for (Printout result : results) {
       for (JsonNode row : tree(result.rows())) {
-        Map<String, Object> cells = new LinkedHashMap<>(Map.of(RUN, result.name()));
+        Map<String, Object> cells = new LinkedHashMap<>(Map.of("run", result.name()));
         flatten("", row, cells);
         rows.add(cells);
       }
     }
-    return Csv.table(List.of(RUN), rows);
+    // The main figures come before the details.
+    Stream<String> fields = rows.stream().flatMap(row -> row.keySet().stream());
+    return Csv.table(fields.filter(name -> !name.contains(".")).toList(), rows);
   }
 
   private static JsonNode tree(List<?> rows) {

@@ -59,7 +59,7 @@ public enum Format implements Labelled {
       if (results.size() > 1) {
         text.space().heading(result.name());
       }
-      text.add(this == TEXT ? result.document() : result.wide());
+      text.add(result.document());
     }
     return switch (this) {
       case TEXT -> new ExportFile("results.txt", text.render(style));

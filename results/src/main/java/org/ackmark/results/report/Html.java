@@ -72,4 +72,11 @@ final class Html {
     }
     return List.of(pair);
   }
+
+  /** Returns a box that states an outcome, to which its reasons can be added. */
+  static Element verdict(String state, boolean careful) {
+    Element sign = text("span", "sign", careful ? "!" : "✓").with("aria-hidden", "true");
+    return Element.of("div", careful ? "verdict careful" : "verdict")
+        .add(Element.of("p", "state").add(sign).text(state));
+  }
 }

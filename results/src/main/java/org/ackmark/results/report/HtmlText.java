@@ -102,7 +102,7 @@ final class HtmlText {
   private static Element row(Columns.Row row, Columns<?> columns) {
     Element line = Element.of("tr");
     for (int i = 0; i < row.cells().size(); i++) {
-      String text = row.cells().get(i);
+      String text = i == 0 ? row.name() : row.cells().get(i);
       Element cell = aligned(i == 0 ? "th" : "td", columns.columns().get(i));
       if (i == 0) {
         cell.with("scope", "row");

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Latency;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Quantities;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.Run;
 import org.ackmark.results.compare.ComparisonTable;
@@ -32,10 +34,9 @@ import org.ackmark.results.watch.WatchText;
  * A stored result of any kind, to be printed again.
  *
  * @param document what its command said at the end
- * @param wide the same for an output that has room for wide tables
  * @param rows the rows of its main table, whose JSON has their exact values
  */
-public record Printout(String name, Document document, Document wide, List<?> rows) {
+public record Printout(String name, Document document, List<?> rows) {
   private record Row(
       @JsonUnwrapped Tradeoff row,
       int blocks,
@@ -57,29 +58,38 @@ public record Printout(String name, Document document, Document wide, List<?> ro
     String name = String.valueOf(path.toAbsolutePath().normalize().getFileName());
     if (WatchResult.isIn(path)) {
       WatchResult watch = WatchResult.read(path);
-      Document text = WatchText.document(watch);
-      return new Printout(name, text, text, watch.families());
+      return new Printout(name, WatchText.document(watch), watch.families());
     }
     List<MeasuredSetting> settings = systems(path);
     if (!settings.isEmpty()) {
       return new Printout(
-          name,
-          SystemsTable.document(settings),
-          SystemsTable.page(settings),
-          SystemsTable.wide(settings).values());
+          name, SystemsTable.document(settings), SystemsTable.wide(settings).values());
     }
     if (StoredRun.ofCrashesOnly(path) || hasDriverCost(path)) {
       RunDirectory files = RunDirectory.open(path);
       List<CrashResult> results = CrashResult.read(files);
       Document text = ending(files.run());
       results.forEach(result -> text.apart(LossTable.document(result)));
-      return new Printout(
-          name, text, text, results.stream().flatMap(it -> it.rows().stream()).toList());
+      return new Printout(name, text, results.stream().flatMap(it -> it.rows().stream()).toList());
     }
-    return of(
-        name,
-        RunReader.read(Files.isRegularFile(path) ? StoredRun.read(path).path() : path),
-        verbose);
+    if (Files.isRegularFile(path)) {
+      return ofJmh(name, StoredRun.inPlace(path).observations());
+    }
+    RunView view = RunReader.read(path);
+    return JmhRun.isProfile(view.run().profile())
+        ? ofJmh(name, view.observations())
+        : of(name, view, verbose);
+  }
+
+  private static Printout ofJmh(String name, List<Observation> forks) {
+    Document text = new Document(2);
+    for (Summary row : Summary.of(forks)) {
+      text.heading(row.point().title() + ", " + Quantities.count(row.used(), "fork"));
+      row.metrics()
+          .forEach(
+              (key, value) -> text.beside("  ", key + " " + Quantities.metricValue(key, value)));
+    }
+    return new Printout(name, text.faint("Note: " + JmhRun.CAVEAT + "."), forks);
   }
 
   /** Returns what {@code ackmark systems} has stored in a directory; empty if that holds a run. */
@@ -125,10 +135,10 @@ public record Printout(String name, Document document, Document wide, List<?> ro
     }
     view.comparisons().forEach(comparison -> text.apart(ComparisonTable.document(comparison)));
     new RunNotes(view).misleading().forEach(text::warning);
-    if (!view.gaps().isEmpty() && !JmhRun.isProfile(view.run().profile())) {
+    if (!view.gaps().isEmpty()) {
       text.faint("Not read: " + Phrases.first(verbose ? view.gaps().size() : 1, " ", view.gaps()));
     }
-    return new Printout(name, text, text, rows);
+    return new Printout(name, text, rows);
   }
 
   private static Document ending(Run run) {

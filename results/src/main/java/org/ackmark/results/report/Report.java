@@ -50,7 +50,7 @@ public final class Report {
       return new PageFrame("Ackmark: systems", "systems")
           .render(
               PageFrame.header("What storage systems cost and lose"),
-              HtmlText.of(SystemsTable.page(settings)),
+              HtmlText.of(SystemsTable.document(settings)),
               Element.of("footer"));
     }
     Optional<Path> watch = runs.stream().filter(WatchResult::isIn).findFirst();

@@ -47,13 +47,7 @@ final class TrustSection {
 
   private static Element verdict(RunView view) {
     RunNotes verdict = new RunNotes(view);
-    Element strip = Element.of("div", verdict.careful() ? "verdict careful" : "verdict");
-    strip.add(
-        Element.of("p", "state")
-            .add(
-                Html.text("span", "sign", verdict.careful() ? "!" : "✓")
-                    .with("aria-hidden", "true"))
-            .text(verdict.word()));
+    Element strip = Html.verdict(verdict.word(), verdict.careful());
     strip.add(Html.text("p", verdict.measured()));
     strip.add(Html.text("p", String.join(" ", verdict.certainty())));
     DiskSpread.of(view.observations())

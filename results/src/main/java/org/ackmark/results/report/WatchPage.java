@@ -7,6 +7,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.report.view.Words;
 import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Document;
 import org.ackmark.results.watch.Conclusions;
 import org.ackmark.results.watch.Renames;
 import org.ackmark.results.watch.SlowCall;
@@ -65,12 +66,7 @@ final class WatchPage {
   }
 
   private static Element warning(String heading, List<String> sentences) {
-    Element box =
-        Element.of("div", "verdict careful")
-            .add(
-                Element.of("p", "state")
-                    .add(Html.text("span", "sign", "!").with("aria-hidden", "true"))
-                    .text(heading));
+    Element box = Html.verdict(heading, true);
     sentences.forEach(sentence -> box.add(Html.text("p", sentence)));
     return box;
   }
@@ -105,10 +101,7 @@ final class WatchPage {
             + " The sign >\u00a0means at least.";
     return Html.section("files", "All files", "How each file is made durable")
         .add(HtmlText.table("Table of files", new WatchText(result).files()))
-        .add(
-            Element.of("div", "asides")
-                .add(Html.text("p", "quiet", reading))
-                .add(Html.text("p", "quiet", words.legend(result.families()))));
+        .add(HtmlText.of(new Document().faint(reading).faint(words.legend(result.families()))));
   }
 
   private Element renames() {

@@ -67,10 +67,10 @@ public record LoadTable(List<Observation> trials) {
     return trial.point().variant() + Replication.labelOf(trial.point());
   }
 
-  /** A load tests no crash, so it can only refute a guarantee. */
-  private String promise() {
+  /** Returns the log's guarantee as a predicate, unless the counts of syncs refute it. */
+  public String promise() {
     boolean broken = trials.stream().anyMatch(it -> CountedSyncs.violation(it).isPresent());
-    return (broken ? "syncs too rarely to survive " : "promises to survive ")
+    return (broken ? "is BROKEN: it does not survive " : "survives ")
         + trials.getFirst().point().guarantee().label();
   }
 
@@ -81,8 +81,9 @@ public record LoadTable(List<Observation> trials) {
     Document text =
         new Document()
             .paragraph(
-                "records of %s%s · %s arrivals · at most %s %s"
+                "%s of %s%s · %s arrivals · at most %s %s"
                     .formatted(
+                        params.value("operation").isPresent() ? "puts" : "records",
                         params.value(Breakdown.SIZES).isPresent() ? "on average " : "",
                         Quantities.size(point.recordBytes()),
                         params.value("arrival").orElse("unknown"),

@@ -67,7 +67,12 @@ public final class Columns<R> {
    * @param values the exact value of each cell, or its text; null if it is unknown
    */
   public record Row(
-      String group, String above, String mark, Tone tone, List<String> cells, List<?> values) {}
+      String group, String above, String mark, Tone tone, List<String> cells, List<?> values) {
+    /** Returns the first cell for an output that has no line above a row. */
+    public String name() {
+      return Phrases.joined(" ", above, cells.getFirst());
+    }
+  }
 
   public static String name(String above, String head) {
     if (above.endsWith("-")) {
@@ -139,7 +144,7 @@ public final class Columns<R> {
     return this;
   }
 
-  /** Puts a line, unless it is empty, before each row on a terminal. */
+  /** Puts a line, unless it is empty, before each row. */
   public Columns<R> preceded(Function<R, String> line) {
     lineAbove = line;
     return this;

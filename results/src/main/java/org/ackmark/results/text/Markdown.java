@@ -60,7 +60,7 @@ public final class Markdown {
       if (row.group() != null && !row.group().isBlank()) {
         text.append("| **" + whole(row.group()) + "**" + " |".repeat(cells.size()) + "\n");
       }
-      cells.set(0, Phrases.joined(" ", row.mark(), cells.getFirst()));
+      cells.set(0, Phrases.joined(" ", row.mark(), row.name()));
       text.append(row(cells));
     }
     return text.toString();

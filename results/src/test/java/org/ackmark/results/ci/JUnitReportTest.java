@@ -144,8 +144,8 @@ class JUnitReportTest {
             "failure");
     String text = failure.getTextContent();
     assertTrue(text.contains("<c> & \"d\""), text);
-    assertTrue(text.endsWith("[i](j) \ud83d\ude00??"), text);
-    assertTrue(text.contains("$g$ ?"), text);
+    assertTrue(text.endsWith("[i](j) \ud83d\ude00\ufffd\ufffd"), text);
+    assertTrue(text.contains("$g$ \ufffd"), text);
   }
 
   /** A file of the last build must not pass for this one's. */
