@@ -148,15 +148,7 @@ public final class PlacementOptions {
           "--delay works only between processes: add --processes " + asked.quorum().n());
     }
     try {
-      Replication placed =
-          new Replication(
-              asked.protocol(),
-              asked.quorum(),
-              placement,
-              link(),
-              asked.fault(),
-              asked.ratis(),
-              asked.hedge());
+      Replication placed = asked.with().placement(placement).link(link()).build();
       ReplicaHosts.require(Optional.of(placed), hosts());
       return placed;
     } catch (IllegalArgumentException e) {

@@ -158,10 +158,7 @@ public final class ProbeCommand extends ResultCommand {
   }
 
   private void progress(Setting setting, int done, int total) {
-    terminal.overwrite("probing " + done + "/" + total + " " + text(setting));
-  }
-
-  private static String text(Setting setting) {
-    return setting.method().label() + " " + Quantities.size(setting.sizeBytes());
+    String write = setting.method().label() + " " + Quantities.size(setting.sizeBytes());
+    terminal.overwrite("probing " + done + "/" + total + " " + write);
   }
 }

@@ -1,6 +1,5 @@
 package org.ackmark.bench.quorum;
 
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,13 +61,14 @@ final class AmnesiaCommand extends ResultCommand {
     Map<Level, List<AmnesiaCell>> amnesia = new LinkedHashMap<>();
     levels.forEach(each -> amnesia.put(each, AmnesiaTable.of(maxReplicas, each)));
     List<BlackoutCell> blackout = BlackoutTable.of(maxReplicas);
+    List<AmnesiaCell> restarts = amnesia.values().stream().flatMap(List::stream).toList();
     if (json) {
-      print(JsonText.pretty(tree(amnesia, blackout)));
+      print(JsonText.pretty(tree(restarts, blackout)));
     } else {
       amnesia.forEach((each, cells) -> print(AmnesiaText.render(each, cells)));
       print(BlackoutText.render(blackout));
     }
-    List<AmnesiaCell> restarts = amnesia.values().stream().flatMap(List::stream).toList();
+
     return ExitCode.of(judged(restarts, blackout), ExitCode.DATA_LOST);
   }
 
@@ -94,12 +94,9 @@ final class AmnesiaCommand extends ResultCommand {
         "every combination of replicas behaved as predicted");
   }
 
-  private static Map<String, Object> tree(
-      Map<Level, List<AmnesiaCell>> amnesia, List<BlackoutCell> blackout) {
-    List<Object> restarts = new ArrayList<>();
-    amnesia.values().forEach(cells -> cells.forEach(cell -> restarts.add(tree(cell))));
+  private static Map<String, Object> tree(List<AmnesiaCell> restarts, List<BlackoutCell> blackout) {
     Map<String, Object> tree = new LinkedHashMap<>();
-    tree.put("restarts", restarts);
+    tree.put("restarts", restarts.stream().map(AmnesiaCommand::tree).toList());
     tree.put("blackouts", blackout.stream().map(AmnesiaCommand::tree).toList());
     return tree;
   }

@@ -3,7 +3,6 @@ package org.ackmark.bench.quorum;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.concurrent.ThreadLocalRandom;
 import org.ackmark.bench.command.AckmarkCommand;
 import org.ackmark.bench.command.DirectoryOption;
 import org.ackmark.bench.command.EngineOption;
@@ -17,6 +16,7 @@ import org.ackmark.bench.replicas.Replicas;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.quorum.check.BadHistoryException;
 import org.ackmark.quorum.check.History;
 import org.ackmark.quorum.check.HistoryJson;
@@ -302,7 +302,7 @@ final class CheckCommand extends AckmarkCommand {
     OptionValues.positive("--operations", operations);
     OptionValues.positive("--clients", clients);
     OptionValues.positive("--keys", keys);
-    long chosen = seed == null ? ThreadLocalRandom.current().nextLong(1L << 53) : seed;
+    long chosen = seed == null ? SessionOptions.newSeed() : seed;
     return new RecordedClients(clients, keys, operations, 50, chosen);
   }
 }

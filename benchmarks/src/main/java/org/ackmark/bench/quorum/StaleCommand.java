@@ -1,10 +1,10 @@
 package org.ackmark.bench.quorum;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.ThreadLocalRandom;
 import org.ackmark.bench.command.DirectoryOption;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Formerly;
@@ -20,10 +20,12 @@ import org.ackmark.bench.replicas.spec.Link;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
+import org.ackmark.wal.io.PosixDisk;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -136,13 +138,11 @@ final class StaleCommand extends ResultCommand {
         ReplicaHosts hosts = ReplicaHosts.of(places.hosts(), null)) {
       terminal.err().print(hosts.text());
       List<Long> aftersNs = afters.stream().distinct().sorted().toList();
-      return StaleReport.measure(
-          setting,
-          aftersNs,
-          reads,
-          (int) recordBytes,
-          work.folder("stale"),
-          places.hosts().orElse(null));
+      Path folder = work.folder("stale");
+      try (StaleRegisters registers =
+          new StaleRegisters(setting, folder, PosixDisk::new, places.hosts().orElse(null))) {
+        return registers.measure(aftersNs, reads, (int) recordBytes);
+      }
     }
   }
 
@@ -152,7 +152,7 @@ final class StaleCommand extends ResultCommand {
   }
 
   private StaleReport.Setting setting() {
-    long chosen = seed == null ? ThreadLocalRandom.current().nextLong(1L << 53) : seed;
+    long chosen = seed == null ? SessionOptions.newSeed() : seed;
     return new StaleReport.Setting(replication(), variant(), lag, chosen);
   }
 

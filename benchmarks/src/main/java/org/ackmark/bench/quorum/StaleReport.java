@@ -1,12 +1,9 @@
 package org.ackmark.bench.quorum;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.results.Quantities;
@@ -19,7 +16,6 @@ import org.ackmark.results.verdict.Evidence;
 import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.verdict.Verdict;
 import org.ackmark.wal.Variant;
-import org.ackmark.wal.io.PosixDisk;
 
 /**
  * The result of measuring how often reads from replicas return stale values. Immutable.
@@ -36,23 +32,6 @@ public record StaleReport(Setting setting, List<StaleStep> steps) {
    * @param lagNs delay of the writes to one replica
    */
   public record Setting(Replication replication, Variant variant, long lagNs, long seed) {}
-
-  /**
-   * Opens the replicas, measures the reads for each delay, and closes them again.
-   *
-   * @param aftersNs delays between acknowledgement and read, without duplicates
-   * @param valueBytes size of a value, at least 8
-   * @param directory directory in which each replica on this machine has a directory
-   * @param hosts hosts of the replicas on other machines; null for none
-   * @throws IOException if a replica does not answer in time
-   */
-  public static StaleReport measure(
-      Setting setting, List<Long> aftersNs, int reads, int valueBytes, Path directory, Hosts hosts)
-      throws IOException, InterruptedException {
-    try (StaleRegisters registers = new StaleRegisters(setting, directory, PosixDisk::new, hosts)) {
-      return registers.measure(aftersNs, reads, valueBytes);
-    }
-  }
 
   /** Returns whether a read missed a write although R + W &gt; N. */
   public boolean broken() {

@@ -152,14 +152,10 @@ public final class CalibrateCommand extends ResultCommand {
     all.add(Change.of("--blocks " + blocks, "blocks", Integer.toString(blocks)));
     RunPlan plan =
         RunPlan.of(
-            new SessionOptions(
-                directory.path(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                doctor.strict,
-                doctor.allowBusy,
-                terminal.words()),
+            SessionOptions.in(directory.path())
+                .withStrict(doctor.strict)
+                .withAllowBusy(doctor.allowBusy)
+                .withCommand(terminal.words()),
             profile,
             changes.variants,
             all,

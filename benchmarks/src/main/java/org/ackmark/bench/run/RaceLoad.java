@@ -70,13 +70,9 @@ final class RaceLoad {
     // The new run would hide only its own directory, and the command names that of the race.
     Redactor redactor =
         results.isAbsolute() ? Redactor.standard().hiding(results, "out") : Redactor.none();
-    return new SessionOptions(
-        race.directory(),
-        Optional.of(results.resolve(FOLDER)),
-        Optional.empty(),
-        Optional.empty(),
-        /* strict= */ false,
-        /* allowBusy= */ true,
-        race.command().stream().map(redactor::redact).toList());
+    return SessionOptions.in(race.directory())
+        .withOut(Optional.of(results.resolve(FOLDER)))
+        .withAllowBusy(true)
+        .withCommand(race.command().stream().map(redactor::redact).toList());
   }
 }

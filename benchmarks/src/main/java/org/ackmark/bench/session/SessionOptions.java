@@ -1,5 +1,6 @@
 package org.ackmark.bench.session;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import org.ackmark.results.BackgroundPlace;
  * @param strict whether warnings from the environment checks prevent the run
  * @param allowBusy whether a busy disk only causes a warning
  */
+@RecordBuilder
 public record SessionOptions(
     Path directory,
     Optional<Path> secondDirectory,
@@ -27,33 +29,10 @@ public record SessionOptions(
     HostSource source,
     boolean strict,
     boolean allowBusy,
-    List<String> command) {
+    List<String> command)
+    implements SessionOptionsBuilder.With {
   public SessionOptions {
     command = List.copyOf(command);
-  }
-
-  /** Creates the options of a run with the hosts of a file, or none. */
-  public SessionOptions(
-      Path directory,
-      Optional<Path> out,
-      Optional<Path> resume,
-      Optional<Hosts> hosts,
-      boolean strict,
-      boolean allowBusy,
-      List<String> command) {
-    this(
-        directory,
-        Optional.empty(),
-        out,
-        resume,
-        HostSource.listed(hosts),
-        strict,
-        allowBusy,
-        command);
-  }
-
-  public SessionOptions withSecondDirectory(Optional<Path> second) {
-    return new SessionOptions(directory, second, out, resume, source, strict, allowBusy, command);
   }
 
   /** Returns the places in which background I/O is compared. */
@@ -68,8 +47,11 @@ public record SessionOptions(
 
   /** Returns options for a new run in a directory, with the results in the default place. */
   public static SessionOptions in(Path directory) {
-    return new SessionOptions(
-        directory, Optional.empty(), Optional.empty(), Optional.empty(), false, false, List.of());
+    return SessionOptionsBuilder.builder()
+        .directory(directory)
+        .source(HostSource.listed(Optional.empty()))
+        .command(List.of())
+        .build();
   }
 
   /** Returns a random seed of 53 bits, because JavaScript tools would round larger numbers. */

@@ -16,6 +16,7 @@ import org.ackmark.results.json.JsonText;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.systems.MeasuredSetting;
 import org.ackmark.results.systems.MeasuredSystems;
+import org.ackmark.results.text.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,6 +48,8 @@ import picocli.CommandLine.Option;
 final class ExplainCommand extends ResultCommand {
   private static final String SYSTEMS = "systems";
 
+  private final ExplainText text = new ExplainText();
+
   @Mixin private SystemOptions asked;
   @Mixin private DirectoryOption directory;
 
@@ -64,7 +67,7 @@ final class ExplainCommand extends ResultCommand {
     if (requirement != null) {
       return advise(system.map(asked::selected).map(List::of).orElseGet(this::all));
     }
-    print(system.map(this::explained).orElseGet(this::list));
+    system.ifPresentOrElse(this::explain, () -> show(Map.of(SYSTEMS, all()), text.list(all())));
     return ExitCode.OK;
   }
 
@@ -72,17 +75,13 @@ final class ExplainCommand extends ResultCommand {
     return asked.systems().all();
   }
 
-  private String list() {
-    return json ? json(Map.of(SYSTEMS, all())) : ExplainText.list(all(), terminal.style());
-  }
-
-  private String explained(StorageSystem system) {
+  private void explain(StorageSystem system) {
     StorageSystem shown = asked.selected(system);
     Map<String, MeasuredVariant> here = here(List.of(shown));
     List<MeasuredSetting> measured = ofSystem(system, tested());
-    return json
-        ? json(Map.of(SYSTEMS, List.of(shown), "measuredHere", here.values(), "measured", measured))
-        : ExplainText.system(system, shown, here, measured, terminal.style());
+    show(
+        Map.of(SYSTEMS, List.of(shown), "measuredHere", here.values(), "measured", measured),
+        text.system(system, shown, here, measured));
   }
 
   private static List<MeasuredSetting> tested() {
@@ -100,18 +99,11 @@ final class ExplainCommand extends ResultCommand {
         systems.stream()
             .map(each -> Advice.of(each, requirement, here, ofSystem(each, tested)))
             .toList();
-    print(
-        json
-            ? json(Map.of("for", requirement.toString(), SYSTEMS, advice))
-            : text(advice, asked.system().isPresent()));
+    show(
+        Map.of("for", requirement.toString(), SYSTEMS, advice),
+        asked.system().isPresent() ? text.advice(advice.getFirst()) : text.advice(advice));
     Stream<Outcome> outcomes = advice.stream().map(Advice::outcome);
     return ExitCode.of(outcomes.min(Outcome::compareTo).orElseThrow());
-  }
-
-  private String text(List<Advice> advice, boolean one) {
-    return one
-        ? ExplainText.advice(advice.getFirst(), terminal.style())
-        : ExplainText.advice(advice, terminal.style());
   }
 
   /** Returns the local costs of the variants that correspond to the settings of these systems. */
@@ -124,7 +116,8 @@ final class ExplainCommand extends ResultCommand {
                 .collect(Collectors.toSet()));
   }
 
-  private static String json(Map<String, Object> tree) {
-    return JsonText.pretty(new TreeMap<>(tree), Redactor.standard());
+  private void show(Map<String, Object> tree, Document document) {
+    String words = document.render(terminal.style());
+    print(json ? JsonText.pretty(new TreeMap<>(tree), Redactor.standard()) : words);
   }
 }

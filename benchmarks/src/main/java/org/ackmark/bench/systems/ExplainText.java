@@ -12,11 +12,10 @@ import org.ackmark.results.report.view.Words;
 import org.ackmark.results.systems.MeasuredSetting;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
-import org.ackmark.results.text.TableStyle;
 
 /**
  * Formats the terminal output of {@code ackmark explain}: storage systems, their durability
- * settings and recommendations.
+ * settings and recommendations. Single use.
  */
 final class ExplainText {
   private static final String INDENT = "    ";
@@ -26,26 +25,22 @@ final class ExplainText {
   private static final int MAX_NAMED = 4; // more do not fit in a line
   private static final int COLUMN = 10;
 
-  private final Document out;
-
-  private ExplainText() {
-    this.out = new Document();
-  }
+  private final Document out = new Document();
 
   /** Returns one line for each system, with what its default survives. */
-  static String list(Collection<StorageSystem> systems, TableStyle style) {
-    ExplainText text = new ExplainText();
-    text.out.table(
+  Document list(Collection<StorageSystem> systems) {
+
+    out.table(
         Columns.of(List.copyOf(systems))
             .text("system", StorageSystem::name)
             .text("its default survives", each -> Words.survived(each.usual().guarantee()))
             .sentence("and may lose", each -> LossByCrash.words(each.usual().loses().power())));
-    text.out.line("");
-    text.out.paragraph(KERNEL);
-    text.out.paragraph(
+    out.line("");
+    out.paragraph(KERNEL);
+    out.paragraph(
         "ackmark explain SYSTEM lists a system's settings. Add --for 'lose nothing' for a"
             + " recommendation.");
-    return text.out.render(style);
+    return out;
   }
 
   /**
@@ -54,36 +49,35 @@ final class ExplainText {
    * @param shown the system with all settings, or only with the requested ones
    * @param measured the measurements of the system itself
    */
-  static String system(
+  Document system(
       StorageSystem system,
       StorageSystem shown,
       Map<String, MeasuredVariant> here,
-      List<MeasuredSetting> measured,
-      TableStyle style) {
-    ExplainText text = new ExplainText();
+      List<MeasuredSetting> measured) {
+
     DurabilitySetting usual = system.usual();
-    text.out.paragraph(
+    out.paragraph(
         "%s: by default (%s) an acknowledged write survives %s."
             .formatted(system.name(), usual.title(), Words.survived(usual.guarantee())));
     if (system.note() != null) {
-      text.out.paragraph(system.note());
+      out.paragraph(system.note());
     }
     boolean whole = shown.equals(system);
-    text.settings(shown, whole, here, measured);
+    settings(shown, whole, here, measured);
     if (whole) {
-      text.measuredOtherwise(system, measured);
+      measuredOtherwise(system, measured);
     }
-    text.remarks("Batching more commits", shown.grouping());
-    text.remarks("Caveats", shown.traps());
-    text.out.line("");
-    text.notes(shown.settings(), here);
-    text.out.paragraph("Version: %s. Source: %s.".formatted(system.version(), system.source()));
+    remarks("Batching more commits", shown.grouping());
+    remarks("Caveats", shown.traps());
+    out.line("");
+    notes(shown.settings(), here);
+    out.paragraph("Version: %s. Source: %s.".formatted(system.version(), system.source()));
     if (whole) {
-      text.out.paragraph(
+      out.paragraph(
           "Specify a SETTING to see its sources and where to configure it. Use --for 'p99<2ms,lose"
               + " nothing' for a recommendation.");
     }
-    return text.out.render(style);
+    return out;
   }
 
   private void settings(
@@ -180,16 +174,16 @@ final class ExplainText {
   }
 
   /** Returns one line with the recommended setting for each system. */
-  static String advice(List<Advice> all, TableStyle style) {
-    ExplainText text = new ExplainText();
-    text.out.table(
+  Document advice(List<Advice> all) {
+
+    out.table(
         Columns.of(all)
             .text("system", advice -> advice.system().name())
             .sentence("take", ExplainText::taken));
-    text.unmeasured(all);
-    text.out.line("");
-    text.out.paragraph("Specify a SYSTEM to see its other settings and the configuration lines.");
-    return text.out.render(style);
+    unmeasured(all);
+    out.line("");
+    out.paragraph("Specify a SYSTEM to see its other settings and the configuration lines.");
+    return out;
   }
 
   private static String taken(Advice advice) {
@@ -206,30 +200,30 @@ final class ExplainText {
   }
 
   /** Returns every setting that loses no more than allowed, and the lines to configure the best. */
-  static String advice(Advice advice, TableStyle style) {
-    ExplainText text = new ExplainText();
+  Document advice(Advice advice) {
+
     for (Advice.Judged each : advice.judged()) {
-      text.out.beside(
+      out.beside(
           String.format("%-" + COLUMN + "s", word(each.outcome())),
           each.setting().title() + (each.setting().usual() ? "  (the default)" : ""));
       if (each.load() != null) {
-        text.out.beside(
+        out.beside(
             " ".repeat(COLUMN), each.setting().variant() + " here: " + advice.words(each.load()));
       }
       if (each.reason() != null) {
-        text.out.beside(" ".repeat(COLUMN), each.reason());
+        out.beside(" ".repeat(COLUMN), each.reason());
       }
     }
-    text.out.paragraph(
+    out.paragraph(
         "%s of %s may lose more data than allowed."
             .formatted(Quantities.count(advice.left(), "other setting"), advice.system().name()));
     if (advice.judged().stream()
         .anyMatch(each -> each.load() != null && each.setting().isCopied())) {
-      text.out.paragraph("If other replicas must acknowledge a write, add the network latency.");
+      out.paragraph("If other replicas must acknowledge a write, add the network latency.");
     }
-    text.unmeasured(List.of(advice));
-    advice.taken().ifPresent(setting -> text.lines(advice.system(), setting));
-    return text.out.render(style);
+    unmeasured(List.of(advice));
+    advice.taken().ifPresent(setting -> lines(advice.system(), setting));
+    return out;
   }
 
   private static String word(Outcome outcome) {

@@ -62,14 +62,11 @@ class CrashSessionIT {
       throws Exception {
     CrashOptions options =
         new CrashOptions(
-            new SessionOptions(
-                folder.resolve("data"),
-                out,
-                resume,
-                Optional.empty(),
-                false,
-                true,
-                List.of("crash")),
+            SessionOptions.in(folder.resolve("data"))
+                .withOut(out)
+                .withResume(resume)
+                .withAllowBusy(true)
+                .withCommand(List.of("crash")),
             logs,
             driver,
             driver.map(one -> new CostBlocks(one, Optional.empty(), 2, 10_000_000)),

@@ -229,8 +229,7 @@ class LoadSessionIT {
 
   private static LoadPlan resumed(LoadPlan plan, Path data, Path out) {
     SessionOptions session =
-        new SessionOptions(
-            data, Optional.empty(), Optional.of(out), Optional.empty(), false, true, List.of());
+        SessionOptions.in(data).withResume(Optional.of(out)).withAllowBusy(true);
     return new LoadPlan(
         session,
         plan.subjects(),
@@ -278,14 +277,10 @@ class LoadSessionIT {
       Slo slo,
       List<String> replication) {
     return new LoadPlan(
-        new SessionOptions(
-            data,
-            Optional.of(out),
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            true,
-            List.of("load")),
+        SessionOptions.in(data)
+            .withOut(Optional.of(out))
+            .withAllowBusy(true)
+            .withCommand(List.of("load")),
         LoadSubjects.named(
             variants,
             Change.parse(List.of("log.segmentBytes=1MiB")),

@@ -68,14 +68,7 @@ class PastTrialsTest {
 
   private static LoadPlan plan(String replication) {
     return new LoadPlan(
-        new SessionOptions(
-            Path.of("data"),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            true,
-            List.of("load")),
+        SessionOptions.in(Path.of("data")).withAllowBusy(true).withCommand(List.of("load")),
         LoadSubjects.named(
             List.of("group"),
             List.of(),

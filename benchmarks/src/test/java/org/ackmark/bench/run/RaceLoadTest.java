@@ -19,14 +19,9 @@ class RaceLoadTest {
 
   private static LoadPlan load() {
     SessionOptions session =
-        new SessionOptions(
-            Path.of("data"),
-            Optional.of(RESULTS),
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            false,
-            List.of("run", "--out", RESULTS.toString()));
+        SessionOptions.in(Path.of("data"))
+            .withOut(Optional.of(RESULTS))
+            .withCommand(List.of("run", "--out", RESULTS.toString()));
     RunPlan race =
         RunPlan.of(
             session,

@@ -96,14 +96,10 @@ class RunSessionIT {
       throws Exception {
     RunPlan plan =
         RunPlan.of(
-            new SessionOptions(
-                data,
-                Optional.of(out),
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                true,
-                List.of("run")),
+            SessionOptions.in(data)
+                .withOut(Optional.of(out))
+                .withAllowBusy(true)
+                .withCommand(List.of("run")),
             profile,
             List.of(),
             List.of(),

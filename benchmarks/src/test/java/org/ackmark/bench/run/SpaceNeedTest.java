@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
@@ -42,14 +41,7 @@ class SpaceNeedTest {
   private static long neededBytes(DiskFolder folder, List<String> foreignLogs) throws Exception {
     String commit = "- {benchmark: commit, threadKind: callbacks, writers: 8, recordBytes: 1KiB}\n";
     SessionOptions session =
-        new SessionOptions(
-            folder.path(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            true,
-            List.of("run"));
+        SessionOptions.in(folder.path()).withAllowBusy(true).withCommand(List.of("run"));
     return RunPlan.of(
             session,
             folder.profile("memory", commit),

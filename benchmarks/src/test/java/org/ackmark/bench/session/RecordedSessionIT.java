@@ -96,14 +96,10 @@ class RecordedSessionIT {
 
   private RunStatus run(Experiment experiment, boolean resumes) throws Exception {
     SessionOptions options =
-        new SessionOptions(
-            folder.resolve("data"),
-            resumes ? Optional.empty() : Optional.of(out),
-            resumes ? Optional.of(out) : Optional.empty(),
-            Optional.empty(),
-            false,
-            false,
-            List.of("count"));
+        SessionOptions.in(folder.resolve("data"))
+            .withOut(resumes ? Optional.empty() : Optional.of(out))
+            .withResume(resumes ? Optional.of(out) : Optional.empty())
+            .withCommand(List.of("count"));
     PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
     try (Interruption interruption = new Interruption()) {
       return RecordedSession.run(options, experiment, new RunConsole(nowhere, false), interruption)

@@ -52,7 +52,7 @@ class AdviceTest {
   void shouldAskForANewRunIfTheStoredOneHasNoP95() {
     Advice older = advice("etcd", "p95<1s,lose nothing");
     assertEquals(Outcome.INCONCLUSIVE, older.outcome());
-    String text = ExplainText.advice(older, TableStyle.plain());
+    String text = new ExplainText().advice(older).render(TableStyle.plain());
     assertTrue(text.contains("p95 not measured") && text.contains("variants=group"), text);
 
     Latency latency = new Latency(1_000L, 2_000L, 3_000L, 4_000L, 5_000L, 6_000L, null);
@@ -65,7 +65,7 @@ class AdviceTest {
             Map.of("group", group),
             List.of());
     assertEquals(Outcome.MET, newer.outcome());
-    text = ExplainText.advice(newer, TableStyle.plain());
+    text = new ExplainText().advice(newer).render(TableStyle.plain());
     assertTrue(text.contains("p95 3.00 µs") && !text.contains("variants=group"), text);
   }
 
@@ -91,7 +91,8 @@ class AdviceTest {
 
   @Test
   void shouldEndWithTheLinesToWrite() {
-    String text = ExplainText.advice(advice("redis", "lose nothing"), TableStyle.plain());
+    String text =
+        new ExplainText().advice(advice("redis", "lose nothing")).render(TableStyle.plain());
     assertTrue(text.endsWith("redis.conf:\n    appendonly yes\n    appendfsync always\n"), text);
   }
 
@@ -112,7 +113,10 @@ class AdviceTest {
             List.of());
     assertEquals(Outcome.INCONCLUSIVE, advice.outcome());
     assertTrue(
-        ExplainText.advice(advice, TableStyle.plain()).contains("syncs end early; mount it"));
+        new ExplainText()
+            .advice(advice)
+            .render(TableStyle.plain())
+            .contains("syncs end early; mount it"));
     assertEquals(Outcome.MET, advice("etcd", "100/s,lose nothing").outcome());
   }
 

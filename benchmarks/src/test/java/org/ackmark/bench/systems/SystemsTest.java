@@ -70,7 +70,8 @@ class SystemsTest {
             .toList();
     assertTrue(!unverified.isEmpty(), "nothing to test with");
     StorageSystem pulsar = Systems.embedded().named("pulsar").orElseThrow();
-    String text = ExplainText.system(pulsar, pulsar, Map.of(), List.of(), TableStyle.plain());
+    String text =
+        new ExplainText().system(pulsar, pulsar, Map.of(), List.of()).render(TableStyle.plain());
     assertTrue(text.contains("UNVERIFIED"), text);
   }
 
@@ -93,12 +94,9 @@ class SystemsTest {
     List<MeasuredSetting> measured =
         new MeasuredSystems(List.of(), List.of(), List.of(cost), Map.of()).settings(List.of());
     String text =
-        ExplainText.system(
-            sqlite,
-            sqlite.about(SettingName.parse("synchronous=off")),
-            Map.of(),
-            measured,
-            TableStyle.plain());
+        new ExplainText()
+            .system(sqlite, sqlite.about(SettingName.parse("synchronous=off")), Map.of(), measured)
+            .render(TableStyle.plain());
     String line = text.lines().filter(each -> each.contains("measured")).findFirst().orElse(text);
     assertTrue(line.contains("with journal_mode = WAL, synchronous = OFF: 5,000 commits/s"), text);
   }
@@ -118,7 +116,8 @@ class SystemsTest {
           """)
   void shouldNotLoseAFactThatWasOnceWrong(String name, String fact) {
     StorageSystem system = Systems.embedded().named(name).orElseThrow();
-    String text = ExplainText.system(system, system, Map.of(), List.of(), TableStyle.plain());
+    String text =
+        new ExplainText().system(system, system, Map.of(), List.of()).render(TableStyle.plain());
     assertTrue(text.replaceAll("\\s+", " ").contains(fact), text);
   }
 
@@ -133,12 +132,12 @@ class SystemsTest {
   void shouldFitInto80Columns() {
     TableStyle narrow = TableStyle.plain().withWidth(80);
     List<StorageSystem> all = Systems.embedded().all();
-    List<String> texts = new ArrayList<>(List.of(ExplainText.list(all, narrow)));
+    List<String> texts = new ArrayList<>(List.of(new ExplainText().list(all).render(narrow)));
     for (StorageSystem system : all) {
-      texts.add(ExplainText.system(system, system, Map.of(), List.of(), narrow));
+      texts.add(new ExplainText().system(system, system, Map.of(), List.of()).render(narrow));
       for (DurabilitySetting each : system.settings()) {
         StorageSystem one = system.about(SettingName.parse(each.names().findFirst().orElseThrow()));
-        texts.add(ExplainText.system(system, one, Map.of(), List.of(), narrow));
+        texts.add(new ExplainText().system(system, one, Map.of(), List.of()).render(narrow));
       }
     }
     assertEquals(

@@ -49,14 +49,10 @@ class TuneSessionIT {
     try (DiskFolder folder = new DiskFolder()) {
       Path out = folder.path().resolve("out");
       SessionOptions session =
-          new SessionOptions(
-              Files.createDirectory(folder.path().resolve("data")),
-              Optional.of(out),
-              Optional.empty(),
-              Optional.empty(),
-              false,
-              true,
-              List.of("tune"));
+          SessionOptions.in(Files.createDirectory(folder.path().resolve("data")))
+              .withOut(Optional.of(out))
+              .withAllowBusy(true)
+              .withCommand(List.of("tune"));
       search =
           new TuneSession(
               new TunePlan(

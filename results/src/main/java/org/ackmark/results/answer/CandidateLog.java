@@ -126,6 +126,10 @@ public record CandidateLog(Summary summary, List<Observation> all) {
 
   /** Returns its throughput in each used block. */
   public DoubleStream rates() {
+    return rates(all);
+  }
+
+  static DoubleStream rates(List<Observation> all) {
     return Summary.used(all).stream()
         .map(Throughput::of)
         .filter(Objects::nonNull)

@@ -3,15 +3,12 @@ package org.ackmark.results.answer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Status;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.summary.Summary;
-import org.ackmark.results.summary.Throughput;
 
 /**
  * Decides which third-party logs are fast enough to be measured again in the later rounds of a
@@ -71,10 +68,6 @@ public record Finalists(int count, Set<String> foreign) {
   }
 
   private static double bestRate(List<Observation> trials) {
-    return Summary.used(trials).stream()
-        .map(Throughput::of)
-        .filter(Objects::nonNull)
-        .max(Double::compare)
-        .orElse(0.0);
+    return CandidateLog.rates(trials).max().orElse(0);
   }
 }

@@ -1,5 +1,6 @@
 package org.ackmark.bench.replicas.spec;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +28,7 @@ import org.ackmark.wal.Variant;
  * @param hedge how long a register read waits for the first R replicas before it queries the
  *     others; null to query all replicas immediately
  */
+@RecordBuilder
 public record Replication(
     Protocol protocol,
     Quorum quorum,
@@ -34,7 +36,8 @@ public record Replication(
     Link link,
     Fault fault,
     RatisModes ratis,
-    Hedge hedge) {
+    Hedge hedge)
+    implements ReplicationBuilder.With {
   /** The label of an unreplicated log. */
   public static final String NONE = "none";
 
