@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.ackmark.bench.input.Label;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.ReplicationReader;
 import org.ackmark.bench.replicas.HostSource;
-import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.replicas.spec.Zones;
@@ -137,10 +137,6 @@ public final class ReplicationOptions {
     return places.source();
   }
 
-  public Optional<Hosts> hosts() {
-    return places.hosts();
-  }
-
   /**
    * Returns the options, and the replication in a {@code --tuned} file, as changes to the profile's
    * keys.
@@ -169,9 +165,9 @@ public final class ReplicationOptions {
           .ifPresent(
               text -> changes.add(Change.ofWorkloads(typed.quoted("--" + key), key, text.strip())));
     }
-    if (hasEngine()) {
+    if (engine.protocol().isPresent()) {
       if (typed.has("--protocol")) {
-        throw new UsageException("--engine and --protocol both choose the protocol: use one");
+        typed.refuse("and --protocol both choose the protocol: use one", "--engine");
       }
       changes.add(Change.ofWorkloads(typed.quoted("--engine"), "protocol", Protocol.RATIS.label()));
     }
@@ -204,21 +200,12 @@ public final class ReplicationOptions {
     return changes;
   }
 
-  private boolean hasZones() {
-    return zones.source(places.hosts).isPresent();
-  }
-
-  /** Returns whether an engine was named. */
-  public boolean hasEngine() {
-    return engine.protocol().isPresent();
-  }
-
   /** Returns the profile for the engine or the zones that were named; empty if none were. */
   public Optional<String> profile() {
     return engine
         .protocol()
         .map(_ -> "quorum-ratis")
-        .or(() -> Optional.of("quorum-zones").filter(_ -> hasZones()));
+        .or(() -> zones.source(places.hosts).map(_ -> "quorum-zones"));
   }
 
   private OptionalInt maxReplicas() {
@@ -230,23 +217,12 @@ public final class ReplicationOptions {
   /** If any W survives the failure of each zone, then a majority does. */
   private static List<String> impliedQuorums(
       OptionalInt replicas, Optional<Zones> zoned, boolean majorities) {
+    int n = replicas.orElse(zoned.map(Zones::replicas).orElse(0));
     if (zoned.isPresent()) {
-      int n = replicas.orElse(zoned.get().replicas());
-      return List.of(everyW(n).get(n / 2));
+      return List.of(Integer.toString(n));
     }
-    if (majorities && replicas.isPresent()) {
-      return IntStream.of(3, 5, replicas.getAsInt())
-          .filter(n -> n <= replicas.getAsInt())
-          .distinct()
-          .mapToObj(n -> everyW(n).get(n / 2))
-          .toList();
-    }
-    return replicas.isPresent() ? everyW(replicas.getAsInt()) : List.of();
-  }
-
-  private static List<String> everyW(int replicas) {
-    return IntStream.rangeClosed(1, replicas)
-        .mapToObj(w -> "%s/%s/%s".formatted(replicas, replicas - w + 1, w))
-        .toList();
+    return majorities && n > 0
+        ? Stream.of(3, 5, n).filter(it -> it <= n).distinct().map(String::valueOf).toList()
+        : IntStream.rangeClosed(1, n).mapToObj(w -> n + "/" + (n - w + 1) + "/" + w).toList();
   }
 }

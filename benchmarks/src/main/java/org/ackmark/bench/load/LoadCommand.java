@@ -13,7 +13,6 @@ import org.ackmark.bench.command.ReplicationOptions;
 import org.ackmark.bench.command.TunedOption;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.command.WorkloadOption;
-import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.profile.Benchmark;
@@ -138,11 +137,11 @@ public final class LoadCommand extends RecordingCommand {
   }
 
   private LoadPlan plan() {
-    if (replication.hasEngine()) { // no store reports when it acknowledges a record
-      throw new UsageException(
-          "--engine applies only to key-value stores, but load measures logs; use ackmark quorum"
-              + " run --engine");
-    }
+    String why =
+        traffic.store
+            ? "can't be measured at fixed rates"
+            : "applies only to key-value stores, but load measures logs";
+    typed().refuse(why + "; use ackmark quorum run --engine", "--engine");
 
     return new LoadPlan(
         session(replication.source(), doctor).withSecondDirectory(traffic.secondDirectory()),
@@ -174,7 +173,7 @@ public final class LoadCommand extends RecordingCommand {
             settings,
             replicated,
             own.stream().map(LogProvider::name).toList(),
-            replication.hosts());
+            replication.source().hosts());
     settings.addAll(replicated);
     new IdleChanges(settings, subjects, List.of(Benchmark.COMMIT))
         .reasons()

@@ -11,6 +11,7 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Entry;
 import org.ackmark.bench.input.YamlNode.Mapping;
+import org.ackmark.bench.input.YamlNode.Scalar;
 import org.ackmark.bench.input.YamlNode.Sequence;
 
 /**
@@ -22,6 +23,10 @@ final class Overrides {
   private static final String WORKLOADS = "workloads";
   private static final String BENCHMARK = "benchmark";
   private static final Mapping NONE = new Mapping(SourceLocation.of("-p"), Map.of());
+
+  /** As many as in an open load, so that filling the store takes no longer than measuring it. */
+  private static final Mapping FEW_KEYS =
+      Fields.entry(WORKLOADS, "keys", new Scalar(NONE.place(), "1000"));
 
   private Overrides() {}
 
@@ -95,16 +100,25 @@ final class Overrides {
     List<YamlNode> items = list.items().stream().map(item -> turnedInto(benchmark, item)).toList();
     Mapping others = overrides.without(BENCHMARK);
     others.entries().forEach((key, entry) -> requireReader(key, entry, items));
-    return new Sequence(list.place(), items.stream().map(item -> changed(item, others)).toList());
+    // Beside commits, puts keep their one size: released baselines were measured like this.
+    Mapping ofPuts =
+        items.stream().anyMatch(Overrides::commits) ? others.without("recordSizes") : others;
+    return new Sequence(
+        list.place(),
+        items.stream().map(it -> changed(it, commits(it) ? others : ofPuts)).toList());
   }
 
   /** Only commits are replaced, so that {@code --store} leaves a profile's reads and recoveries. */
   private static YamlNode turnedInto(Entry benchmark, YamlNode item) {
-    return benchmark != null
-            && item instanceof Mapping workload
-            && benchmark(workload) == Benchmark.COMMIT
-        ? workload.with(BENCHMARK, benchmark)
-        : item;
+    if (benchmark == null || !commits(item)) {
+      return item;
+    }
+    Mapping workload = ((Mapping) item).with(BENCHMARK, benchmark);
+    return benchmark(workload).usesStore() ? FEW_KEYS.under(workload) : workload;
+  }
+
+  static boolean commits(YamlNode item) {
+    return item instanceof Mapping workload && benchmark(workload) == Benchmark.COMMIT;
   }
 
   private static YamlNode changed(YamlNode item, Mapping overrides) {

@@ -111,7 +111,7 @@ public record Parameter<T>(
   public static final Parameter<SizeMix> RECORD_SIZES =
       new Parameter<>(
           Breakdown.SIZES,
-          Benchmark.COMMIT::equals,
+          benchmark -> benchmark == Benchmark.COMMIT || benchmark == Benchmark.STORE_PUT,
           (fields, key) -> SizeMix.read(fields, key, SizeMix.OF_RECORDS).stream().toList(),
           null,
           sizes -> "mix-" + Integer.toHexString(sizes.toString().hashCode()),

@@ -38,6 +38,9 @@ public record Point(
   }
 
   Point withValue(Parameter<?> parameter, Object value) {
+    if (value.equals(parameter.in(values))) {
+      return this;
+    }
     Map<Parameter<?>, Object> changed = new HashMap<>(values);
     changed.put(parameter, value);
     return new Point(log, benchmark, threadKind, changed, place);

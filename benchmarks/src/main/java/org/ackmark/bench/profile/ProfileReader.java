@@ -73,12 +73,22 @@ public final class ProfileReader {
 
   /** Returns whether a profile sets replicated logs beside the same logs alone. */
   public static boolean comparesWithAlone(String nameOrPath) {
-    return new Fields(merged(named(nameOrPath), List.of()))
-        .node("workloads").stream()
-            .flatMap(all -> Fields.items("workloads", all).stream())
-            .anyMatch(item ->
-                item instanceof Mapping workload
-                    && new ReplicationReader(new Fields(workload)).alone());
+    return workloadsOf(nameOrPath)
+        .anyMatch(each -> new ReplicationReader(new Fields(each)).alone());
+  }
+
+  public static boolean hasCommits(String nameOrPath) {
+    return workloadsOf(nameOrPath).anyMatch(Overrides::commits);
+  }
+
+  private static Stream<Mapping> workloadsOf(String nameOrPath) {
+    return workloadsOf(new Fields(merged(named(nameOrPath), List.of())));
+  }
+
+  private static Stream<Mapping> workloadsOf(Fields profile) {
+    return profile.node("workloads").stream()
+        .flatMap(all -> Fields.items("workloads", all).stream())
+        .map(item -> item.mapping("a workload"));
   }
 
   private static ProfileSource named(String nameOrPath) {
@@ -166,8 +176,8 @@ public final class ProfileReader {
   }
 
   private static boolean isRun(String variant, Fields profile) {
-    return Fields.items("workloads", profile.requiredNode("workloads")).stream()
-        .map(item -> new Fields(item.mapping("a workload")))
+    return workloadsOf(profile)
+        .map(Fields::new)
         .flatMap(workload -> workload.many("variants", Rule.text(), List.of(variant)).stream())
         .anyMatch(variant::equalsIgnoreCase);
   }

@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.SourceLocation;
 import org.ackmark.bench.input.UsageException;
@@ -29,6 +31,9 @@ record ProfileSource(String name, Path file) {
               .split(" "));
 
   private static final String YAML = ".yaml";
+
+  /** Planning one run reads its profile several times. */
+  private static final Map<String, Mapping> PARSED = new ConcurrentHashMap<>();
 
   /**
    * Returns the source for a name. It is a path if it contains a slash or ends like a YAML file.
@@ -59,7 +64,7 @@ record ProfileSource(String name, Path file) {
   /** Reads and parses the profile, without the one that it extends. */
   Mapping read() {
     if (file == null) {
-      return YamlReader.read(title(), PROFILE, embedded());
+      return PARSED.computeIfAbsent(name, _ -> YamlReader.read(title(), PROFILE, embedded()));
     }
     if (!Files.isRegularFile(file)) {
       String problem = Files.exists(file) ? "that is not a file" : "there is no such file";

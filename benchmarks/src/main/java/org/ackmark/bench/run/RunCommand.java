@@ -23,7 +23,6 @@ import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.load.LoadSession;
 import org.ackmark.bench.process.BuildTrees;
 import org.ackmark.bench.process.Checkout;
-import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.session.KnownLosses;
@@ -331,23 +330,21 @@ public class RunCommand extends RecordingCommand {
 
   /** Returns the plan, after naming the options that have no effect on it. */
   private RunPlan explained(RunPlan plan, String name) {
-    plan.idle(overrides(name)).forEach(typed()::noEffect);
-    logs.ignoreUnlessAmong(
-        plan.foreign(),
-        typed(),
-        "no workload can run your log, which is never replicated, and needs a store for puts");
-    if (parameters.store
-        && ProfileReader.read(name).points().stream()
-            .noneMatch(it -> it.benchmark() == Benchmark.COMMIT)) {
-      typed().ignore("the profile has no commits to the bare log", "--store");
+    List<Change> all = overrides(name);
+    plan.idle(all).forEach(typed()::noEffect);
+    for (Change change : all) {
+      if (change.key().equals("seed") && typed().has("--seed")) {
+        typed().noEffect(change.typed(), "--seed replaces it");
+      } else if (change.key().equals("workloads.benchmark") && !ProfileReader.hasCommits(name)) {
+        typed().noEffect(change.typed(), "the profile has no commits to the bare log");
+      }
+    }
+    if (build == null) { // else the log is always measured, and a dry run has not built it
+      String why = "your log can't be replicated, and needs a store for puts";
+      logs.ignoreUnlessAmong(plan.foreign(), typed(), why);
     }
     if (!dryRun || json) {
       typed().ignore("it applies only to the text of --dry-run", "--list");
-    }
-    if (typed().has("--seed")) {
-      overrides(name).stream()
-          .filter(it -> it.key().equals("seed"))
-          .forEach(it -> typed().noEffect(it.typed(), "--seed replaces it"));
     }
     return plan;
   }

@@ -218,6 +218,12 @@ public final class TuneCommand extends RecordingCommand {
             traffic.scenario(),
             traffic.store);
     plan.requirePossible();
+    for (RuledOut out : plan.candidates().ruledOut()) {
+      Candidate asked = out.candidate();
+      if (asked.isForeign() || asked.inUse() || !variants.isEmpty()) {
+        terminal.note(asked.title() + " is not tried: " + out.reason());
+      }
+    }
 
     return plan;
   }

@@ -154,13 +154,14 @@ record TunePlan(
   /** Returns the summary, every setting, and why the others need no trial. */
   String text() {
     List<String> lines = new ArrayList<>(summary());
-    for (Candidate each : candidates().tried()) {
+    Candidates candidates = candidates();
+    for (Candidate each : candidates.tried()) {
       lines.add("  " + each.title() + (each.inUse() ? ", in use" : ""));
     }
     if (!knobs().isEmpty()) {
       lines.add("  parameters: " + String.join(", ", knobs()));
     }
-    for (RuledOut out : candidates().ruledOut()) {
+    for (RuledOut out : candidates.ruledOut()) {
       lines.add("  not " + out.candidate().title() + ": " + out.reason());
     }
     return String.join(System.lineSeparator(), lines) + System.lineSeparator();

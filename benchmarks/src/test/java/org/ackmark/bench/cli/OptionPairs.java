@@ -102,6 +102,9 @@ final class OptionPairs {
     Set<String> names = new HashSet<>(List.of(one, other));
     names.addAll(samples.get(one).needs);
     names.addAll(samples.get(other).needs);
+    if (names.contains("PROFILE")) {
+      names.retainAll(samples.keySet()); // it replaces a profile that is needed
+    }
     return names;
   }
 
@@ -121,6 +124,7 @@ final class OptionPairs {
     boolean implied = !Collections.disjoint(names, words(sample.remark));
     boolean named =
         with.notes.contains("Note: " + String.join(" ", typed(name)) + " has no effect: ");
+
     if (named ? acts && !sample.remark.equals("held") : !acts && !later && !implied) {
       faults.add(
           "%s %s: %s %s"
@@ -134,6 +138,9 @@ final class OptionPairs {
   }
 
   private List<String> typed(String name) {
+    if (!samples.containsKey(name)) {
+      return List.of(name.replace("FILES", files.toString()));
+    }
     return Stream.of(
             name.startsWith("-") ? name : "",
             samples.get(name).value.replace("FILES", files.toString()))
@@ -147,11 +154,14 @@ final class OptionPairs {
         .sorted(Comparator.reverseOrder())
         .map(this::typed)
         .forEach(words::addAll); // SYSTEM, SETTING
-    if (samples.containsKey("--seed") && !names.contains("--seed")) {
-      words.add("--seed=1");
-    }
-    if (command.equals("tune") && !names.contains("--slo")) {
-      words.add("--slo=p99<9ms");
+    for (String usual :
+        command.equals("tune")
+            ? List.of("--seed=1", "--slo=p99<9ms", "--time=1h")
+            : List.of("--seed=1")) {
+      String name = usual.substring(0, usual.indexOf('='));
+      if (samples.containsKey(name) && !names.contains(name)) {
+        words.add(usual);
+      }
     }
     ByteArrayOutputStream notes = new ByteArrayOutputStream();
     PrintStream ignored = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
@@ -168,7 +178,7 @@ final class OptionPairs {
             "%s %s is refused with words that the user did not type: %s"
                 .formatted(command, new TreeSet<>(names), sentence));
       }
-      System.out.println("REFUSED\t" + command + "\t" + String.join(" ", words) + "\t" + sentence);
+
     } catch (RuntimeException e) {
       faults.add("%s %s throws %s".formatted(command, new TreeSet<>(names), e));
     }

@@ -15,6 +15,7 @@ import org.ackmark.bench.process.ClassPath;
 import org.ackmark.bench.process.OwnLogSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Option;
  * a sentence. {@code refused-options.txt} lists the refusals, and {@code -Dcommands.write=true}
  * renews it. It must never gain a command line that a release accepted.
  */
+@Tag("deep")
 class OptionPairsTest {
   private static final Path SAMPLES = Path.of("src/test/resources/option-samples.txt");
   private static final Path REFUSED = SAMPLES.resolveSibling("refused-options.txt");
@@ -37,6 +39,10 @@ class OptionPairsTest {
 
   @BeforeAll
   static void writeFiles() throws IOException {
+    write(
+        "gets",
+        "variants: [group, group-direct]\n"
+            + "workloads: [{benchmark: store-get, quorum: 3, protocol: abd}]");
     write("tuned", "variant: mmap-group");
     write(
         "workload",

@@ -68,7 +68,7 @@ final class PlanText {
   /** Returns what becomes of the echoes. */
   private static String derived(Object plan) {
     return switch (plan.getClass().getSimpleName()) {
-      case "TunePlan" -> of(call(plan, "text"));
+      case "TunePlan" -> of(call(call(plan, "candidates"), "tried"));
       case "CrashOptions" -> {
         String steps = of(call(ofCrash("CrashPlan", "of", plan), "steps"));
         yield steps.matches(".* on (ext4|xfs|btrfs).*")
