@@ -6,10 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.bench.session.BlockProbe;
-import org.ackmark.bench.session.Experiment;
 import org.ackmark.bench.session.ExperimentEnd;
 import org.ackmark.bench.session.ProgressLine;
 import org.ackmark.bench.session.Recording;
@@ -28,18 +25,16 @@ import org.ackmark.results.verdict.SyncDoubts;
  * Runs an open-loop load test: measures each log in sequence at several target rates. Not
  * thread-safe; single use.
  */
-public final class LoadSession implements Experiment {
+public final class LoadSession extends RateExperiment {
   private static final int METHOD_VERSION = 4;
 
   private final LoadPlan plan;
-  private final BlockProbe probe;
   private final List<VariantOutcome> variants = new ArrayList<>();
   private List<Finding> findings = List.of();
-  private RateObserver observer; // null until the first observation can start
 
   public LoadSession(LoadPlan plan) {
+    super(plan);
     this.plan = plan;
-    this.probe = BlockProbe.ofReferences(plan.session().directory());
   }
 
   /** Returns what the load has found so far. */
@@ -57,23 +52,8 @@ public final class LoadSession implements Experiment {
   }
 
   @Override
-  public List<Observation> observations() {
-    return observer == null ? List.of() : observer.observations();
-  }
-
-  @Override
   public Identity identity() {
     return new Identity(METHOD_VERSION, LoadMetrics.BENCHMARK, plan.resolvedTree(), plan.seed());
-  }
-
-  @Override
-  public long neededBytes() {
-    return plan.neededBytes(probe.occupiedBytes());
-  }
-
-  @Override
-  public long neededSecondBytes() {
-    return plan.scenario().occupiedBytes();
   }
 
   @Override
@@ -82,18 +62,13 @@ public final class LoadSession implements Experiment {
   }
 
   @Override
-  public String describe(Diagnosis diagnosis) {
-    return diagnosis.briefText();
-  }
-
-  @Override
   public ExperimentEnd measure(Recording recording) throws IOException, InterruptedException {
     int rates = plan.searches() ? 0 : plan.subjects().size() * plan.ratesPerVariant();
     ProgressLine progress = new ProgressLine(recording.console(), rates, plan.timeNs());
-    observer = new RateObserver(plan, probe, recording, progress);
+
     findings = recording.results().findings();
     Optional<Gap> dropped = SyncDoubts.of(findings).dropped();
-    try (RateObserver _ = observer) {
+    try (RateObserver _ = start(recording, progress)) {
       for (LogSpec subject : plan.subjects()) {
         OptionalLong capacity = observer.capacity(subject);
         if (capacity.isPresent()) {

@@ -33,6 +33,8 @@ final class LoadText {
   static String announcement(LoadPlan plan) {
     int rates = plan.ratesPerVariant();
     boolean open = plan.ratesPerSecond().isEmpty();
+    long windowNs = plan.scenario().windowNs(plan.windowNs());
+    boolean longer = plan.ratesPerSecond().stream().anyMatch(it -> plan.windowNs(it) > windowNs);
     return "open loop%s: %s, %s%s for %s%s, about %s%s"
         .formatted(
             plan.store() ? " of puts" : "",
@@ -41,7 +43,7 @@ final class LoadText {
                 plan.replicated() ? "replicated log" : "variant"),
             plan.searches() ? "about " : open && !plan.compares() ? "up to " : "",
             Quantities.count(rates, plan.compares() ? "load" : "rate"),
-            Quantities.exactTime(plan.scenario().windowNs(plan.windowNs())),
+            (longer ? "at least " : "") + Quantities.exactTime(windowNs),
             rates == 1 ? "" : " each",
             Quantities.duration(plan.timeNs()),
             plan.maxBytes().isPresent()
@@ -79,52 +81,33 @@ final class LoadText {
   }
 
   static String render(LoadOutcome outcome, TableStyle style) {
-    StringBuilder text = new StringBuilder();
-    for (VariantOutcome variant : outcome.variants()) {
-      text.append(new VariantText(outcome.plan(), variant, style).render());
-    }
+    Document text = new Document();
+    outcome.variants().forEach(each -> new VariantText(outcome.plan(), each, style, text).addAll());
     if (outcome.variants().isEmpty() && outcome.background().isEmpty()) {
-      text.append("No rate was tried.").append(System.lineSeparator());
+      text.line("No rate was tried.");
     }
-    outcome.observations().stream()
-        .filter(o -> o.point().params().value("ratePerSecond").isEmpty())
-        .forEach(o ->
-            text.append(o.point().variant())
-                .append(Replication.labelOf(o.point()))
-                .append(' ')
-                .append(o.status().label())
-                .append(": ")
-                .append(o.why())
-                .append(System.lineSeparator()));
+    for (Observation each : outcome.observations()) {
+      if (RateTrial.ratePerSecond(each) == 0) {
+        String log = each.point().variant() + Replication.labelOf(each.point());
+        text.line(log + " " + each.status().label() + ": " + each.why());
+      }
+    }
     if (!outcome.background().isEmpty()) {
-      text.append(BackgroundComparison.document(outcome.background()).render(style))
-          .append(System.lineSeparator());
+      text.add(BackgroundComparison.document(outcome.background())).space();
     }
-    return text.toString();
+    return text.render(style);
   }
 
-  private static final class VariantText {
-    private final LoadPlan plan;
-    private final VariantOutcome outcome;
-    private final TableStyle style;
-    private final Document text;
-
-    VariantText(LoadPlan plan, VariantOutcome outcome, TableStyle style) {
-      this.plan = plan;
-      this.outcome = outcome;
-      this.style = style;
-      this.text = new Document();
-    }
-
-    String render() {
+  private record VariantText(
+      LoadPlan plan, VariantOutcome outcome, TableStyle style, Document text) {
+    void addAll() {
       addTable();
       addHosts();
       addSizes();
       addRemarks();
       addVerdicts();
       addLimits();
-      text.line("");
-      return text.render(style);
+      text.space();
     }
 
     private String inFlight() {

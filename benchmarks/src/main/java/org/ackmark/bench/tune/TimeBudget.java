@@ -52,7 +52,11 @@ record TimeBudget(Requirement requirement, long budgetNs, Scenario scenario) {
 
   private static final long FRESH_JVMS_FROM_NS = TimeUnit.MINUTES.toNanos(8);
   private static final long MIN_WINDOW_NS = 1_000_000_000;
-  private static final long MAX_WINDOW_NS = 5_000_000_000L;
+
+  /** A test lowers it, to have short loads within a time limit that suits a busy machine. */
+  private static final long MAX_WINDOW_NS =
+      TimeUnit.SECONDS.toNanos(Long.getLong("ackmark.longestTuneWindowSeconds", 5));
+
   private static final int WINDOWS_PER_BUDGET = 100;
 
   /** A comparison of places for the background I/O may take this share of the budget. */

@@ -1,14 +1,12 @@
 package org.ackmark.bench.tune;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Formerly;
@@ -176,7 +174,7 @@ public final class TuneCommand extends RecordingCommand {
   protected ExitCode run() throws IOException, InterruptedException {
     TunePlan plan = asked().plan();
 
-    TuneSession search = new TuneSession(plan, TuneCommand::uptimeNs);
+    TuneSession search = new TuneSession(plan);
     if (dryRun) {
       print(json ? plan.json() : plan.text());
       return dryRunVerdict(plan.session(), search);
@@ -184,11 +182,6 @@ public final class TuneCommand extends RecordingCommand {
     requireOpening(plan.foreign());
     return record(
         plan.session(), search, recorded -> ended(recorded, search.result(), search.sizes()));
-  }
-
-  /** The budget is for the whole command, so it includes the start of this JVM and the doctor. */
-  private static long uptimeNs() {
-    return TimeUnit.MILLISECONDS.toNanos(ManagementFactory.getRuntimeMXBean().getUptime());
   }
 
   private TuneCommand asked() {

@@ -1,15 +1,16 @@
 package org.ackmark.bench.tune;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.LongSupplier;
+import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.load.RateExperiment;
 import org.ackmark.bench.load.RateObserver;
-import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.bench.measure.StoreKeys;
 import org.ackmark.bench.objective.Requirement;
@@ -17,8 +18,6 @@ import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.profile.TunedFile;
 import org.ackmark.bench.replicas.MeasuredRoutes;
 import org.ackmark.bench.scenario.BackgroundIo;
-import org.ackmark.bench.session.BlockProbe;
-import org.ackmark.bench.session.Experiment;
 import org.ackmark.bench.session.ExperimentEnd;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.ProgressLine;
@@ -27,7 +26,6 @@ import org.ackmark.results.Finding;
 import org.ackmark.results.HostUse;
 import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.answer.SeparateDisk;
 import org.ackmark.results.answer.SizeLatencies;
@@ -41,7 +39,7 @@ import org.ackmark.wal.io.PosixDisk;
  * Runs {@code ackmark tune} on this machine and records each load test. Not thread-safe; single
  * use.
  */
-final class TuneSession implements Experiment {
+final class TuneSession extends RateExperiment {
   private static final int METHOD_VERSION = 3;
   private static final String PROFILE = "tune";
   private static final int GROUP_BYTES = 4096;
@@ -50,17 +48,14 @@ final class TuneSession implements Experiment {
   private static final Set<String> IN_PLACE = Set.of("ext4", "xfs");
 
   private final TunePlan plan;
-  private final LongSupplier elapsedNs;
-  private final BlockProbe probe;
-  private RateObserver observer; // null until the first load can start
+
   private List<SizeLatencies> sizes = List.of(); // of the best setting
   private TuneResult result; // null until it is found
 
-  /** Creates a search. The clock says how much of the budget the command has used. */
-  TuneSession(TunePlan plan, LongSupplier elapsedNs) {
-    this.elapsedNs = elapsedNs;
+  TuneSession(TunePlan plan) {
+
+    super(plan.loads());
     this.plan = plan;
-    this.probe = BlockProbe.ofReferences(plan.session().directory());
   }
 
   /** Returns the result; empty if the search has not finished. */
@@ -74,23 +69,8 @@ final class TuneSession implements Experiment {
   }
 
   @Override
-  public List<Observation> observations() {
-    return observer == null ? List.of() : observer.observations();
-  }
-
-  @Override
   public Identity identity() {
     return new Identity(METHOD_VERSION, PROFILE, plan.tree(), plan.seed());
-  }
-
-  @Override
-  public long neededBytes() {
-    return plan.loads().neededBytes(probe.occupiedBytes());
-  }
-
-  @Override
-  public long neededSecondBytes() {
-    return plan.scenario().occupiedBytes();
   }
 
   @Override
@@ -99,20 +79,10 @@ final class TuneSession implements Experiment {
   }
 
   @Override
-  public String describe(Diagnosis diagnosis) {
-    return diagnosis.briefText();
-  }
-
-  @Override
   public ExperimentEnd measure(Recording recording) throws IOException, InterruptedException {
     requireDurableSyncs(plan.requirement(), recording.results().findings());
-    observer =
-        new RateObserver(
-            plan.loads(),
-            probe,
-            recording,
-            new ProgressLine(recording.console(), 0, plan.budgetNs()));
-    try (RateObserver _ = observer) {
+    ProgressLine progress = new ProgressLine(recording.console(), 0, plan.budgetNs());
+    try (RateObserver _ = start(recording, progress)) {
       Candidates candidates =
           plan.candidates(facts(recording), MeasuredRoutes.read(recording.results()));
       if (candidates.tried().isEmpty()) { // only the recovery time can rule out all of them
@@ -123,7 +93,8 @@ final class TuneSession implements Experiment {
       TimeBudget budget = plan.budget();
       LossCheck losses = new LossCheck(recording, plan.store());
       TimedTrials trials =
-          new TimedTrials(new LoadTrials(observer, budget, recording.results()), budget, elapsedNs);
+          new TimedTrials(
+              new LoadTrials(observer, budget, recording.results()), budget, TuneSession::uptimeNs);
       Optional<SyncFloor> floor =
           trials.inTime(() -> floorAgainst(candidates, recording)).orElse(Optional.empty());
       if (floor.isPresent()) {
@@ -188,6 +159,11 @@ final class TuneSession implements Experiment {
           observer.compare(best.candidate().log(), number, best.ratePerSecond(), 0, windowNs));
     }
     return List.of(tested);
+  }
+
+  /** The budget is for the whole command, so it includes the start of this JVM and the doctor. */
+  private static long uptimeNs() {
+    return TimeUnit.MILLISECONDS.toNanos(ManagementFactory.getRuntimeMXBean().getUptime());
   }
 
   private ExperimentEnd stored(Recording recording) {

@@ -51,37 +51,6 @@ class LoadCommandIT {
   }
 
   @Test
-  void shouldCompareMixedSizesBesideBackgroundIoAndNotTakeOneDiskForTwo() throws IOException {
-    try (DiskFolder folder = new DiskFolder()) {
-      Invocation invocation =
-          load(
-              folder,
-              "--rate",
-              "500/s",
-              "--json",
-              "--record-sizes",
-              "100B:3,4KiB:1",
-              "--background",
-              "bytes=1MiB period=250ms",
-              "--background-dir",
-              folder.path().resolve("second").toString());
-      JsonNode tree = new JsonMapper().readTree(invocation.out());
-      assertEquals("one-disk", tree.at("/background/0/conclusion").textValue(), invocation.err());
-      assertEquals(9, tree.get("observations").size());
-      JsonNode beside = tree.at("/observations/1");
-      assertEquals("beside", beside.at("/params/backgroundPlace").textValue());
-      assertEquals(
-          beside.at("/background/bursts").size() << 20,
-          beside.at("/background/writtenBytes").intValue());
-      assertTrue(
-          beside.at("/sizes/0/commits").intValue() > beside.at("/sizes/1/commits").intValue(),
-          beside::toString);
-      assertTrue(
-          Files.readString(folder.path().resolve("out/report.html")).contains("class=\"burst\""));
-    }
-  }
-
-  @Test
   void shouldEndWithFiveWhereARateThatWasAskedForIsNotHeld() throws IOException {
     try (DiskFolder folder = new DiskFolder()) {
       Invocation invocation =

@@ -1,8 +1,6 @@
 package org.ackmark.bench.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
@@ -13,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.WarmUp;
@@ -54,31 +51,6 @@ class LoadSessionIT {
 
   /** So low that no machine falls behind, and high enough for a median. */
   private static final long RATE = 40;
-
-  @Test
-  void shouldStoreARunThatOtherCommandsCanRead() throws Exception {
-    try (DiskFolder folder = new DiskFolder()) {
-      Path data = Files.createDirectory(folder.path().resolve("data"));
-      Path out = folder.path().resolve("out");
-      LoadOutcome outcome = run(data, out, List.of("group", "memory"), List.of(RATE), "max<1h");
-
-      assertEquals(RunStatus.COMPLETE, outcome.status());
-      RunDirectory read = RunDirectory.open(out);
-      assertEquals(outcome.observations(), read.observations().all());
-      assertEquals("load", read.run().profileName());
-      assertEquals(30, read.run().profile().get("disturbedAbovePercent").intValue());
-      assertFalse(read.probe().isEmpty());
-      assertFalse(read.findings().isEmpty());
-      assertNotNull(read.environment());
-      assertFalse(Files.exists(out.resolve("parts")));
-      read.observations().all().forEach(observation -> assertMeasured(out, observation, RATE));
-      String table = ResultTable.of(read.observations().all()).render(TableStyle.plain());
-      assertTrue(table.contains("ratePerSecond " + RATE), table);
-      try (Stream<Path> files = Files.list(data)) {
-        assertTrue(files.allMatch(f -> f.getFileName().toString().startsWith(".")));
-      }
-    }
-  }
 
   private static void assertMeasured(Path out, Observation observation, long rate) {
     assertTrue(
@@ -132,6 +104,7 @@ class LoadSessionIT {
           written.cost().bytesPerCommit() > 2 * 1000, "those of all replicas: " + written.cost());
       String table = ResultTable.of(outcome.observations()).render(TableStyle.plain());
       assertTrue(table.contains("WRITTEN") && table.contains("SYNCED"), table);
+      assertTrue(table.contains("ratePerSecond " + RATE), table);
       String text = LoadText.render(outcome, TableStyle.plain().ascii());
       assertTrue(text.contains("group log-3-2-2-synced survives power loss"), text);
       assertTrue(

@@ -107,6 +107,33 @@ class TuneRecordsTest {
     assertNotEquals(Outcome.MET, ofStore(StoreLoss.Failure.POWER, 12, "it lost puts"));
   }
 
+  @Test
+  void shouldClaimNothingIfTheTimeAllowedOnlyOneBlock() {
+    Requirement asked = Requirement.parse("p99<1h,2000/s");
+    Candidates all =
+        Candidates.of(asked, new Candidates.Facts(0, null, 64), Optional.empty(), List.of());
+    TuningResult whole =
+        new SimulatedTrials(1, 0).log(Variant.GROUP, 1_000_000).tune(all, BUDGET_NS, Map.of());
+    VerifiedSetting once = whole.best().withBlocks(whole.best().blocks().subList(0, 1));
+    TuningResult cut =
+        new TuningResult(
+            once,
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            whole.unverifiedRate(),
+            whole.trials());
+    TuneRecords records =
+        new TuneRecords(
+            all.space(), new TimeBudget(asked, BUDGET_NS, Scenario.PLAIN), crashTested(whole));
+
+    TuneResult result = records.of(cut, SyncDoubts.NONE);
+
+    assertEquals(Outcome.INCONCLUSIVE, result.outcome());
+    assertTrue(result.settle().startsWith("The time limit allowed only 1 of 5"), result.settle());
+    assertEquals(Outcome.MET, records.of(whole, SyncDoubts.NONE).outcome());
+  }
+
   private static Outcome ofStore(StoreLoss.Failure failure, int crashes, String violation) {
     ReplicaLoss.Log log = new ReplicaLoss.Log("group", 1, 1, "SYNCED");
     StoreLoss store = new StoreLoss(log, true, failure, false, 1, crashes, 0, violation);

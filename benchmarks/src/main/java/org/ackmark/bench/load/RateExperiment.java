@@ -1,0 +1,47 @@
+package org.ackmark.bench.load;
+
+import java.util.List;
+import org.ackmark.bench.machine.doctor.Diagnosis;
+import org.ackmark.bench.session.BlockProbe;
+import org.ackmark.bench.session.Experiment;
+import org.ackmark.bench.session.ProgressLine;
+import org.ackmark.bench.session.Recording;
+import org.ackmark.results.Observation;
+
+/** A run that consists of open loads. Not thread-safe; single use. */
+public abstract class RateExperiment implements Experiment {
+  private final LoadPlan loads;
+  private final BlockProbe probe;
+  protected RateObserver observer; // null before the start
+
+  protected RateExperiment(LoadPlan loads) {
+    this.loads = loads;
+    this.probe = BlockProbe.ofReferences(loads.session().directory());
+  }
+
+  /** Creates the observer, which the caller closes. */
+  protected final RateObserver start(Recording recording, ProgressLine progress) {
+    observer = new RateObserver(loads, probe, recording, progress);
+    return observer;
+  }
+
+  @Override
+  public final List<Observation> observations() {
+    return observer == null ? List.of() : observer.observations();
+  }
+
+  @Override
+  public final long neededBytes() {
+    return loads.neededBytes(probe.occupiedBytes());
+  }
+
+  @Override
+  public final long neededSecondBytes() {
+    return loads.scenario().occupiedBytes();
+  }
+
+  @Override
+  public final String describe(Diagnosis diagnosis) {
+    return diagnosis.briefText();
+  }
+}
