@@ -31,6 +31,7 @@ import org.ackmark.results.answer.SeparateDisk;
 import org.ackmark.results.answer.SizeLatencies;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneWords;
+import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.verdict.SyncDoubts;
 import org.ackmark.wal.io.PosixDisk;
@@ -108,6 +109,12 @@ final class TuneSession extends RateExperiment {
                   () -> losses.broken(finalists, plan.requirement().crash().crashClass()));
       TuningResult tuning = new Tuner(candidates, trials, judge).tune();
       recording.throwIfStopped(); // Ctrl-C may have come together with the end of the budget
+      String unsynced =
+          CountedSyncs.violations(observations()).get(tuning.best().candidate().log().name());
+      if (unsynced != null) { // no busy machine excuses that, and no other load makes up for it
+        return new ExperimentEnd(
+            RunStatus.FAILED, "the best log is broken: " + unsynced, List.of());
+      }
       Optional<String> failure = tuning.best().failure();
       if (failure.isPresent()) {
         return new ExperimentEnd(
