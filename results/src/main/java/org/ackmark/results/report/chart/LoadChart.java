@@ -61,12 +61,15 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
     }
 
     String fate() {
+      boolean puts = steps.getFirst().point().params().value("operation").isPresent();
+      String unit = puts ? "puts/s into the store" : "commits/s";
       Optional<String> held =
           highestHeld()
               .map(step ->
-                  "sustains %s commits/s%s%s"
+                  "sustains %s %s%s%s"
                       .formatted(
                           Quantities.rate(step.offeredPerSecond()),
+                          unit,
                           P99.ns(step) == null
                               ? ""
                               : " with a 99th percentile of " + Quantities.time(P99.ns(step)),
