@@ -53,8 +53,10 @@ final class CheckAnswer {
   }
 
   static Optional<Gap> tooClose(String drift, String limit) {
-    String why = "measurement rounds differ by %s, and the result is too close to %s to decide";
-    return Optional.of(new Gap(why.formatted(drift, limit), MEASURE_AGAIN));
+    String why =
+        "measurement rounds differ by %s, and the result is too close to %s to decide"
+            .formatted(drift, limit);
+    return Optional.of(new Gap(why, MEASURE_AGAIN));
   }
 
   static Gap unsupported(String why) {
