@@ -1,28 +1,16 @@
 package org.ackmark.bench.load;
 
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.ackmark.bench.measure.StoreKeys;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.Cost;
-import org.ackmark.results.Limit;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.Replication;
-import org.ackmark.results.Status;
-import org.ackmark.results.ThreadKind;
 import org.ackmark.results.answer.BackgroundComparison;
 import org.ackmark.results.answer.SizeLatencies;
-import org.ackmark.results.summary.HostBottleneck;
-import org.ackmark.results.table.HostTable;
-import org.ackmark.results.text.Columns;
+import org.ackmark.results.table.LoadTable;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.text.TableStyle;
 
@@ -82,77 +70,29 @@ final class LoadText {
 
   static String render(LoadOutcome outcome, TableStyle style) {
     Document text = new Document();
-    outcome.variants().forEach(each -> new VariantText(outcome.plan(), each, style, text).addAll());
+    outcome.variants().forEach(it -> new VariantText(outcome.plan(), it, text).add());
     if (outcome.variants().isEmpty() && outcome.background().isEmpty()) {
-      text.line("No rate was tried.");
+      text.paragraph("No rate was tried.");
     }
-    for (Observation each : outcome.observations()) {
-      if (RateTrial.ratePerSecond(each) == 0) {
-        String log = each.point().variant() + Replication.labelOf(each.point());
-        text.line(log + " " + each.status().label() + ": " + each.why());
-      }
-    }
-    if (!outcome.background().isEmpty()) {
-      text.add(BackgroundComparison.document(outcome.background())).space();
-    }
-    return text.render(style);
+    text.add(LoadTable.untried(outcome.observations()));
+    return text.add(BackgroundComparison.document(outcome.background())).space().render(style);
   }
 
-  private record VariantText(
-      LoadPlan plan, VariantOutcome outcome, TableStyle style, Document text) {
-    void addAll() {
-      addTable();
-      addHosts();
-      addSizes();
-      addRemarks();
-      addVerdicts();
-      addLimits();
-      text.space();
-    }
-
-    private String inFlight() {
-      ThreadKind threads = plan.threads();
-      return threads == ThreadKind.CALLBACKS ? " in flight" : " " + threads.label() + " threads";
-    }
-
-    private void addTable() {
-      text.paragraph(
-          outcome.subject().label()
-              + (VariantOutcome.violation(outcome.trials()).isEmpty()
-                  ? " survives "
-                  : " is BROKEN: it does not survive ")
-              + guarantee());
-      text.paragraph(
-          String.join(
-              style.dot(),
-              (plan.store() ? "puts of " : "records of ")
-                  + (plan.scenario().sizes() == null ? "" : "on average ")
-                  + Quantities.size(plan.recordBytes()),
-              plan.arrival().label() + " arrivals",
-              "at most " + Quantities.number(plan.bound()) + inFlight()));
+  private record VariantText(LoadPlan plan, VariantOutcome outcome, Document text) {
+    void add() {
+      LoadTable table =
+          new LoadTable(outcome.trials().stream().map(RateTrial::observation).toList());
+      text.heading(outcome.subject().label() + " " + table.promise());
       if (plan.store()) {
         text.paragraph(
-            "into a store of "
+            "in a store of "
                 + Quantities.count(StoreKeys.ofLoad(plan.recordBytes()).count(), "key"));
       }
-      Optional.ofNullable(plan.scenario().bursts())
-          .ifPresent(bursts -> text.paragraph("bursts: " + bursts));
-      plan.scenario()
-          .running()
-          .ifPresent(io ->
-              text.paragraph("background: " + io + " (" + plan.scenario().place().words() + ")"));
-      text.table(
-          Columns.of(outcome.trials())
-              .marked(trial -> trial.observation().status().sign())
-              .number("offered/s", trial -> Quantities.number(trial.ratePerSecond()))
-              .number("achieved/s", trial -> Quantities.rate(cost(trial).commitsPerSecond()))
-              .number("response", "p50", trial -> Quantities.time(trial.response().p50Ns()))
-              .number("time", "p99", trial -> Quantities.time(trial.response().p99Ns()))
-              .number("p99.9", trial -> Quantities.time(trial.response().p999Ns()))
-              .number("max", trial -> Quantities.time(trial.response().maxNs()))
-              .number("service", "p99", trial -> Quantities.time(serviceP99Ns(trial)))
-              .number("syncs/", "commit", trial -> Quantities.ratio(cost(trial).syncsPerCommit()))
-              .leastNeeded("syncs/commit", "service p99", "max", "p99.9"));
+      text.add(table.figures());
+      addSizes();
+      text.add(table.remarks());
+      addVerdicts();
+      text.add(table.bottlenecks()).space();
     }
 
     /** Shows the sizes at the highest rate that was sustained, or else at the lowest. */
@@ -176,144 +116,6 @@ final class LoadText {
                     .toList();
             text.table(SizeLatencies.of(atRate).columns(UnaryOperator.identity()));
           });
-    }
-
-    /** Shows the hosts at the highest rate. */
-    private void addHosts() {
-      outcome.trials().stream()
-          .filter(trial -> trial.observation().hosts() != null)
-          .max(Comparator.comparingLong(RateTrial::ratePerSecond))
-          .ifPresent(trial -> {
-            Observation at = trial.observation();
-            text.line("");
-            text.paragraph(
-                "hosts at " + Quantities.number(trial.ratePerSecond()) + "/s; lag is in records");
-            text.table(HostTable.of(at.hosts(), at.limit()));
-            Replication.of(at.point())
-                .flatMap(quorum -> new HostBottleneck(at.hosts(), quorum).slowest())
-                .ifPresent(text::paragraph);
-          });
-    }
-
-    private static Cost cost(RateTrial trial) {
-      return trial.observation().cost();
-    }
-
-    private static Long serviceP99Ns(RateTrial trial) {
-      return trial.observation().latency().p99Ns();
-    }
-
-    private String guarantee() {
-      return outcome.subject().guarantee().label();
-    }
-
-    private void addRemarks() {
-      text.line("");
-      if (outcome.subject().replication().isPresent()) {
-        add(
-            Status.OK,
-            "syncs are counted on all replicas; slow commits are explained only on the leader");
-      }
-      for (RateTrial trial : outcome.trials()) {
-        addPlateaus(trial);
-        addOddities(trial);
-      }
-      for (RateTrial trial : outcome.trials()) {
-        Observation observation = trial.observation();
-        if (observation.status() != Status.OK) {
-          add(
-              observation.status(),
-              Quantities.number(trial.ratePerSecond()) + "/s " + observation.why());
-        }
-      }
-    }
-
-    /** Explains the highest rate with each cause, and names the other rates that have it. */
-    private void addLimits() {
-      Map<Limit.Cause, List<RateTrial>> byCause =
-          outcome.trials().stream()
-              .filter(trial -> trial.observation().limit() != null)
-              .sorted(Comparator.comparingLong(RateTrial::ratePerSecond))
-              .collect(
-                  Collectors.groupingBy(
-                      trial -> trial.observation().limit().cause(),
-                      LinkedHashMap::new,
-                      Collectors.toList()));
-      for (List<RateTrial> trials : byCause.values()) {
-        List<String> rates =
-            trials.reversed().stream()
-                .map(RateTrial::ratePerSecond)
-                .distinct()
-                .map(Quantities::number)
-                .toList();
-        String also =
-            rates.size() == 1
-                ? ""
-                : " (also at " + String.join(", ", rates.subList(1, rates.size())) + ")";
-        text.paragraph(
-            "Bottleneck at %s/s%s: %s"
-                .formatted(
-                    rates.getFirst(), also, trials.getLast().observation().limit().details()));
-      }
-    }
-
-    private void addPlateaus(RateTrial trial) {
-      double first = trial.count("plateau1PerSecond");
-      double second = trial.count("plateau2PerSecond");
-      if (first > 0) {
-        add(
-            trial,
-            String.format(
-                Locale.ROOT,
-                "throughput dropped, so its mean is misleading: %,.0f/s for %.0f s, then %,.0f/s"
-                    + " (burst credits or a write cache ran out)",
-                first,
-                trial.count("plateauChangeAtSeconds"),
-                second));
-      }
-    }
-
-    private void addOddities(RateTrial trial) {
-      double blocked = trial.count("blockedSends");
-      double late = trial.count("lateSendP99Ns");
-      double givenUp = trial.count("recordsGivenUp");
-      double clamped = trial.count("clampedValues");
-      Long responseNs = trial.response().p99Ns();
-      if (blocked > 0) {
-        String bound = Quantities.number(plan.bound());
-        add(
-            trial,
-            "the sender waited %s times because %s records were in flight; the delayed records"
-                    .formatted(Quantities.number(Math.round(blocked)), bound)
-                + " are timed from their scheduled send time");
-      } else if (responseNs != null && 2 * late >= responseNs) {
-        add(
-            trial,
-            ("1 % of the records were sent more than " + Quantities.time(late) + " late,")
-                + " which is included in their response time");
-      }
-      if (givenUp > 0) {
-        add(
-            trial,
-            Quantities.number(Math.round(givenUp))
-                + " records were never sent; only their waiting time is counted, so response times"
-                + " are underestimated");
-      }
-      if (clamped > 0) {
-        add(
-            trial,
-            Quantities.number(Math.round(clamped))
-                + " latencies above one hour were recorded as one hour");
-      }
-    }
-
-    private void add(RateTrial trial, String sentence) {
-      add(Status.OK, Quantities.number(trial.ratePerSecond()) + "/s: " + sentence);
-    }
-
-    /** Adds a note, prefixed with the marker of the rows that it explains. */
-    private void add(Status status, String remark) {
-      text.beside(status.sign() + " ", remark);
     }
 
     private void addVerdicts() {

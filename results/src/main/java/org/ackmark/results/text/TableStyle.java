@@ -55,10 +55,6 @@ public record TableStyle(boolean colour, boolean unicode, int width) {
     return begin + dash.repeat(Math.max(2, length - begin.length()));
   }
 
-  public String dot() {
-    return unicode ? " · " : ", ";
-  }
-
   /** Sanitizes text from a file: replaces control characters and those the terminal cannot show. */
   public String printable(String text) {
     String visible = shown(Wrapping.oneLine(text));

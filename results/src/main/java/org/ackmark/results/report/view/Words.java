@@ -6,6 +6,7 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.text.Wrapping;
 
 /**
  * Formats workload, guarantee and status labels consistently for the report's charts, messages and
@@ -50,7 +51,7 @@ public final class Words {
 
   /** Puts a non-breaking space between each number and its unit. */
   public static String unbroken(String text) {
-    return text.replaceAll("(?<=\\d) (?=(ns|µs|ms|s|min|h|B|KiB|MiB|GiB|%)(?!\\w))", "\u00a0");
+    return Wrapping.unbroken(text);
   }
 
   /** Returns the object of "survives": {@code a power loss}. */
