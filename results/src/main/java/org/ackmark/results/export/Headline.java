@@ -2,29 +2,34 @@ package org.ackmark.results.export;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 
 /**
- * Selects the main metric of a measurement for export. If the workload has commits, this is commits
- * per second. For other workloads, the first duration metric is used. If there is no duration
- * metric, the first rate metric is used.
+ * Selects the main metric of a measurement for export. It is the throughput of commits, gets or
+ * scans if there is one, else the first duration, else the first rate.
  */
 record Headline(ExportMetric metric, double value) {
   private static final double NS_PER_SECOND = 1e9;
 
   /** Returns the main metric; empty if there is neither a rate nor a time. */
   static Optional<Headline> of(Observation observation) {
-    if (observation.cost().commitsPerSecond() != null) {
-      return Optional.of(
-          new Headline(ExportMetric.COMMITS_PER_SECOND, observation.cost().commitsPerSecond()));
-    }
-    return first(observation, false).or(() -> first(observation, true));
+    return Stream.of(Metric.COMMITS_PER_SECOND, Metric.GETS_PER_SECOND, Metric.SCANS_PER_SECOND)
+        .flatMap(rate ->
+            rate.of(observation).stream()
+                .mapToObj(value ->
+                    new Headline(ExportMetric.ofMetric(rate.label()).orElseThrow(), value)))
+        .findFirst()
+        .or(() -> first(observation, ExportMetric::time))
+        .or(() -> first(observation, ExportMetric::rate));
   }
 
-  private static Optional<Headline> first(Observation observation, boolean rate) {
+  private static Optional<Headline> first(Observation observation, Predicate<ExportMetric> wanted) {
     for (Map.Entry<String, Double> metric : observation.metrics().entrySet()) {
       Optional<ExportMetric> known = ExportMetric.ofMetric(metric.getKey());
-      if (known.isPresent() && known.get().rate() == rate && metric.getValue() > 0) {
+      if (known.filter(wanted).isPresent() && metric.getValue() > 0) {
         return Optional.of(new Headline(known.get(), metric.getValue()));
       }
     }
