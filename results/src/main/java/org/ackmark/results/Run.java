@@ -66,6 +66,7 @@ public record Run(
     Checks.text("toolVersion", toolVersion);
     Checks.text("id", id);
     Checks.present("status", status);
+    reason = reason == null && status == RunStatus.FAILED ? "no reason was stored" : reason;
     Checks.text("profileName", profileName);
     profile = Checks.present("profile", profile).deepCopy();
     command = List.copyOf(Checks.present("command", command));
