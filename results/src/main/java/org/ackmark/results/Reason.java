@@ -24,7 +24,8 @@ public final class Reason {
       case RuntimeException e when e.getClass().getName().startsWith("org.ackmark.") -> text(e);
       case IllegalArgumentException _, UncheckedIOException _ when message != null -> message;
       case RuntimeException _ -> "unexpected error" + place(failure) + ": " + text(failure);
-      case Error _ when message != null -> kind(failure) + ": " + message;
+      case LinkageError _, VirtualMachineError _ when message != null ->
+          kind(failure) + ": " + message;
       default -> text(failure);
     };
   }

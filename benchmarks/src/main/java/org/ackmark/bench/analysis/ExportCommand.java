@@ -56,8 +56,8 @@ final class ExportCommand extends AckmarkCommand {
       arity = "0..*",
       paramLabel = "RUN",
       description =
-          "The directory of a run, or a JSON file of JMH (default: the latest run). All formats but"
-              + " jmh, bmf and gha accept several.")
+          "The directory of a run, or a JSON file of JMH (default: the latest in results/runs). All"
+              + " formats but jmh, bmf and gha accept several.")
   private List<Path> runs = new ArrayList<>();
 
   @Option(

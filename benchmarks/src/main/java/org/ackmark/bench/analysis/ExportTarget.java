@@ -16,6 +16,7 @@ import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.report.Printout;
 import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.text.Wrapping;
 import org.ackmark.results.watch.WatchResult;
 
 /**
@@ -28,6 +29,10 @@ record ExportTarget(List<Path> runs, Format to, Path out, Terminal terminal) {
   void print(boolean verbose) {
     boolean folder = writesFolder();
     List<Printout> results = runs.stream().map(run -> Printout.read(run, verbose)).toList();
+    if (to == Format.CSV) {
+      results.forEach(run ->
+          run.warnings().forEach(it -> terminal.note(Wrapping.oneLine(run.name() + ": " + it))));
+    }
     write(List.of(to.print(results, out == null ? terminal.style() : TableStyle.plain())), folder);
   }
 

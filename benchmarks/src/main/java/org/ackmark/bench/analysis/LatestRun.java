@@ -24,6 +24,7 @@ final class LatestRun {
    */
   static Path in(Path runs, Terminal terminal) {
     NavigableMap<Instant, Path> byStart = new TreeMap<>();
+    NavigableMap<Instant, Path> empty = new TreeMap<>();
     for (Path run : RunDirectory.entries(runs, Files::isDirectory)) {
       try {
         if (WatchResult.isIn(run)) {
@@ -31,6 +32,8 @@ final class LatestRun {
         } else if (run.resolve(RunDirectory.OBSERVATIONS).toFile().length() > 0
             || StoredRun.ofCrashesOnly(run)) {
           byStart.put(RunDirectory.open(run).run().startedAt(), run);
+        } else if (Files.exists(run.resolve(RunDirectory.RUN))) {
+          empty.put(RunDirectory.open(run).run().startedAt(), run);
         }
       } catch (ResultsException e) {
         terminal.note("left out " + e.getMessage());
@@ -40,6 +43,10 @@ final class LatestRun {
       throw new UsageException(
           "there is no run in " + runs + "; name one, or start with ackmark run");
     }
+    empty
+        .tailMap(byStart.lastKey())
+        .values()
+        .forEach(run -> terminal.note(Wrapping.oneLine("left out " + run + ": it has no results")));
     Path latest = byStart.lastEntry().getValue();
     terminal.err().println(Wrapping.oneLine("Latest run: " + latest));
     return latest;

@@ -34,7 +34,7 @@ final class ReportCommand extends AckmarkCommand {
   @Parameters(
       arity = "0..*",
       paramLabel = "RUN",
-      description = "One or two run directories (default: the latest run).")
+      description = "One or two run directories (default: the latest in results/runs).")
   private List<Path> runs = new ArrayList<>();
 
   private enum Form implements Labelled {

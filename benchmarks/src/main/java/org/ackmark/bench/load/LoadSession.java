@@ -26,7 +26,7 @@ import org.ackmark.results.verdict.SyncDoubts;
  * thread-safe; single use.
  */
 public final class LoadSession extends RateExperiment {
-  private static final int METHOD_VERSION = 4;
+  private static final int METHOD_VERSION = 5;
 
   private final LoadPlan plan;
   private final List<VariantOutcome> variants = new ArrayList<>();

@@ -55,9 +55,9 @@ public record RateTrial(Observation observation, boolean disturbed) {
   }
 
   /** Returns a copy that is marked if its conditions were unusual for the run. */
-  RateTrial marked(UsualConditions usual) {
-    return new RateTrial(
-        usual.marked(observation), usual.reason(observation) != null && !beyondAnyCpu());
+  public RateTrial marked(UsualConditions usual) {
+    String reason = beyondAnyCpu() ? usual.outlier(observation) : usual.reason(observation);
+    return new RateTrial(usual.marked(observation), reason != null);
   }
 
   /**

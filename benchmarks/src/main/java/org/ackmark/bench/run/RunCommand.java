@@ -217,7 +217,9 @@ public class RunCommand extends RecordingCommand {
           String state =
               stopped ? "Interrupted, and can't be resumed; results so far: " : "Results: ";
           notes().println(state + results);
-          return report(results, recorded.observations(), ExitCode.of(recorded.run().status()));
+          boolean broken = !stopped && !CountedSyncs.violations(recorded.observations()).isEmpty();
+          ExitCode code = broken ? ExitCode.DATA_LOST : ExitCode.of(recorded.run().status());
+          return report(results, recorded.observations(), code);
         });
   }
 
@@ -337,6 +339,13 @@ public class RunCommand extends RecordingCommand {
         typed().noEffect(change.typed(), "--seed replaces it");
       } else if (change.key().equals("workloads.benchmark") && !ProfileReader.hasCommits(name)) {
         typed().noEffect(change.typed(), "the profile has no commits to the bare log");
+      } else if (change.key().equals("workloads.recordSizes")) {
+        plan.profile().points().stream()
+            .filter(point -> point.scenario().sizes() == null)
+            .map(point -> point.benchmark().label())
+            .distinct()
+            .forEach(
+                it -> terminal.note(it + " keeps its one size despite " + change.typed() + "."));
       }
     }
     if (build == null) { // else the log is always measured, and a dry run has not built it

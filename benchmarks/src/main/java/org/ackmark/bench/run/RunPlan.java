@@ -185,6 +185,12 @@ record RunPlan(
     changes.stream()
         .filter(it -> it.key().equals("powerCuts") && profile.powerCutsNs() > 0 && !arms.isEmpty())
         .forEach(it -> reasons.put(it.typed(), "a run of several builds simulates no power cuts"));
+    changes.stream()
+        .filter(it ->
+            it.key().equals("observation.keptWarmUp")
+                && reuse().replicatedWarmUpNs() == 0
+                && (profile.rehearsalNs() > 0 || !arms.isEmpty()))
+        .forEach(it -> reasons.put(it.typed(), "a rehearsal or a second build sets the warm-up"));
     return reasons;
   }
 

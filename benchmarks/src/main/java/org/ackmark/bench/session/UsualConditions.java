@@ -117,6 +117,11 @@ public final class UsualConditions {
     if (competition.isPresent() && observation.arm() == null) { // arms share it alike
       return competition.get();
     }
+    return outlier(observation);
+  }
+
+  /** Like {@link #reason}, but disregards competition for the CPU. */
+  public String outlier(Observation observation) {
     Conditions conditions = observation.conditions();
     if (!diskNs(conditions).allMatch(ns -> disk.holds(Math.log(ns)))) {
       return String.format(

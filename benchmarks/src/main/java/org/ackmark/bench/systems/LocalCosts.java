@@ -18,6 +18,7 @@ import org.ackmark.bench.systems.MeasuredVariant.Load;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.answer.CandidateLog;
 import org.ackmark.results.compare.EnvironmentDifference;
+import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.environment.Environment;
@@ -114,7 +115,12 @@ record LocalCosts(Path runs, Environment here) {
                 variant,
                 run.run().id(),
                 each,
-                losses.of(variant).map(LossLabels::found).orElse(null),
+                losses
+                    .of(variant)
+                    .map(row ->
+                        LossLabels.found(row)
+                            + (row.crashClass() == CrashClass.SIMULATED ? " (simulated)" : ""))
+                    .orElse(null),
                 dropped)));
     return measured;
   }

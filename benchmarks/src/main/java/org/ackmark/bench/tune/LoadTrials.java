@@ -72,7 +72,9 @@ final class LoadTrials implements SettingTrials {
     List<Observation> observations = observer.observations();
     UsualConditions usual = UsualConditions.of(observations);
     return loads.stream()
-        .map(each -> each.withDisturbed(usual.reason(observations.get(each.number())) != null))
+        .map(each ->
+            each.withDisturbed(
+                new RateTrial(observations.get(each.number()), false).marked(usual).disturbed()))
         .toList();
   }
 }

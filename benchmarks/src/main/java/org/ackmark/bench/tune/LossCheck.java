@@ -49,7 +49,7 @@ final class LossCheck {
     List<LogSpec> logs = candidates.stream().map(Candidate::log).toList();
     // A third-party log opens its files itself, so it can't be simulated.
     List<LogSpec> builtIn = logs.stream().filter(log -> log.provider().isEmpty()).toList();
-    known = store ? ofStores(builtIn) : ofLogs(logs, builtIn, crash);
+    known = store ? ofStores(logs, builtIn) : ofLogs(logs, builtIn, crash);
     Map<Candidate, String> broken = new HashMap<>();
     candidates.forEach(each -> known.broken(each).ifPresent(how -> broken.put(each, how)));
     Map<String, String> unsynced = CountedSyncs.violations(recording.observed());
@@ -71,9 +71,10 @@ final class LossCheck {
     return new CrashTests(all, null);
   }
 
-  private CrashTests ofStores(List<LogSpec> logs) throws IOException, InterruptedException {
+  private CrashTests ofStores(List<LogSpec> logs, List<LogSpec> builtIn)
+      throws IOException, InterruptedException {
     recording.console().overwrite("simulating crashes of stores");
-    List<StoreLoss> stores = new StoreCrashLab(recording.run().seed()).measure(logs);
+    List<StoreLoss> stores = new StoreCrashLab(recording.run().seed()).measure(builtIn);
     new ReplicaLosses(List.of(), stores).write(recording.results());
     return new CrashTests(recorded(logs), stores);
   }

@@ -226,7 +226,7 @@ public final class TuneCommand extends RecordingCommand {
     if (replicated && !named.isEmpty()) {
       throw new UsageException(
           "--log does not support replication; remove "
-              + (typed().first(QUORUM, "--ssh").orElse("the zones")));
+              + typed().first(QUORUM, "--ssh").orElse("the zones"));
     }
     return named;
   }

@@ -139,7 +139,7 @@ record TunePlan(
   List<String> summary() {
     List<String> lines = new ArrayList<>(Wrapping.lines("tune: " + requirement, COLUMNS, INDENT));
     lines.add(
-        "searches %s and their parameters, verifies the best%s; at most %s"
+        "searches the settings of %s, verifies the best%s; at most %s"
             .formatted(
                 Quantities.count(candidates().tried().size(), "log"),
                 budget().reservedFinalists() == 1 ? "" : " two",

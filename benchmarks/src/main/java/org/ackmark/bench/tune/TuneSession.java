@@ -41,7 +41,7 @@ import org.ackmark.wal.io.PosixDisk;
  * use.
  */
 final class TuneSession extends RateExperiment {
-  private static final int METHOD_VERSION = 3;
+  private static final int METHOD_VERSION = 4;
   private static final String PROFILE = "tune";
   private static final int GROUP_BYTES = 4096;
 

@@ -42,6 +42,7 @@ class ReprintTest {
     "runs/local, take group, p99Ns",
     "runs/replicated, 2 of 3, machineLoss.extent",
     "runs/load, offered/s, params.ratePerSecond",
+    "runs/load, offered/s, service.p99Ns",
     "runs/tune, Take group, place",
     "run/jmh.json, PerSecond, block",
     "losses/driver, BROKEN, verdict",
@@ -86,7 +87,13 @@ class ReprintTest {
     startedIn("2026", "b");
     Files.delete(startedIn("2028", "c").resolve(RunDirectory.OBSERVATIONS));
     assertEquals(latest, LatestRun.in(folder, terminal));
-    assertEquals("Latest run: " + latest + "\n", err.toString(StandardCharsets.UTF_8));
+    assertEquals(
+        "Note: left out "
+            + folder.resolve("c")
+            + ": it has no results\nLatest run: "
+            + latest
+            + "\n",
+        err.toString(StandardCharsets.UTF_8));
   }
 
   @Test

@@ -93,7 +93,6 @@ class BadInputIT {
         "dump /dev/null                   | /dev/null is not a file",
         "export none --format jmh             | none: no such directory",
         "export none                      | --format",
-        "export --format jmh                  | RUN",
         "export none --format benchfmd        | did you mean 'benchfmt'?",
         "export a b --format jmh              | --format jmh takes one run, not 2",
         "export none --format gha             | specify a directory with --out",

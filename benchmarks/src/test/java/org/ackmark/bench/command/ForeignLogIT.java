@@ -131,7 +131,8 @@ class ForeignLogIT {
         "return \"outside\" | throw new IllegalStateException(\"why\") | Outside: unexpected error"
             + " at Outside.java:",
         "return Guarantee.NOTHING | return null | Outside returns null from guarantee()",
-        "public static | public Outside() { throw new Error(\"no\"); } public static | Error: no",
+        "public static | public Outside() { throw new Error(\"no\"); } public static |"
+            + " instantiated: no",
       })
   void shouldRefuseAProviderThatCannotBeUsed(String part, String other, String sentence)
       throws IOException {

@@ -5,12 +5,13 @@ import java.util.List;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.LossTable;
 import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.text.Document;
 
 /**
  * Renders the HTML report for a run that has crash test results but no performance measurements.
  * The report lists the violated durability guarantees and all tested crash types.
  */
-record CrashPage(CrashResult result) {
+record CrashPage(Document ending, CrashResult result) {
   String render() {
     List<Element> sections = new ArrayList<>(FailureSection.all(result));
     sections.add(
@@ -19,6 +20,7 @@ record CrashPage(CrashResult result) {
     Element header =
         PageFrame.header("What was lost in a crash, and why")
             .add(Html.text("p", "subtitle", result.id()));
+    header.add(HtmlText.of(ending));
     if (result.answer() != null) {
       header.add(Html.text("p", result.answer().text()));
     }

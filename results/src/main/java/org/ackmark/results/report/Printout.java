@@ -5,12 +5,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.Run;
+import org.ackmark.results.Status;
 import org.ackmark.results.compare.ComparisonTable;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.LossTable;
@@ -23,8 +26,11 @@ import org.ackmark.results.summary.Summary;
 import org.ackmark.results.systems.MeasuredSetting;
 import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.SystemsTable;
+import org.ackmark.results.text.Block;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.text.Phrases;
+import org.ackmark.results.text.Room;
+import org.ackmark.results.text.Tone;
 import org.ackmark.results.tradeoff.Tradeoff;
 import org.ackmark.results.tune.TuneText;
 import org.ackmark.results.watch.WatchResult;
@@ -49,6 +55,32 @@ public record Printout(String name, Document document, List<?> rows) {
     }
   }
 
+  /** A load's own latencies are service times, which leave out the wait in a queue. */
+  private record LoadRow(
+      @JsonUnwrapped Point point,
+      Status status,
+      String reason,
+      @JsonUnwrapped Cost cost,
+      Map<String, Double> metrics,
+      Latency service) {
+    static LoadRow of(Observation it) {
+      return new LoadRow(
+          it.point(), it.status(), it.reason(), it.cost(), it.metrics(), it.latency());
+    }
+  }
+
+  /** Returns the warnings of the document, for a format that holds only the rows. */
+  public List<String> warnings() {
+    return document.blocks(Room.UNLIMITED).stream()
+        .flatMap(block ->
+            switch (block) {
+              case Block.Paragraph it when it.tone() == Tone.WARNING -> Stream.of(it.text());
+              case Block.Item it when it.tone() == Tone.WARNING -> Stream.of(it.sentence());
+              default -> Stream.<String>empty();
+            })
+        .toList();
+  }
+
   /**
    * Reads the directory of any command's results, or a JSON file of JMH. Changes neither.
    *
@@ -63,7 +95,7 @@ public record Printout(String name, Document document, List<?> rows) {
     List<MeasuredSetting> settings = systems(path);
     if (!settings.isEmpty()) {
       return new Printout(
-          name, SystemsTable.document(settings), SystemsTable.wide(settings).values());
+          name, SystemsTable.document(settings), SystemsTable.wide(settings, "p99Ns").values());
     }
     if (StoredRun.ofCrashesOnly(path) || hasDriverCost(path)) {
       RunDirectory files = RunDirectory.open(path);
@@ -114,7 +146,7 @@ public record Printout(String name, Document document, List<?> rows) {
   private static Printout of(String name, RunView view, boolean verbose) {
     RunSections sections = RunSections.of(view);
     Document text = ending(view.run());
-    List<?> rows = view.observations();
+    List<?> rows = view.observations().stream().map(LoadRow::of).toList();
     if (view.tuned().isPresent()) {
       text.apart(TuneText.document(view.tuned().get()))
           .apart(sections.section(RunSections.Topic.BACKGROUND, verbose));
@@ -134,6 +166,9 @@ public record Printout(String name, Document document, List<?> rows) {
               .toList();
     }
     view.comparisons().forEach(comparison -> text.apart(ComparisonTable.document(comparison)));
+    if (!sections.rivals().isEmpty()) {
+      text.faint("For what third-party logs lose, see ackmark systems.");
+    }
     new RunNotes(view).misleading().forEach(text::warning);
     if (!view.gaps().isEmpty()) {
       text.faint("Not read: " + Phrases.first(verbose ? view.gaps().size() : 1, " ", view.gaps()));
@@ -141,7 +176,7 @@ public record Printout(String name, Document document, List<?> rows) {
     return new Printout(name, text, rows);
   }
 
-  private static Document ending(Run run) {
+  static Document ending(Run run) {
     String reason = run.reason() == null ? "" : " (" + run.reason() + ")";
     return switch (run.status()) {
       case COMPLETE -> new Document();

@@ -56,7 +56,9 @@ public final class Report {
     Optional<Path> watch = runs.stream().filter(WatchResult::isIn).findFirst();
     if (watch.isEmpty()) {
       return crashesOnly(runs)
-          .map(result -> new CrashPage(result).render())
+          .map(result ->
+              new CrashPage(Printout.ending(RunDirectory.open(runs.getFirst()).run()), result)
+                  .render())
           .orElseGet(() -> new Page(runs.stream().map(RunReader::read).toList(), file).render());
     }
     if (runs.size() > 1) {

@@ -275,7 +275,7 @@ public final class SystemsTable {
   }
 
   /** Returns a row with all details for each setting, which is too wide for a terminal. */
-  public static Columns<MeasuredSetting> wide(List<MeasuredSetting> settings) {
+  public static Columns<MeasuredSetting> wide(List<MeasuredSetting> settings, String p99Head) {
     Columns<MeasuredSetting> columns =
         Columns.of(settings)
             .text("system", MeasuredSetting::system)
@@ -283,7 +283,7 @@ public final class SystemsTable {
             .text("version", SystemsTable::version)
             .number("commits/s", SystemsTable::rate)
             .exactly(each -> each.cost().map(SettingCost::commitsPerSecond).orElse(null))
-            .number("p99", SystemsTable::p99)
+            .number(p99Head, SystemsTable::p99)
             .exactly(each -> each.cost().map(cost -> cost.latency().p99Ns()).orElse(null))
             .text("may lose", SystemsTable::documented);
     FILE_SYSTEMS.forEach(name -> columns.text(name, each -> withRuns(each, name)));
@@ -295,7 +295,7 @@ public final class SystemsTable {
 
   /** Returns the table with all details: runs, versions, sources and commands. */
   public static Document page(List<MeasuredSetting> settings) {
-    Document text = new Document().table(wide(settings)).add(knownLosses(settings));
+    Document text = new Document().table(wide(settings, "p99")).add(knownLosses(settings));
     List<List<SettingLoss>> beyond = beyondDocumented(settings);
     if (!beyond.isEmpty()) {
       text.paragraph(

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Breakdown;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
@@ -42,6 +43,10 @@ public record LoadTable(List<Observation> trials) {
               .add(table.bottlenecks());
         });
     text.apart(untried(observations)).space();
+    if (CountedSyncs.violations(trials).isEmpty()) { // else a heading says it
+      CountedSyncs.violations(observations)
+          .forEach((log, why) -> text.warning(log + " is BROKEN: " + why));
+    }
     Stream.ofNullable(run.objectives())
         .flatMap(List::stream)
         .forEach(it -> text.strong(it.sentence()));
@@ -70,8 +75,18 @@ public record LoadTable(List<Observation> trials) {
   /** Returns the log's guarantee as a predicate, unless the counts of syncs refute it. */
   public String promise() {
     boolean broken = trials.stream().anyMatch(it -> CountedSyncs.violation(it).isPresent());
-    return (broken ? "is BROKEN: it does not survive " : "survives ")
-        + trials.getFirst().point().guarantee().label();
+    Point point = trials.getFirst().point();
+    if (!broken
+        && CountedSyncs.applyTo(point)
+        && trials.stream()
+            .allMatch(it ->
+                Metric.DEVICE_SYNCS_PER_COMMIT.of(it).isEmpty()
+                    && Metric.LONE_SYNCED_SHARE.of(it).isEmpty())) {
+      return "promises to survive "
+          + point.guarantee().label()
+          + " (the disk's syncs were not counted)";
+    }
+    return (broken ? "is BROKEN: it does not survive " : "survives ") + point.guarantee().label();
   }
 
   /** Returns the workload, a row for each rate, and the hosts at the highest. */
@@ -102,7 +117,7 @@ public record LoadTable(List<Observation> trials) {
             .number("offered/s", it -> Quantities.number(rate(it)))
             .number("achieved/s", it -> Quantities.rate(it.cost().commitsPerSecond()))
             .number("response", "p50", time("responseP50Ns"))
-            .number("time", "p99", time("responseP99Ns"))
+            .number("p99", time("responseP99Ns"))
             .number("p99.9", time("responseP999Ns"))
             .number("max", time("responseMaxNs"))
             .number("service", "p99", it -> Quantities.time(it.latency().p99Ns()))
@@ -134,6 +149,11 @@ public record LoadTable(List<Observation> trials) {
     if (Replication.of(trials.getFirst().point()).isPresent()) {
       text.beside(
           "  ", "syncs are counted on all replicas; slow commits are explained only on the leader");
+    }
+    if (Replication.of(trials.getFirst().point()).isPresent()
+        && trials.getFirst().point().params().value(Replication.PLACEMENT).isEmpty()) {
+      text.beside(
+          "  ", "the replicas share one JVM and disk, without TCP; see --processes and --ssh");
     }
     for (Observation trial : trials) {
       oddities(trial).forEach(oddity -> text.beside("  ", perSecond(trial) + ": " + oddity));

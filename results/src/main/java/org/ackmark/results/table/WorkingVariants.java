@@ -25,6 +25,9 @@ public final class WorkingVariants {
   private WorkingVariants() {}
 
   public static Document document(List<Observation> observations) {
+    if (observations.isEmpty()) {
+      return new Document().strong("No variant was tried.");
+    }
     List<Summary> all = Summary.of(observations);
     List<Summary> broken = all.stream().filter(summary -> !works(summary)).toList();
     Set<String> brokenNames = names(broken);

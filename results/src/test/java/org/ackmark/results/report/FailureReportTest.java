@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashSamples;
+import org.ackmark.results.text.Document;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 
@@ -49,6 +50,6 @@ class FailureReportTest {
   }
 
   private static ParsedPage page(CrashResult result) {
-    return ParsedPage.of(new CrashPage(result).render());
+    return ParsedPage.of(new CrashPage(new Document(), result).render());
   }
 }

@@ -63,7 +63,7 @@ final class RemoteShell implements AutoCloseable {
   /**
    * Logs in and calls a function. Blocks until it has begun.
    *
-   * @param call the function and its arguments, each made by {@link #quoted} or {@link #path}
+   * @param call the function and its arguments, each made by {@code Shell.quoted} or {@link #path}
    * @throws NodeException if the login fails, or its shell does not answer in time
    */
   static RemoteShell call(Ssh ssh, String destination, List<String> call)
