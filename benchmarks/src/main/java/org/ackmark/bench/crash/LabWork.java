@@ -33,8 +33,7 @@ record LabWork<S extends Lab.Subject>(
         // The unchecked state may hold a loss, so the other states must not make a pass.
         for (S subject : rest) {
           classes.forEach(each ->
-              notes.withholdPass(
-                  CrashRow.skipped(subject.log(), each, fileSystem, e.getMessage())));
+              notes.withholdPass(CrashRow.skipped(subject.log(), each, fileSystem, e.gap())));
         }
       }
       notes.confirm();

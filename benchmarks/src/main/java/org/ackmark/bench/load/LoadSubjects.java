@@ -48,6 +48,13 @@ public final class LoadSubjects {
           "a log given with --log can't be replicated; omit --quorum and the other replication"
               + " options");
     }
+    for (Change change : replication) {
+      boolean ofLog = change.texts().stream().allMatch("log"::equalsIgnoreCase);
+      if (change.key().matches("workloads.(protocol|hedging)") && !ofLog) {
+        throw new UsageException(
+            change.typed() + ": load measures only the protocol log; use ackmark quorum run");
+      }
+    }
     List<String> variants = names.stream().filter(name -> !foreignLogs.contains(name)).toList();
     List<LogSpec> subjects = new ArrayList<>();
     if (!variants.isEmpty()) {

@@ -54,6 +54,12 @@ public record Change(String key, YamlNode value) {
     return of(typed, WORKLOADS + key, text);
   }
 
+  /** Returns the one value, or those of a list. */
+  public List<String> texts() {
+    List<YamlNode> items = value instanceof Sequence list ? list.items() : List.of(value);
+    return items.stream().filter(Scalar.class::isInstance).map(it -> ((Scalar) it).text()).toList();
+  }
+
   public String typed() {
     return value.place().source();
   }

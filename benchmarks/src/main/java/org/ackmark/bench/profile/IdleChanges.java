@@ -49,6 +49,14 @@ public record IdleChanges(List<Change> changes, List<LogSpec> logs, List<Benchma
           unlessAny(IdleChanges::isRatis, "Apache Ratis");
       case "finalists", "thirdParty" ->
           unlessAny(log -> log.provider().isPresent(), "third-party logs");
+      case "variants" ->
+          change.texts().contains("all")
+                  || logs.stream().anyMatch(IdleChanges::isRatis)
+                  || logs.stream()
+                      .anyMatch(
+                          log -> change.texts().stream().anyMatch(log.name()::equalsIgnoreCase))
+              ? null
+              : "none of these logs is measured";
       case "failures" ->
           unlessAny(
               log -> log.replication().filter(on -> on.quorum().w() < on.quorum().n()).isPresent(),

@@ -190,7 +190,7 @@ class ReleasedCommandLineTest {
   private static void describe(String command, String word, ArgSpec argument, Set<String> lines) {
     Range arity = argument.arity();
     String subject = command + " " + word;
-    for (int values = arity.min(); values <= Math.min(arity.max(), arity.min() + 2); values++) {
+    for (int values = arity.min(); values <= Math.min(arity.max(), arity.min() + 3); values++) {
       lines.add(subject + " takes " + values);
     }
     if (argument.isMultiValue()) {

@@ -61,6 +61,8 @@ class SharedOptionsTest {
         "tune --rate 1k/s --variant async,sync | async is not tried: may lose",
         "run --writers 2 -p workloads.writers=3 | --writers 2 has no effect: -p"
             + " workloads.writers=3",
+        "run --variant group -p variants=sync | -p variants=sync has no effect",
+        "load --store --quorum 3 --protocol abd | load measures only the protocol log",
         "run --seed 1 -p seed=2 | -p seed=2 has no effect",
         "calibrate smoke -p blocks=3 | -p blocks=3 has no effect: --blocks 24 replaces it",
         "calibrate --from nowhere --blocks 3 | --blocks 3 has no effect",

@@ -20,7 +20,7 @@ class LabWorkTest {
   void shouldNeitherPassNorFailALogThatWasTooSlowToCheck() throws Exception {
     Lab<TestedLog> slow =
         (_, _) -> {
-          throw new TooSlowException("it was slow; wait longer");
+          throw new TooSlowException("it was slow", "wait longer");
         };
     CrashNotes notes = new CrashNotes(_ -> {}, _ -> {});
     List<TestedLog> logs = List.of(TestedLog.of(WalOptions.of(Variant.GROUP)));

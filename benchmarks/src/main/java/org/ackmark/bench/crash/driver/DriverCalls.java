@@ -78,7 +78,7 @@ record DriverCalls(Driver driver, Path directory) {
       }
       return ended;
     } catch (TooSlowException e) {
-      throw new TooSlowException(e.getMessage() + "; set a limit with --recover-within");
+      throw new TooSlowException(e.gap().reason(), "set a limit with --recover-within");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted during the driver's recovery check");

@@ -113,7 +113,8 @@ final class DriverProcess implements AutoCloseable {
         kill();
         throw new TooSlowException(
             "the program was still working or waiting for a CPU after "
-                + Quantity.ofNs(MAX_HANG_TIMES * hangNs));
+                + Quantity.ofNs(MAX_HANG_TIMES * hangNs),
+            "repeat the test on an idle machine");
       }
       process.waitFor(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
