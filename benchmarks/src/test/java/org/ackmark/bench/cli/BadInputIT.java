@@ -84,7 +84,7 @@ class BadInputIT {
         "load --fault slow --processes 3  | --fault can't be combined with load",
         "load --engine ratis              | --engine applies only to key-value stores, but load"
             + " measures logs",
-        "load --protocol abd --quorum 3/2/2 | can't be 'abd'",
+        "load --protocol abd --quorum 3/2/2 | load measures only the protocol log",
         "load --level synced              | has no effect without a 'quorum'",
         "load --quorum 3/1/2              | has r=1",
         "load --quorum 3/2/2 --variant memory | acknowledge at level 'synced'",

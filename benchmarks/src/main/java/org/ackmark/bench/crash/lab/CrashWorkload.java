@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
-import org.ackmark.results.Reason;
 import org.ackmark.bench.process.Tasks;
 import org.ackmark.bench.process.Tasks.Task;
+import org.ackmark.results.Reason;
 import org.ackmark.wal.Level;
 
 /**
