@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
+import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.Spread;
 
@@ -38,6 +39,7 @@ public final class CrashTally {
   private int runsBeforeRun;
   private long triedBeforeRun;
   private boolean forcedSyncs;
+  private Coverage coverage; // null for a program
 
   private record State(long acknowledgedLsn, LostRecords loss, long recoveryNs) {}
 
@@ -71,6 +73,11 @@ public final class CrashTally {
    */
   public synchronized void noteForcedSyncs() {
     forcedSyncs = true;
+  }
+
+  /** Adds what a log did in a run. */
+  public synchronized void cover(Coverage more) {
+    coverage = coverage == null ? more : coverage.plus(more);
   }
 
   private int runsLostWhole() {

@@ -9,6 +9,7 @@ import org.ackmark.bench.crash.cause.CauseAnalysis;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.results.Reason;
+import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.Diagnosis;
 
@@ -22,6 +23,16 @@ interface CrashableRun {
   TestedFileSystem testedFs();
 
   BlockTrace trace();
+
+  /** Returns what the log did in this run; empty for a program. */
+  default Optional<Coverage> coverage() {
+    return Optional.empty();
+  }
+
+  /** Returns how many states are worth checking besides the suspicious ones. */
+  default int maxSampledStates() {
+    return Integer.MAX_VALUE;
+  }
 
   /** Returns whether the device was written to after the subject's first operation began. */
   default boolean reachedTheDevice() {

@@ -120,6 +120,7 @@ final class DiskFaultTrial {
       }
       uncountedInARow = 0;
       tally.addRun();
+      states.getFirst().run.coverage().ifPresent(tally::cover);
       for (Judged each : states) {
         tally.add(random.nextLong(), each.verdict);
         delayed.add(each.verdict, runs.log(), fault);

@@ -12,6 +12,7 @@ import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.DelayedRuns;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.StateVerdict;
+import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashedLog;
@@ -61,6 +62,11 @@ final class PowerTally {
     kernel.addRun();
     power.addRun();
     salt = random.nextLong();
+  }
+
+  void cover(Coverage coverage) {
+    kernel.cover(coverage);
+    power.cover(coverage);
   }
 
   /** Ends a run. Returns whether a delay has made it worthless, so that it must be repeated. */

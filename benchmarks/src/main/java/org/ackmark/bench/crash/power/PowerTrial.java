@@ -156,9 +156,13 @@ final class PowerTrial {
       if (run.reachedTheDevice()) {
         BlockTrace trace = run.trace();
         tally.beginRun();
+        run.coverage().ifPresent(tally::cover);
         tally.check(run, StateSelection.these(trace, run.suspicious()), () -> false);
         tally.check(
-            run, StateSelection.of(trace, states.applyAsInt(run), random.nextLong()), enough);
+            run,
+            StateSelection.of(
+                trace, Math.min(run.maxSampledStates(), states.applyAsInt(run)), random.nextLong()),
+            enough);
         if (!enoughOfKernel.getAsBoolean()) {
           tally.check(
               run,
