@@ -52,7 +52,8 @@ class CrashCommandTest {
             0L,
             new Spread(1, 1, 1),
             null,
-            CrashOutcome.METHOD_VERSION);
+            CrashOutcome.METHOD_VERSION,
+            null);
     return CrashRow.of(
         TestedLog.of(WalOptions.of(variant)).log(), CrashClass.SIMULATED, "posix-worst", outcome);
   }

@@ -175,7 +175,8 @@ class KnownLossesTest {
         0L,
         lost,
         null,
-        CrashOutcome.METHOD_VERSION);
+        CrashOutcome.METHOD_VERSION,
+        null);
   }
 
   private static Run run(String id) {

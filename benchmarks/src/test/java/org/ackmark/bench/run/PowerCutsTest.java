@@ -173,7 +173,8 @@ class PowerCutsTest {
             0L,
             spread,
             null,
-            CrashOutcome.METHOD_VERSION);
+            CrashOutcome.METHOD_VERSION,
+            null);
     return CrashRow.of(log.log(), CrashClass.SIMULATED, SimulatedLab.FILE_SYSTEM, outcome);
   }
 

@@ -81,7 +81,8 @@ class RunCommandTest {
             0L,
             lost,
             null,
-            CrashOutcome.METHOD_VERSION);
+            CrashOutcome.METHOD_VERSION,
+            null);
     TestedLog group = TestedLog.of(WalOptions.of(Variant.GROUP));
     List<CrashRow> rows = List.of(CrashRow.of(group.log(), CrashClass.SIMULATED, "any", outcome));
     Instant now = Instant.EPOCH;

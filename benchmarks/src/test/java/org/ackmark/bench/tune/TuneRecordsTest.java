@@ -239,7 +239,8 @@ class TuneRecordsTest {
             0L,
             lost,
             null,
-            CrashOutcome.METHOD_VERSION);
+            CrashOutcome.METHOD_VERSION,
+            null);
     CrashRow row = CrashRow.of(log, CrashClass.SIMULATED, "posix-worst", outcome);
     Run run =
         Run.started(

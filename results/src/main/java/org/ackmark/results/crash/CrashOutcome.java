@@ -1,6 +1,7 @@
 package org.ackmark.results.crash;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.ackmark.results.Checks;
 
 /**
@@ -35,7 +36,9 @@ import org.ackmark.results.Checks;
  *     rather than the log decided when to sync
  * @param methodVersion version of the method that timed the losses. Absent in older results, which
  *     subtracted a delay from each time span
+ * @param coverage what the log did in these runs. Absent for a program, and before schema 1.6
  */
+@RecordBuilder
 public record CrashOutcome(
     int independentRuns,
     long statesTried,
@@ -54,7 +57,9 @@ public record CrashOutcome(
     Long tornTails,
     Spread recoveryNs,
     Integer runsLostWhole,
-    Integer methodVersion) {
+    Integer methodVersion,
+    Coverage coverage)
+    implements CrashOutcomeBuilder.With {
   /** The version of the method by which {@code crash} and {@code systems} measure losses. */
   public static final int METHOD_VERSION = 3;
 

@@ -68,7 +68,8 @@ class CrashRowTest {
             0L,
             good.recoveryNs(),
             null,
-            CrashOutcome.METHOD_VERSION);
+            CrashOutcome.METHOD_VERSION,
+            null);
     assertEquals(CrashVerdict.NO_PROMISE, power(BUFFERED, good).verdict());
     assertEquals(
         "a phantom record in 1 state; a failed recovery in 2 states",

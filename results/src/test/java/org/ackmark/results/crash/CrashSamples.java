@@ -50,7 +50,8 @@ public final class CrashSamples {
         0L,
         new Spread(9 * MS, 14 * MS, 31 * MS),
         null,
-        CrashOutcome.METHOD_VERSION);
+        CrashOutcome.METHOD_VERSION,
+        null);
   }
 
   /** Some states lost records, at most over that time. */
@@ -93,7 +94,8 @@ public final class CrashSamples {
         0L,
         new Spread(9 * MS, 14 * MS, 31 * MS),
         null,
-        CrashOutcome.METHOD_VERSION);
+        CrashOutcome.METHOD_VERSION,
+        null);
   }
 
   /** Returns the lying-flush control, passed or failed. */

@@ -41,7 +41,8 @@ class LossTableTest {
             0L,
             recoveryNs,
             null,
-            CrashOutcome.METHOD_VERSION);
+            CrashOutcome.METHOD_VERSION,
+            null);
     CrashRow row = CrashRow.of(GROUP, CrashClass.POWER, "ext4", slow);
     String text = LossTable.document(CrashSamples.result(row)).render(TableStyle.plain());
     assertTrue(text.matches("(?s).*not recovered\\n.* in 30.0 s\\n.*BROKEN +3 states\\n.*"), text);
@@ -78,7 +79,8 @@ class LossTableTest {
             0L,
             ns,
             runs,
-            CrashOutcome.METHOD_VERSION);
+            CrashOutcome.METHOD_VERSION,
+            null);
     CrashRow row = CrashRow.of(BUFFERED, CrashClass.POWER, "ext4", lost);
     return LossTable.document(CrashSamples.result(row)).render(TableStyle.plain());
   }

@@ -40,6 +40,7 @@ public final class CrashTally {
   private long triedBeforeRun;
   private boolean forcedSyncs;
   private Coverage coverage; // null for a program
+  private Coverage coverageBeforeRun;
 
   private record State(long acknowledgedLsn, LostRecords loss, long recoveryNs) {}
 
@@ -57,6 +58,7 @@ public final class CrashTally {
     hashesOfRun.clear();
     runsBeforeRun = runs;
     triedBeforeRun = tried;
+    coverageBeforeRun = coverage;
   }
 
   /** Forgets the newest run, in which no state may have had a fault. */
@@ -65,6 +67,7 @@ public final class CrashTally {
     hashesOfRun.forEach(hashes::remove);
     runs = runsBeforeRun;
     tried = triedBeforeRun;
+    coverage = coverageBeforeRun;
   }
 
   /**
@@ -75,7 +78,7 @@ public final class CrashTally {
     forcedSyncs = true;
   }
 
-  /** Adds what a log did in a run. */
+  /** Adds what a log did in the newest run. */
   public synchronized void cover(Coverage more) {
     coverage = coverage == null ? more : coverage.plus(more);
   }
@@ -168,7 +171,8 @@ public final class CrashTally {
         torn,
         spread(State::recoveryNs),
         timed && !forcedSyncs ? runsLostWhole() : null,
-        CrashOutcome.METHOD_VERSION);
+        CrashOutcome.METHOD_VERSION,
+        coverage);
   }
 
   private Spread spread(ToLongFunction<State> value) {
