@@ -117,8 +117,8 @@ public final class CrashCommand extends RecordingCommand {
   @Option(
       names = "--size",
       description =
-          "Disk size for kernel crash and power loss tests, such as 1GiB (default: the minimum for"
-              + " each file system).")
+          "Disk size for kernel crash and power loss tests, such as 1GiB (default: 8GiB with a"
+              + " third-party log, else the minimum for each file system).")
   @Within(min = "64MiB", max = "16GiB")
   private Long size;
 

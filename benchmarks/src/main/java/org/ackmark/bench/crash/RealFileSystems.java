@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.power.DiskFaultLab;
 import org.ackmark.bench.crash.power.PowerLab;
 import org.ackmark.bench.input.Quantity;
@@ -26,6 +27,12 @@ import org.ackmark.results.crash.CrashClass;
 final class RealFileSystems {
   static final String LEFT_OUT = "skipping power loss tests on real file systems: ";
   private static final int BLOCK_BYTES = 4096;
+
+  /**
+   * The disk for third-party logs, which may preallocate large segments or insist on free space, as
+   * Berkeley DB does on 5 GiB. Only the part in use costs time and memory.
+   */
+  private static final long LARGE_BYTES = 8L << 30;
 
   private RealFileSystems() {}
 
@@ -62,9 +69,12 @@ final class RealFileSystems {
             : types(options.fileSystems()).stream()
                 .map(type -> new FileSystemLike(type, List.of(), "", List.of()))
                 .toList();
-    return options.diskBytes().isEmpty()
+    if (options.diskBytes().isPresent()) {
+      return smallest.stream().map(spec -> sized(spec, options.diskBytes().get())).toList();
+    }
+    return options.subjects().stream().allMatch(TestedLog::isOurs)
         ? smallest
-        : smallest.stream().map(spec -> sized(spec, options.diskBytes().get())).toList();
+        : smallest.stream().map(spec -> spec.ofSize(LARGE_BYTES).withoutReservedBlocks()).toList();
   }
 
   private static FileSystemLike sized(FileSystemLike spec, long bytes) {

@@ -12,7 +12,7 @@ public final class Parallelism {
 
   private Parallelism() {}
 
-  /** Returns the number for tests that each hold a disk of this size in memory. */
+  /** Returns the number for tests that each hold this much of a disk in memory. */
   public static int withDisks(long diskBytes) {
     return of(Runtime.getRuntime().availableProcessors(), KernelFiles.live(), diskBytes);
   }

@@ -1,10 +1,8 @@
 package org.ackmark.bench.crash.power;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import org.ackmark.bench.machine.device.PagedImage;
 import org.ackmark.results.stats.Bisection;
@@ -48,7 +46,7 @@ final class BlockTrace {
 
   /** Returns the size of all content that is not zero. */
   long sizeBytes() {
-    long pages = Arrays.stream(base.pages()).filter(Objects::nonNull).count();
+    long pages = base.used().cardinality();
     long written =
         events.stream()
             .mapToLong(event -> event instanceof DeviceEvent.Write w ? w.content().length : 0)

@@ -1,11 +1,15 @@
 package org.ackmark.bench.crash.power;
 
+import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntFunction;
+import org.ackmark.bench.machine.device.PagedImage;
 
 /**
  * Computes a hash of the disk contents after a simulated crash. The hash is derived from the block
@@ -15,32 +19,31 @@ import java.util.Map;
 final class Fingerprint {
   static final int SECTOR_BYTES = 512;
 
+  private static final int PAGE_SECTORS = PagedImage.PAGE_BYTES / SECTOR_BYTES;
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final long MIX = 0x9E3779B97F4A7C15L;
 
   private final BlockTrace trace;
-  private final Map<Long, Long> medium =
-      new HashMap<>(); // hashes of the sectors that were ever written
+  private final Map<Integer, long[]> medium = new HashMap<>(); // sector hashes, by page
   private final Map<Integer, long[]> written =
       new HashMap<>(); // sector hashes of the pending writes, by event
-  private final byte[] sector = new byte[SECTOR_BYTES];
+  private final BitSet usedAtStart;
   private int played;
   private long sum;
 
   Fingerprint(BlockTrace trace) {
     this.trace = trace;
+    this.usedAtStart = trace.base().used();
   }
 
   /** Returns a hash that is equal for equal contents, and almost never for different ones. */
   long of(CrashState state) {
     play(state.from());
-    Map<Long, Long> changed = new HashMap<>();
-    trace.kept(state).forEach(kept -> put(kept, changed));
+    Map<Integer, long[]> changed = new HashMap<>();
     long result = sum;
-    for (Map.Entry<Long, Long> sector : changed.entrySet()) {
-      result += weigh(sector.getKey(), sector.getValue());
-      result -= weigh(sector.getKey(), held(sector.getKey()));
+    for (Fragment kept : trace.kept(state)) {
+      result += put(kept, page -> changed.computeIfAbsent(page, _ -> held(page).clone()));
     }
     return result;
   }
@@ -49,45 +52,47 @@ final class Fingerprint {
     if (events < played) {
       throw new IllegalArgumentException("played=" + played + " events=" + events);
     }
-    Map<Long, Long> changed = new HashMap<>();
     for (int event = played; event < events; event++) {
       if (trace.events().get(event) instanceof DeviceEvent.Write) {
-        put(trace.whole(event), changed);
+        sum += put(trace.whole(event), this::held);
         written.remove(event);
       }
-    }
-    for (Map.Entry<Long, Long> sector : changed.entrySet()) {
-      sum +=
-          weigh(sector.getKey(), sector.getValue()) - weigh(sector.getKey(), held(sector.getKey()));
-      medium.put(sector.getKey(), sector.getValue());
     }
     played = events;
   }
 
-  private void put(Fragment part, Map<Long, Long> sectors) {
-    long first = trace.write(part.event()).offset() / SECTOR_BYTES;
-    long[] hashes = written.computeIfAbsent(part.event(), this::hashes);
+  /** Replaces the sector hashes in {@code pages}, and returns by how much their sum changes. */
+  private long put(Fragment part, IntFunction<long[]> pages) {
+    DeviceEvent.Write write = trace.write(part.event());
+    long[] hashes = written.computeIfAbsent(part.event(), _ -> hashes(write.content()));
+    long change = 0;
+    long[] page = null;
     for (int i = part.from() / SECTOR_BYTES; i < part.to() / SECTOR_BYTES; i++) {
-      sectors.put(first + i, hashes[i]);
+      long sector = write.offset() / SECTOR_BYTES + i;
+      int slot = (int) (sector % PAGE_SECTORS);
+      if (page == null || slot == 0) {
+        page = pages.apply((int) (sector / PAGE_SECTORS));
+      }
+      long hash = write.zeros() ? 0 : hashes[i];
+      change += weigh(sector, hash) - weigh(sector, page[slot]);
+      page[slot] = hash;
     }
+    return change;
   }
 
-  private long[] hashes(int event) {
-    DeviceEvent.Write write = trace.write(event);
-    long[] hashes = new long[write.lengthBytes() / SECTOR_BYTES];
-    for (int i = 0; i < hashes.length && !write.zeros(); i++) {
-      hashes[i] = hash(write.content(), i * SECTOR_BYTES);
-    }
+  private static long[] hashes(byte[] content) {
+    long[] hashes = new long[content.length / SECTOR_BYTES];
+    Arrays.setAll(hashes, i -> hash(content, i * SECTOR_BYTES));
     return hashes;
   }
 
-  private long held(long number) {
+  private long[] held(int page) {
     return medium.computeIfAbsent(
-        number,
-        n -> {
-          trace.base().read(n * SECTOR_BYTES, ByteBuffer.wrap(sector));
-          return hash(sector, 0);
-        });
+        page,
+        _ ->
+            usedAtStart.get(page)
+                ? hashes(trace.base().page(page).toArray(ValueLayout.JAVA_BYTE))
+                : new long[PAGE_SECTORS]);
   }
 
   /** Returns a hash that is 0 for zeros. */

@@ -1,6 +1,7 @@
 package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -127,7 +128,7 @@ final class Recording implements BlockImage {
     gate.admit(Request.WRITE);
     synchronized (this) {
       add(new DeviceEvent.Write(System.nanoTime(), offset, content.length, content));
-      current.write(offset, ByteBuffer.wrap(content));
+      current.share(offset, MemorySegment.ofArray(content));
     }
   }
 

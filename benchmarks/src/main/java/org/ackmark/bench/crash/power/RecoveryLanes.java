@@ -28,7 +28,7 @@ final class RecoveryLanes implements AutoCloseable {
 
   /** Creates lanes that mount in new directories in {@code folder}. */
   RecoveryLanes(TestedFileSystem testedFs, Path folder) throws IOException {
-    int count = Parallelism.withDisks(testedFs.empty().sizeBytes());
+    int count = Parallelism.withDisks(0); // a lane takes no memory until it is used
     threads = Executors.newFixedThreadPool(count);
     try {
       for (int i = 0; i < count; i++) {
@@ -61,7 +61,8 @@ final class RecoveryLanes implements AutoCloseable {
       throws IOException, InterruptedException {
     Supplier<Built> queue = inOrder(new TracePlayer(run.trace()), states.iterator());
     List<Future<Void>> working = new ArrayList<>();
-    for (RecoveryLane lane : lanes) {
+    int fitting = Parallelism.withDisks(neededBytes(run.trace()));
+    for (RecoveryLane lane : lanes.subList(0, Math.min(fitting, lanes.size()))) {
       working.add(
           Tasks.start(
               threads,
@@ -80,6 +81,15 @@ final class RecoveryLanes implements AutoCloseable {
               }));
     }
     Tasks.results(working);
+  }
+
+  /** Estimates a lane's memory: the state, and as much as the run wrote, for its recovery. */
+  private static long neededBytes(BlockTrace trace) {
+    long written =
+        trace.events().stream()
+            .mapToLong(event -> event instanceof DeviceEvent.Write write ? write.lengthBytes() : 0)
+            .sum();
+    return Math.min(trace.base().sizeBytes(), trace.sizeBytes() + written);
   }
 
   private record Built(StateSelection.Chosen chosen, PagedImage image) {}

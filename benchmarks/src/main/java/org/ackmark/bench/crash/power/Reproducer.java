@@ -8,12 +8,15 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.ackmark.bench.crash.driver.Driver;
@@ -35,6 +38,10 @@ import org.apache.commons.io.function.IOConsumer;
 public record Reproducer(Note note, BlockTrace trace) {
   private static final long MAGIC = 0x41434b_504f574552L; // "ACKPOWER", shortened
   private static final JsonMapper JSON = new JsonMapper();
+  private static final int BUFFER_BYTES = 64 << 10;
+
+  /** The state of a log beyond this size is mostly random records, which no effort compresses. */
+  static final long LARGE_BYTES = 32 << 20;
 
   /**
    * The description in the file.
@@ -79,8 +86,7 @@ public record Reproducer(Note note, BlockTrace trace) {
 
   void save(Path file) throws IOException {
     try (DataOutputStream out =
-        new DataOutputStream(
-            new BufferedOutputStream(new GZIPOutputStream(Files.newOutputStream(file))))) {
+        new DataOutputStream(new BufferedOutputStream(compressing(file), BUFFER_BYTES))) {
       out.writeLong(MAGIC);
       byte[] text = JSON.writeValueAsBytes(note);
       out.writeInt(text.length);
@@ -92,14 +98,20 @@ public record Reproducer(Note note, BlockTrace trace) {
     }
   }
 
+  private OutputStream compressing(Path file) throws IOException {
+    boolean futile = !isOfDriver() && trace.sizeBytes() > LARGE_BYTES;
+    return new GZIPOutputStream(Files.newOutputStream(file), BUFFER_BYTES) {
+      {
+        def.setLevel(futile ? Deflater.NO_COMPRESSION : Deflater.DEFAULT_COMPRESSION);
+      }
+    };
+  }
+
   private static void writeImage(PagedImage image, DataOutputStream out) throws IOException {
     out.writeLong(image.sizeBytes());
-    byte[][] pages = image.pages();
-    for (int page = 0; page < pages.length; page++) {
-      if (pages[page] != null) {
-        out.writeInt(page);
-        out.write(pages[page]);
-      }
+    for (int page : image.used().stream().toArray()) {
+      out.writeInt(page);
+      out.write(image.page(page).toArray(ValueLayout.JAVA_BYTE));
     }
     out.writeInt(-1);
   }
@@ -261,7 +273,7 @@ public record Reproducer(Note note, BlockTrace trace) {
   private static DataInputStream open(Path file) throws IOException {
     InputStream raw = Files.newInputStream(file);
     try {
-      return new DataInputStream(new BufferedInputStream(new GZIPInputStream(raw)));
+      return new DataInputStream(new BufferedInputStream(new GZIPInputStream(raw, BUFFER_BYTES)));
     } catch (IOException e) {
       raw.close();
       throw e;

@@ -31,6 +31,7 @@ final class SmallestFailures {
   private static final int SHOWN_PARTS = 3;
 
   private static final int TRIALS = 100; // a second or two for a log
+  private static final int TRIALS_IF_LARGE = 5; // take as long
   private static final long MAX_NS = 20_000_000_000L; // for all trials of a slow driver
 
   private final Path folder;
@@ -53,10 +54,15 @@ final class SmallestFailures {
   /** Stores a state, unless there are enough. {@code lane} must be free meanwhile. */
   void add(CrashableRun run, CrashState state, StateVerdict verdict, RecoveryLane lane)
       throws IOException {
-    if (seen.merge(verdict.found().fault(), 1, Integer::sum)
-        <= max) { // checked first, to avoid waiting for the lock
+    // Checked first, to avoid waiting for the lock.
+    int number = seen.merge(verdict.found().fault(), 1, Integer::sum);
+    if (number <= max && (number == 1 || !isLarge(run))) {
       keep(run, state, verdict, lane);
     }
+  }
+
+  private static boolean isLarge(CrashableRun run) {
+    return run instanceof RecordedRun && run.trace().sizeBytes() > Reproducer.LARGE_BYTES;
   }
 
   private synchronized void keep(
@@ -124,7 +130,7 @@ final class SmallestFailures {
     return state.dropping(
         Shrinking.smallest(
             state.dropped(),
-            TRIALS,
+            isLarge(run) ? TRIALS_IF_LARGE : TRIALS,
             dropped ->
                 System.nanoTime() - startNs < MAX_NS
                     && broken(run, state.dropping(dropped), lane).isPresent()));

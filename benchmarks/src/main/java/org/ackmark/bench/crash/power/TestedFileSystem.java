@@ -1,11 +1,8 @@
 package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import org.ackmark.bench.machine.device.FileSystemLike;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.device.MemoryDevice;
@@ -28,8 +25,6 @@ record TestedFileSystem(FileSystemType type, String mountOptions, PagedImage emp
    * disk full.
    */
   static final String FILLER = "filler";
-
-  private static final int FILLED_BYTES = 1 << 16; // size of each write
 
   /** Creates a file system. Mounts it at {@code folder} for a moment. */
   static TestedFileSystem make(FileSystemLike spec, Path folder) throws IOException {
@@ -63,30 +58,7 @@ record TestedFileSystem(FileSystemType type, String mountOptions, PagedImage emp
   /** Returns a copy with a file that leaves only this much space. Mounts it at {@code folder}. */
   TestedFileSystem nearlyFull(long freeBytes, Path folder)
       throws IOException, InterruptedException {
-    return changed(
-        folder,
-        volume -> {
-          try (FileChannel filler =
-              FileChannel.open(
-                  volume.resolve(FILLER),
-                  StandardOpenOption.CREATE_NEW,
-                  StandardOpenOption.WRITE)) {
-            fill(filler);
-            filler.truncate(filler.size() - freeBytes);
-          }
-        });
-  }
-
-  /** Writes until the disk is full, because file systems do not report their free space exactly. */
-  private static void fill(FileChannel file) {
-    ByteBuffer some = ByteBuffer.allocate(FILLED_BYTES);
-    try {
-      while (true) {
-        file.write(some.clear());
-      }
-    } catch (IOException e) {
-      // the file system is full
-    }
+    return changed(folder, volume -> new Filler(volume).leave(freeBytes));
   }
 
   TestedFileSystem mounted(String options) {

@@ -1,6 +1,6 @@
 package org.ackmark.bench.crash.power;
 
-import java.nio.ByteBuffer;
+import java.lang.foreign.MemorySegment;
 import org.ackmark.bench.machine.device.PagedImage;
 
 /**
@@ -47,7 +47,8 @@ final class TracePlayer {
     if (write.zeros()) {
       image.zero(write.offset() + from, to - from);
     } else {
-      image.write(write.offset() + from, ByteBuffer.wrap(write.content(), from, to - from));
+      image.share(
+          write.offset() + from, MemorySegment.ofArray(write.content()).asSlice(from, to - from));
     }
   }
 }

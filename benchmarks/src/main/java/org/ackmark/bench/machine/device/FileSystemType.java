@@ -19,10 +19,10 @@ public enum FileSystemType {
   EXT4("e2fsprogs", 64, "", "-F -b 4096 -E nodiscard,lazy_itable_init=0,lazy_journal_init=0"),
 
   /**
-   * Uses a small journal, which mounts faster. Needs {@code nouuid}, because a copy of a mounted
-   * file system has the same UUID.
+   * Leaves the journal's size to mkfs, whose minimum depends on its version. Needs {@code nouuid},
+   * because a copy of a mounted file system has the same UUID.
    */
-  XFS("xfsprogs", 64, "nouuid", "-f -K -l size=8m"),
+  XFS("xfsprogs", 64, "nouuid", "-f -K"),
 
   /** btrfs stores metadata twice, which takes much space: 128 MiB are full after 20 MiB of data. */
   BTRFS("btrfs-progs", 256, "nodiscard", "-f -K");

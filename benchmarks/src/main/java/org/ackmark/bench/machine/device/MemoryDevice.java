@@ -3,7 +3,6 @@ package org.ackmark.bench.machine.device;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -63,22 +62,14 @@ public final class MemoryDevice implements AutoCloseable {
       throw new IllegalArgumentException("sizeBytes=" + image.sizeBytes());
     }
     loop.dropCache();
-    byte[][] pages = image.pages();
+    BitSet used = image.used();
     BitSet present = present();
-    for (int page = 0; page < pages.length; page++) {
-      if (pages[page] != null) {
-        copy(pages[page], page, present.get(page));
-      }
-    }
+    used.stream().forEach(page -> copy(image.page(page), page, present.get(page)));
+    present.andNot(used);
     for (int page = present.nextSetBit(0); page >= 0; ) {
-      int end = page;
-      while (end < pages.length && present.get(end) && pages[end] == null) {
-        end++;
-      }
-      if (end > page) {
-        punch(page, end - page);
-      }
-      page = present.nextSetBit(end == page ? page + 1 : end);
+      int end = present.nextClearBit(page);
+      punch(page, end - page);
+      page = present.nextSetBit(end);
     }
     loop.dropCache();
   }
@@ -86,9 +77,11 @@ public final class MemoryDevice implements AutoCloseable {
   /** Returns the device's contents. It must not be mounted. */
   public PagedImage contents() throws IOException {
     loop.dropCache();
-    byte[][] pages = new byte[(int) (memory.byteSize() / PAGE_BYTES)][];
-    present().stream().forEach(page -> pages[page] = slice(page).toArray(ValueLayout.JAVA_BYTE));
-    return PagedImage.of(pages);
+    PagedImage image = PagedImage.ofSize(memory.byteSize());
+    present().stream()
+        .filter(page -> slice(page).mismatch(PagedImage.ZEROS) >= 0)
+        .forEach(page -> image.write((long) page * PAGE_BYTES, slice(page).asByteBuffer()));
+    return image;
   }
 
   /** Detaches the device; its file system must be unmounted first. */
@@ -102,8 +95,7 @@ public final class MemoryDevice implements AutoCloseable {
     }
   }
 
-  private void copy(byte[] bytes, int page, boolean compare) {
-    MemorySegment wanted = MemorySegment.ofArray(bytes);
+  private void copy(MemorySegment wanted, int page, boolean compare) {
     MemorySegment held = slice(page);
     if (!compare || held.mismatch(wanted) >= 0) {
       held.copyFrom(wanted);

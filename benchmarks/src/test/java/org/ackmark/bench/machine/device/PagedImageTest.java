@@ -3,6 +3,7 @@ package org.ackmark.bench.machine.device;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,5 +52,25 @@ class PagedImageTest {
     ByteBuffer all = ByteBuffer.allocate((int) image.sizeBytes());
     image.read(0, all);
     return all.array();
+  }
+
+  @Test
+  void shouldNotChangeSharedBytesOrUseOtherPagesOfALargeDisk() {
+    PagedImage image = PagedImage.ofSize(8L << 30);
+    byte[] shared = new byte[2 * PagedImage.PAGE_BYTES];
+    Arrays.fill(shared, (byte) 7);
+    byte[] expected = shared.clone();
+    long offset = (4L << 30) - PagedImage.PAGE_BYTES;
+    image.share(offset, MemorySegment.ofArray(shared));
+    PagedImage copy = image.copy();
+
+    image.zero(offset + 512, shared.length - 512);
+
+    ByteBuffer read = ByteBuffer.allocate(shared.length);
+    copy.read(offset, read);
+    assertArrayEquals(expected, read.array());
+    assertArrayEquals(expected, shared);
+    assertEquals("{1048575, 1048576}", copy.used().toString());
+    assertEquals("{1048575}", image.used().toString());
   }
 }
