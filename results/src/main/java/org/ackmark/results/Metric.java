@@ -133,6 +133,8 @@ public enum Metric {
   DEVICE_SYNCS_PER_COMMIT("deviceSyncsPerCommit", "requests/op", Use.STORED),
   /** Share of single commits during which the devices completed such a request. */
   LONE_SYNCED_SHARE("loneCommitsSyncedShare", "ratio", Use.STORED),
+  /** 1 if these requests were shown to be the log's own syncs, 0 if they may be something else. */
+  OWN_SYNCS("ownSyncs", "flag", Use.STORED),
   /** 1 if the iteration ended at its size limit, 0 if at its time limit. */
   ENDED_AT_BYTES("endedAtBytes", "flag", Use.STORED),
   /** Share of the requested CPU time that other processes took. */

@@ -46,6 +46,11 @@ final class OpenLoad implements Load {
         }
 
         @Override
+        public ThreadKind threads() {
+          return threads;
+        }
+
+        @Override
         public Load on(Target target, WriterGroup group, boolean smallGroups) {
           return new OpenLoad(target, group, smallGroups ? small : Offer.this, ticker);
         }

@@ -69,6 +69,11 @@ public record SyncPath(
         "no layer of " + layers + " drops syncs");
   }
 
+  /** Returns whether the layers show neither a disk nor that syncs are dropped. */
+  public boolean isHidden() {
+    return disks.isEmpty() && dropped.isEmpty();
+  }
+
   static SyncPath endingAt(BlockDevice disk) {
     return new SyncPath(disk.name(), List.of(disk), Optional.empty(), Optional.empty());
   }

@@ -36,7 +36,7 @@ public record SyncWitness(SyncPath path, int syncs, int reached) {
   public static Optional<SyncWitness> of(SyncPath path, KernelFiles files, Commit commit)
       throws IOException {
     if (path.disks().isEmpty()) {
-      return path.dropped().isPresent() ? Optional.empty() : search(allDevices(files), commit);
+      return path.isHidden() ? search(allDevices(files), commit) : Optional.empty();
     }
     if (path.disks().stream().anyMatch(disk -> requests(disk).isEmpty())) {
       return Optional.empty();
@@ -87,6 +87,15 @@ public record SyncWitness(SyncPath path, int syncs, int reached) {
     while (System.nanoTime() - startNs < ns) {
       Thread.onSpinWait();
     }
+  }
+
+  /** Returns the disks that a search can find. A striped volume uses more than the one it finds. */
+  static List<BlockDevice> allDisks(KernelFiles files) {
+    return allDevices(files).stream()
+        .filter(each -> each.path.dropped().isEmpty())
+        .flatMap(each -> each.counting.stream())
+        .filter(disk -> requests(disk).isPresent())
+        .toList();
   }
 
   /** Unknown layers may drop flushes, so writes prove nothing about a device with a cache. */

@@ -1,6 +1,7 @@
 package org.ackmark.bench.measure;
 
 import java.io.IOException;
+import org.ackmark.results.ThreadKind;
 
 /**
  * A load generator, which runs the writers of a benchmark trial. It can be restarted after {@link
@@ -26,6 +27,9 @@ public interface Load extends AutoCloseable {
   /** Creates loads of one kind. Its {@link #name} identifies the code that they run. */
   interface Kind {
     String name();
+
+    /** Returns how its writers wait for their acknowledgements. */
+    ThreadKind threads();
 
     /**
      * Creates a load.

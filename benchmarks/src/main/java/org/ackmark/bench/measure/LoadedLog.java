@@ -13,6 +13,8 @@ import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.SyncCounter;
 import org.ackmark.bench.machine.UsageCounter;
 import org.ackmark.bench.subject.OpenedLog;
+import org.ackmark.results.Readings;
+import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.store.LogStore;
 
 /**
@@ -36,7 +38,7 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
   private final long onDeviceAtStart;
   private Load load; // null until one is chosen
   private long completedAtStart;
-  private Double loneSyncedShare; // null unless it was measured
+  private Readings lone = new Readings();
 
   private LoadedLog(Target target, WriterGroup group, Watchdog watchdog, AtomicLong commits) {
     this.target = target;
@@ -117,15 +119,21 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
     return syncs;
   }
 
-  /** Returns the result of {@link #commitAlone}; null if there is none. */
-  Double loneSyncedShare() {
-    return loneSyncedShare;
+  /** Returns the result of {@link #commitAlone}; empty if there is none. */
+  Readings lone() {
+    return lone;
   }
 
   /** Makes a few {@link LoneCommits} if syncs can be counted. The writers must be idle. */
-  void commitAlone() throws IOException, InterruptedException {
+  void commitAlone(ThreadKind threads) throws IOException, InterruptedException {
     if (syncs.isPresent()) {
-      loneSyncedShare = LoneCommits.syncedShare(target, group.records(), syncs.get(), watchdog);
+      SyncCounter disk = syncs.get();
+      AtomicLong steps = new AtomicLong();
+      watchdog.watch("commit", steps::get);
+      Path self = Path.of("/proc/self");
+      lone =
+          new LoneCommits(target, threads.blocks(), disk::progress, disk.isWriteThrough(), self)
+              .measure(group.records(), steps::incrementAndGet);
       watchdog.rest();
     }
   }

@@ -42,7 +42,7 @@ final class Meter {
   private final MeasuredLog log;
   private final MeasuredDirectory directory;
   private final Optional<SyncCounter> syncs;
-  private final Double loneSyncedShare; // null if unknown
+  private final Readings lone;
   private final boolean sharesDisk;
   private final UsageMeter usage;
   private final LostCpu lostCpu = new LostCpu(KernelFiles.live());
@@ -56,7 +56,7 @@ final class Meter {
     this.target = loaded.target();
     this.group = loaded.group();
     this.syncs = loaded.syncs();
-    this.loneSyncedShare = loaded.loneSyncedShare();
+    this.lone = loaded.lone();
     this.log = target.assignment().log();
     this.directory = MeasuredDirectory.of(Path.of(log.directory()));
     this.usage = UsageMeter.of(target.assignment(), sharesDisk);
@@ -153,6 +153,7 @@ final class Meter {
     if (ended.counted != null) {
       ended.counted.values().forEach(readings::put);
     }
+    lone.values().forEach(readings::put);
     double workedNs = Math.max(1, ended.work.activeNs());
     ended.compiler.ifPresent(
         time -> readings.put(Metric.COMPILER_CORES, time.runningNs() / workedNs));
@@ -168,7 +169,6 @@ final class Meter {
         .put(Metric.COMMITS, work.commits())
         .put(Metric.OPERATIONS, work.operations())
         .put(Metric.ENDED_AT_BYTES, ended.watch.sawEnd() ? 1 : 0)
-        .put(Metric.LONE_SYNCED_SHARE, loneSyncedShare)
         .put(Metric.ALLOCATED_BYTES, Math.max(0, ended.allocatedBytes - allocatedByWatch))
         .put(Metric.DEVICE_BYTES_PER_COMMIT, used.deviceBytesPer(work.commits()))
         .put(Metric.CPU_NS_PER_COMMIT, used.cpuNsPer(work.commits()))
@@ -227,7 +227,7 @@ final class Meter {
   private Readings workCounters() {
     Readings now = new Readings();
     if (!sharesDisk) {
-      syncs.ifPresent(disk -> now.put(Metric.DEVICE_SYNCS, disk.read()));
+      syncs.ifPresent(disk -> now.put(Metric.DEVICE_SYNCS, disk.read().withFua()));
       now.put(Metric.READ_BYTES, ProcessIo.readBytes().orElse(null));
       // The log counts the syncs of all hosts, and the kernel only the flushes of this one.
       if (log.hosts() == null) {

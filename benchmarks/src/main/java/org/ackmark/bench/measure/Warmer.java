@@ -92,7 +92,7 @@ final class Warmer {
     try {
       long startNs = System.nanoTime();
       if (!isBuiltIn()) {
-        log.commitAlone();
+        log.commitAlone(kind.threads());
       }
       warmOnDisk(log, startNs);
       spentNs += System.nanoTime() - startNs;

@@ -77,7 +77,8 @@ public final class ObservationFactory {
       readings
           .put(Metric.DEVICE_SYNCS, null)
           .put(Metric.DEVICE_SYNCS_PER_COMMIT, null)
-          .put(Metric.LONE_SYNCED_SHARE, null);
+          .put(Metric.LONE_SYNCED_SHARE, null)
+          .put(Metric.OWN_SYNCS, null);
     }
     List<HostUse> hosts = HostMeter.withLinks(result.hosts(), run);
     boolean direct = log.fileMethod().filter(FileMethod::direct).isPresent();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,12 +38,34 @@ class SyncCounterTest {
     "ext4 /dev/vda rw, write through, 0, 0, ",
     "ext4 /dev/vda rw, write back, 1, 0, ",
     "ext4 /dev/vda barrier=0, write back, 0, 1, ",
-    "nfs4 host:/ rw, write back, 0, 1, "
+    "overlay overlay upperdir=/hidden, write back, 0, 1, 7",
+    "overlay overlay upperdir=/hidden, write through, 0, 0, ",
+    "overlay overlay volatile, write back, 0, 1, "
   })
   void shouldMissNoRequestThatCanMakeDataDurable(
       String mount, String cache, int fua, int iostats, Long expected) throws IOException {
     KernelFiles files = CannedTree.lay(machine(mount, cache, fua, iostats), root);
     assertEquals(
-        expected, SyncCounter.of(Path.of("/data"), files).map(SyncCounter::read).orElse(null));
+        expected,
+        SyncCounter.of(Path.of("/data"), files).map(it -> it.read().withFua()).orElse(null));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "nfs4 host:/ rw, false",
+    "overlay overlay upperdir=/hidden, false",
+    "ext4 /dev/vda rw, true"
+  })
+  void shouldNotCountOnADiskThatTheSyncsMayMiss(String mount, boolean counted) throws IOException {
+    KernelFiles files = CannedTree.lay(machine(mount, "write back", 0, 1), root);
+    assertEquals(counted, SyncCounter.confirmed(root, files).isPresent());
+    assertEquals(List.of("proc", "sys"), KernelFiles.names(root));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"write back, 7", "write through, 500"})
+  void shouldNotTakeAPlainWriteToACacheForASync(String cache, long syncs) throws IOException {
+    KernelFiles files = CannedTree.lay(machine("ext4 /dev/vda rw", cache, 1, 1), root);
+    assertEquals(syncs, SyncCounter.of(root, files).orElseThrow().read().syncs());
   }
 }

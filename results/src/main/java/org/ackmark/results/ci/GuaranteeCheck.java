@@ -111,7 +111,7 @@ public record GuaranteeCheck(
           counted()
               .filter(GuaranteeCheck::ofThirdParty)
               .filter(it -> !survivedPowerLoss(it.point().variant()))
-              .flatMap(it -> missing(it.point().variant(), CountedSyncs.of(it)))
+              .flatMap(it -> missing(it.point().variant(), CountedSyncs.of(it, observations)))
               .findFirst();
     };
   }
@@ -145,7 +145,7 @@ public record GuaranteeCheck(
     List<String> tried = new ArrayList<>();
     String logs =
         counted()
-            .filter(observation -> CountedSyncs.of(observation).passed())
+            .filter(observation -> CountedSyncs.of(observation, observations).passed())
             .map(observation -> observation.point().variant())
             .distinct()
             .sorted()

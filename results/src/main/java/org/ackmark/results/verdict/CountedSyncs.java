@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
@@ -27,7 +28,8 @@ public final class CountedSyncs {
   private static final double MIN_SHARE = 0.9;
 
   private enum Needed implements Evidence {
-    COUNTS
+    COUNTS,
+    OWN_SYNCS
   }
 
   private CountedSyncs() {}
@@ -39,20 +41,48 @@ public final class CountedSyncs {
         && Replication.of(point).isEmpty();
   }
 
-  /** Judges an observation of a point that the counts {@linkplain #applyTo apply to}. */
-  public static Verdict of(Observation observation) {
+  /**
+   * Judges an observation of a point that the counts {@linkplain #applyTo apply to}, as one of
+   * {@code all} of its build.
+   */
+  public static Verdict of(Observation observation, List<Observation> all) {
     return violation(observation)
         .<Verdict>map(Verdict.Failed::new)
         .orElseGet(() ->
             Verdict.passIf(
                 Needed.class,
-                _ ->
-                    Gap.unless(
-                        Metric.DEVICE_SYNCS_PER_COMMIT.of(observation).isPresent(),
-                        "the run has no count of the disk's syncs",
-                        "measure in a directory that ackmark doctor calls fit, or add a power loss"
-                            + " test with --crashes"),
+                needed ->
+                    switch (needed) {
+                      case COUNTS ->
+                          Gap.unless(
+                              Metric.DEVICE_SYNCS_PER_COMMIT.of(observation).isPresent(),
+                              "the run has no count of the disk's syncs",
+                              "measure in a directory that ackmark doctor calls fit, or add a power"
+                                  + " loss test with --crashes");
+                      case OWN_SYNCS ->
+                          Gap.unless(
+                              mostlyOwn(observation.point(), all),
+                              "the disk's counts may be another process's syncs, or plain writes",
+                              "check that the log syncs and the disk is otherwise idle, or add a"
+                                  + " power loss test with --crashes");
+                    },
                 "the kernel counted enough syncs for all commits"));
+  }
+
+  /** Returns whether this many of some commits are nearly all. */
+  public static boolean suffice(long synced, int commits) {
+    return synced >= MIN_SHARE * commits;
+  }
+
+  /** A burst of another process may spoil a block. Built-in logs and older runs have no flag. */
+  private static boolean mostlyOwn(Point point, List<Observation> all) {
+    return all.stream()
+            .filter(it -> it.point().equals(point))
+            .flatMap(it -> Stream.ofNullable(it.metrics().get(Metric.OWN_SYNCS.label())))
+            .mapToDouble(flag -> flag)
+            .average()
+            .orElse(1)
+        > 0.5;
   }
 
   /** Returns the first contradiction of each log that has one, by the log's name. */

@@ -90,7 +90,10 @@ public record CostBlocks(Driver driver, Optional<Driver> against, int blocks, lo
                 .metric(CountedSyncs.MAX_IN_FLIGHT, commits.maxInFlight());
         trial
             .syncsPerCommit()
-            .ifPresent(it -> observation.metric(Metric.DEVICE_SYNCS_PER_COMMIT, it));
+            .ifPresent(it ->
+                observation
+                    .metric(Metric.DEVICE_SYNCS_PER_COMMIT, it)
+                    .metric(Metric.OWN_SYNCS, trial.ownSyncs() ? 1 : 0));
         measured.accept(commits.observation(observation));
         if (!isBase(arm)) {
           sum = sum == null ? commits : sum.plus(commits);
