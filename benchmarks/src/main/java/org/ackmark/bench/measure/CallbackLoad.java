@@ -16,7 +16,7 @@ import org.ackmark.wal.AckListener;
 final class CallbackLoad implements Load {
   private static final long POLL_INTERVAL_NS = 1_000_000;
 
-  private final Target target;
+  private final CommitTarget target;
   private final WriterGroup group;
   private final Writer writer;
   private final boolean concurrent;
@@ -24,7 +24,7 @@ final class CallbackLoad implements Load {
   private final List<Slot> slots = new ArrayList<>();
   private final AtomicInteger outstanding = new AtomicInteger();
 
-  CallbackLoad(Target target, WriterGroup group, int slotCount) {
+  CallbackLoad(CommitTarget target, WriterGroup group, int slotCount) {
     this.target = target;
     this.group = group;
     // One histogram for all slots: the log would pay for the cache misses of one for each.
@@ -74,7 +74,7 @@ final class CallbackLoad implements Load {
 
     void submit(ByteBuffer record) throws IOException {
       startNs = System.nanoTime();
-      target.log().commit(target.append(record), this);
+      target.commit(target.append(record), this);
     }
 
     @Override

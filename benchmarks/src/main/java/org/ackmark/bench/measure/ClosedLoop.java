@@ -31,18 +31,29 @@ public record ClosedLoop(ThreadKind threads, int writers, String work) implement
   @Override
   public Load on(Target target, WriterGroup group, boolean smallGroups) {
     int count = smallGroups ? Math.min(writers, Load.FEW_WRITERS) : writers;
+    return threads == ThreadKind.CALLBACKS && work.equals(PUT)
+        ? new AsyncPutLoad(
+            target.opened().store(), new StoreKeys(target.assignment().keys()), group, count)
+        : load(threads, count, target, WriterOperation.named(work, target), group);
+  }
+
+  /** Returns the load of the benchmark {@code commit}, on any log. */
+  public static Load committing(
+      ThreadKind threads, int writers, CommitTarget target, WriterGroup group) {
+    return load(threads, writers, target, WriterOperation.commit(target), group);
+  }
+
+  private static Load load(
+      ThreadKind threads,
+      int writers,
+      CommitTarget target,
+      WriterOperation blocking,
+      WriterGroup group) {
     return switch (threads) {
-      case CALLBACKS ->
-          work.equals(PUT)
-              ? new AsyncPutLoad(
-                  target.opened().store(), new StoreKeys(target.assignment().keys()), group, count)
-              : new CallbackLoad(target, group, count);
-      case EVENT_LOOP -> new EventLoopLoad(target, group, count);
-      case VIRTUAL ->
-          new ThreadLoad(Thread.ofVirtual(), WriterOperation.named(work, target), group, count);
-      case PLATFORM ->
-          new ThreadLoad(
-              Thread.ofPlatform().daemon(), WriterOperation.named(work, target), group, count);
+      case CALLBACKS -> new CallbackLoad(target, group, writers);
+      case EVENT_LOOP -> new EventLoopLoad(target, group, writers);
+      case VIRTUAL -> new ThreadLoad(Thread.ofVirtual(), blocking, group, writers);
+      case PLATFORM -> new ThreadLoad(Thread.ofPlatform().daemon(), blocking, group, writers);
     };
   }
 }

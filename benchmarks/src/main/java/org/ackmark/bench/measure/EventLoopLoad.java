@@ -14,14 +14,14 @@ import org.ackmark.wal.AckListener;
  * commit's latency ends when its acknowledgement is dequeued.
  */
 final class EventLoopLoad implements Load {
-  private final Target target;
+  private final CommitTarget target;
   private final WriterGroup group;
   private final Writer writer;
   private final List<Slot> slots = new ArrayList<>();
   private final BlockingQueue<Slot> acknowledged;
   private Thread thread; // null while the load rests
 
-  EventLoopLoad(Target target, WriterGroup group, int slotCount) {
+  EventLoopLoad(CommitTarget target, WriterGroup group, int slotCount) {
     this.target = target;
     this.group = group;
     this.writer = group.add();
@@ -67,7 +67,7 @@ final class EventLoopLoad implements Load {
       startNs = nowNs;
       ByteBuffer record = writer.record();
       size = writer.lastSize();
-      target.log().commit(target.append(record), this);
+      target.commit(target.append(record), this);
     }
 
     @Override

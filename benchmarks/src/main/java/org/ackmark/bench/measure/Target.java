@@ -10,6 +10,7 @@ import org.ackmark.bench.machine.CompilerTime;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.OpenedLog;
 import org.ackmark.results.Guarantee;
+import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.store.Bytes;
@@ -20,7 +21,7 @@ import org.ackmark.wal.store.LogStore;
  * The open log or key-value store that a load generator writes to. Writing is thread-safe; all
  * other methods must be called from one thread.
  */
-public final class Target implements AutoCloseable {
+public final class Target implements CommitTarget, AutoCloseable {
   private final Assignment assignment;
   private final LogSpec spec;
   private final OpenedLog opened;
@@ -52,7 +53,7 @@ public final class Target implements AutoCloseable {
     return new Target(assignment, new OpenedLog(log, null, null, log::counters), false, null);
   }
 
-  /** Appends a record, and returns its LSN. Blocks while the log has no room for it. */
+  @Override
   public long append(ByteBuffer record) throws IOException {
     // Another project's log may keep the buffer, or expect the record at its start.
     long lsn = log.append(foreign ? record.slice() : record);
@@ -60,6 +61,16 @@ public final class Target implements AutoCloseable {
       cleaner.admit(lsn);
     }
     return lsn;
+  }
+
+  @Override
+  public void commit(long lsn) throws IOException, InterruptedException {
+    log.commit(lsn);
+  }
+
+  @Override
+  public void commit(long lsn, AckListener listener) throws IOException {
+    log.commit(lsn, listener);
   }
 
   /**
@@ -107,8 +118,8 @@ public final class Target implements AutoCloseable {
     return spec.guarantee() == Guarantee.POWER_LOSS && spec.replication().isEmpty();
   }
 
-  /** Returns whether several threads may report acknowledgements at the same time. */
-  boolean acknowledgesConcurrently() {
+  @Override
+  public boolean acknowledgesConcurrently() {
     return foreign;
   }
 

@@ -121,7 +121,7 @@ public final class WriterGroup {
     }
   }
 
-  void setOpen(boolean value) {
+  public void setOpen(boolean value) {
     open = value;
   }
 

@@ -29,10 +29,10 @@ public interface WriterOperation {
   }
 
   /** Appends a record and waits until it is acknowledged. */
-  private static WriterOperation commit(Target target) {
+  static WriterOperation commit(CommitTarget target) {
     return writer -> {
       long start = System.nanoTime();
-      target.log().commit(target.append(writer.record()));
+      target.commit(target.append(writer.record()));
       writer.committed(writer.lastSize(), start, System.nanoTime());
     };
   }

@@ -46,6 +46,11 @@ record ContextProvider(LogProvider provider, PluginLoader loader) implements Log
   }
 
   @Override
+  public ForeignLog open(Path directory, long segmentBytes) throws IOException {
+    return ContextLog.of(with(loader, () -> provider.open(directory, segmentBytes)), loader);
+  }
+
+  @Override
   public Optional<String> version() {
     return with(loader, provider::version);
   }

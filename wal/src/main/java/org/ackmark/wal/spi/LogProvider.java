@@ -33,6 +33,15 @@ public interface LogProvider {
   ForeignLog open(Path directory) throws IOException;
 
   /**
+   * Opens the log for a crash test, which is much quicker if the log rolls to a new segment after
+   * about {@code segmentBytes}. A log may ignore that size or use its smallest, but must otherwise
+   * work as with {@link #open(Path)}.
+   */
+  default ForeignLog open(Path directory, long segmentBytes) throws IOException {
+    return open(directory);
+  }
+
+  /**
    * Returns the log's version, such as {@code 2.57.0}. If empty, tables show a hash of its code.
    */
   default Optional<String> version() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.crash.lab.AcknowledgedRecords;
+import org.ackmark.bench.crash.lab.Commit;
 import org.ackmark.bench.crash.lab.Delays;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
@@ -23,6 +24,7 @@ public final class AcknowledgementTimes implements VictimListener {
   private final List<Incarnation> incarnations =
       new ArrayList<>(); // guarded by this, as is all below
   private RecordScript script;
+  private final List<Commit> commits = new ArrayList<>();
   private String failure;
   private Delays delays = Delays.NONE;
   private final Map<Long, Long> commitNs = new HashMap<>(); // by the time of the acknowledgement
@@ -52,18 +54,20 @@ public final class AcknowledgementTimes implements VictimListener {
       failure = found.detail();
       return;
     }
-    script = script.resumedAfter(found.lsn());
+    script = script.resumedAfter(found);
     add(found.lsn());
   }
 
   @Override
-  public synchronized void acknowledged(long lsn, long ackedNs) {
-    incarnations.getLast().acks().acknowledged(lsn, ackedNs);
+  public synchronized void acknowledged(Commit commit) {
+    incarnations.getLast().acks().acknowledged(commit.lsn(), commit.ackedNs());
+    commitNs.merge(commit.ackedNs(), commit.ackedNs() - commit.begunNs(), Math::max);
+    commits.add(commit);
   }
 
-  @Override
-  public synchronized void commitTook(long tookNs, long ackedNs) {
-    commitNs.merge(ackedNs, tookNs, Math::max);
+  /** Returns the acknowledgements of all processes, in the order of their reports. */
+  public synchronized List<Commit> commits() {
+    return List.copyOf(commits);
   }
 
   @Override
@@ -84,7 +88,7 @@ public final class AcknowledgementTimes implements VictimListener {
   }
 
   /** Returns why a process failed without being killed. */
-  synchronized Optional<String> failure() {
+  public synchronized Optional<String> failure() {
     return Optional.ofNullable(failure);
   }
 

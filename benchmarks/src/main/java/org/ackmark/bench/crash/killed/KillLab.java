@@ -10,9 +10,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
+import org.ackmark.bench.crash.lab.BenchmarkLoad;
+import org.ackmark.bench.crash.lab.Commit;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.Failures;
 import org.ackmark.bench.crash.lab.Lab;
+import org.ackmark.bench.crash.lab.NumberedRecord;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateBudget;
@@ -200,11 +203,13 @@ public record KillLab(
               new VictimTask(
                   directory.toString(),
                   subject,
-                  new RecordScript(0, Long.BYTES),
-                  4,
+                  subject.isOurs()
+                      ? new RecordScript(0, Long.BYTES)
+                      : RecordScript.ofNumbered(
+                          0, NumberedRecord.MIN_BYTES, NumberedRecord.MIN_BYTES),
+                  new BenchmarkLoad.Writers(null, 4, 0, 2 * ENOUGH),
                   ENOUGH / 4,
                   null,
-                  0,
                   false),
               parts.getLast());
         }
@@ -227,7 +232,7 @@ public record KillLab(
       public void found(RecoveryFinding found) {}
 
       @Override
-      public void acknowledged(long lsn, long ackedNs) {
+      public void acknowledged(Commit commit) {
         done.countDown();
       }
 

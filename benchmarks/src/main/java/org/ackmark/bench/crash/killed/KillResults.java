@@ -11,6 +11,7 @@ import org.ackmark.bench.crash.lab.TestedLog;
 final class KillResults {
   private final TestedLog subject;
   private final CrashTally tally = new CrashTally();
+  private int logs; // guarded by this
   private long count; // guarded by this
   private String refusal; // guarded by this; null if every new log could be opened
 
@@ -20,6 +21,11 @@ final class KillResults {
 
   synchronized void add() {
     count++;
+  }
+
+  /** Returns how many logs were begun before this one. */
+  synchronized int beginLog() {
+    return logs++;
   }
 
   synchronized void refused(String why) {

@@ -7,6 +7,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.crash.lab.AcknowledgedRecords;
+import org.ackmark.bench.crash.lab.BenchmarkLoad;
+import org.ackmark.bench.crash.lab.Commit;
+import org.ackmark.bench.crash.lab.CoverageCounter;
 import org.ackmark.bench.crash.lab.Failures;
 import org.ackmark.bench.crash.lab.HangTimer;
 import org.ackmark.bench.crash.lab.RecordScript;
@@ -18,6 +21,7 @@ import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.process.DirectoryTrees;
+import org.ackmark.results.ThreadKind;
 import org.ackmark.results.crash.CrashClass;
 
 /**
@@ -35,6 +39,14 @@ final class KilledLog implements VictimListener {
 
   private static final int VALUE_BYTES = 100;
   private static final int OUTSTANDING = 8;
+  private static final int BARE_IN = 4; // of Ackmark's logs; the others have a store
+  private static final int BARE_BYTES = 1 << 10;
+  private static final int BARE_WRITERS = 64;
+  private static final long BARE_PACE_NS = 200_000;
+
+  /** Limits an incarnation of a bare log, and its next one: each kill copies all files. */
+  private static final long MAX_BARE_BYTES = 3 << 20;
+
   private static final int MIN_BETWEEN_SNAPSHOTS = 8;
   private static final int MAX_BETWEEN_SNAPSHOTS = 64;
   private static final long POLL_INTERVAL_MS = 20;
@@ -50,7 +62,9 @@ final class KilledLog implements VictimListener {
   private int incarnations; // of this log; 0 if a new one must begin
   private RecordScript script;
   private AcknowledgedRecords acks; // of the last incarnation that wrote
+  private CoverageCounter covered = new CoverageCounter(); // since the last examined crash
   private Crash crash; // the crash that must be examined next; null if there is none
+  private long lastAckNs = System.nanoTime(); // a process runs on for a moment after the signal
   private KillPoint.Trap trap; // null for none
   private CountDownLatch recovered; // also reaches 0 if this incarnation can't recover
   private CountDownLatch trapped;
@@ -79,11 +93,16 @@ final class KilledLog implements VictimListener {
    * @param trapped whether to stop at a certain point, instead of being killed at any time
    */
   VictimTask nextTask(boolean trapped) throws IOException {
-    if (incarnations == 0 || incarnations == MAX_INCARNATIONS) {
+    if (incarnations == 0 || incarnations == MAX_INCARNATIONS || isLarge()) {
       begin();
     }
     incarnations++;
-    return task(trapped && hasPoints() ? KillPoint.Trap.any(random) : null);
+    return task(trapped && !script.numbered() ? KillPoint.Trap.any(random) : null);
+  }
+
+  private boolean isLarge() {
+    return script.numbered()
+        && script.resumptions().stream().anyMatch(lsn -> lsn > script.recordsIn(MAX_BARE_BYTES));
   }
 
   /**
@@ -109,17 +128,34 @@ final class KilledLog implements VictimListener {
     recovered = new CountDownLatch(1);
     trapped = new CountDownLatch(where == null ? 0 : 1);
     int snapshotEvery = random.nextInt(MIN_BETWEEN_SNAPSHOTS, MAX_BETWEEN_SNAPSHOTS);
-    return new VictimTask(
-        folder.toString(), subject, script, OUTSTANDING, snapshotEvery, trap, 0, true);
+    return new VictimTask(folder.toString(), subject, script, writers(), snapshotEvery, trap, true);
+  }
+
+  private BenchmarkLoad.Writers writers() {
+    if (!script.numbered()) {
+      return new BenchmarkLoad.Writers(null, OUTSTANDING, 0, Long.MAX_VALUE);
+    }
+    ThreadKind[] kinds = ThreadKind.values();
+    return new BenchmarkLoad.Writers(
+        incarnations % 2 == 1 ? null : kinds[random.nextInt(kinds.length)],
+        BARE_WRITERS,
+        random.nextBoolean() ? BARE_PACE_NS : 0,
+        script.recordsIn(MAX_BARE_BYTES));
   }
 
   private void begin() throws IOException {
     DirectoryTrees.delete(folder);
     Files.createDirectory(folder);
     incarnations = 0;
+    int largeBytes = random.nextBoolean() ? KillLab.LARGE_BYTES : 0;
     script =
-        new RecordScript(
-            random.nextLong(), VALUE_BYTES, random.nextBoolean() ? KillLab.LARGE_BYTES : 0);
+        !subject.isOurs() || kills.beginLog() % BARE_IN == 0
+            ? RecordScript.ofNumbered(
+                random.nextLong(),
+                largeBytes == 0 ? BARE_BYTES : VALUE_BYTES,
+                Math.max(BARE_BYTES, largeBytes))
+            : new RecordScript(random.nextLong(), VALUE_BYTES, largeBytes);
+    covered = new CoverageCounter();
     acks = new AcknowledgedRecords(script, 0);
     crash = null;
   }
@@ -162,7 +198,7 @@ final class KilledLog implements VictimListener {
       kills.add();
       String how =
           trap != null && trapped.getCount() == 0 ? "at " + trap : "between two operations";
-      crash = new Crash(Contents.of(folder), atNs, how);
+      crash = new Crash(Contents.of(folder), Math.max(atNs, lastAckNs), how);
     }
   }
 
@@ -170,12 +206,14 @@ final class KilledLog implements VictimListener {
   public void found(RecoveryFinding found) {
     if (crash != null) {
       record(acks.verdict(found, acks.ackedLsn(), crash.atNs), crash);
+      kills.tally().cover(covered.coverage());
+      covered = new CoverageCounter();
       crash = null;
     } else if (!found.valid()) {
       kills.refused(found.detail());
     }
     if (found.valid()) {
-      script = script.resumedAfter(found.lsn());
+      script = script.resumedAfter(found);
       acks = new AcknowledgedRecords(script, found.lsn());
     } else {
       incarnations = 0; // a faulty log can't be tested further
@@ -186,14 +224,16 @@ final class KilledLog implements VictimListener {
   private void record(StateVerdict verdict, Crash crash) {
     kills.tally().add(crash.contents.hash(), verdict);
     if (!verdict.isIntact()) {
-      SavedState state = new SavedState(subject, script, verdict.ackedLsn(), verdict.text());
+      SavedState state = new SavedState(subject, script, verdict.neededLsn(), verdict.text());
       failures.add(state, crash.contents, CrashClass.KILL, fileSystem, verdict.found(), crash.how);
     }
   }
 
   @Override
-  public void acknowledged(long lsn, long ackedNs) {
-    acks.acknowledged(lsn, ackedNs);
+  public void acknowledged(Commit commit) {
+    acks.acknowledged(commit.lsn(), commit.ackedNs());
+    covered.add(commit, script);
+    lastAckNs = Math.max(lastAckNs, commit.ackedNs());
   }
 
   @Override

@@ -12,13 +12,17 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.LockSupport;
+import org.ackmark.bench.crash.lab.BenchmarkLoad;
+import org.ackmark.bench.crash.lab.Commit;
 import org.ackmark.bench.crash.lab.CrashWorkload;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.ScriptedLog;
+import org.ackmark.bench.process.Tasks;
 import org.ackmark.results.Reason;
 import org.ackmark.wal.Level;
+import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
 
@@ -69,7 +73,12 @@ final class Victim {
 
     @Override
     public void run() {
-      RecoveryFinding found = ScriptedLog.inspect(this::open, task.script(), this::continueWriting);
+      RecoveryFinding found =
+          task.script().numbered()
+              ? task.subject()
+                  .bare(Path.of(task.directory()), task.script())
+                  .inspect(task.script(), this::continueBare)
+              : ScriptedLog.inspect(this::open, task.script(), this::continueWriting);
       if (!found.valid()) {
         pipe.found(index, found);
       }
@@ -79,9 +88,7 @@ final class Victim {
       Path directory = Path.of(task.directory());
       long startNs = System.nanoTime();
       ScriptedLog log =
-          task.trap() == null
-              ? task.subject().open(directory)
-              : task.subject().open(trapped(directory));
+          task.subject().open(task.trap() == null ? new PosixDisk(directory) : trapped(directory));
       recoveryNs = System.nanoTime() - startNs;
       return log;
     }
@@ -93,6 +100,10 @@ final class Victim {
 
     private void awaitKill() {
       pipe.trapped(index);
+      parkForEver();
+    }
+
+    private void parkForEver() {
       while (true) {
         LockSupport.park(this);
       }
@@ -102,13 +113,29 @@ final class Victim {
       if (disk != null) {
         disk.recovered();
       }
-      long foundLsn = log.lastLsn();
-      pipe.found(
-          index,
-          new RecoveryFinding(
-              foundLsn, ContentFault.NONE, "", recoveryNs)); // before the first write
+      resume(
+          new RecoveryFinding(log.lastLsn(), ContentFault.NONE, "", recoveryNs),
+          script -> write(log, script));
+    }
+
+    private void continueBare(Wal log, RecoveryFinding found) {
+      resume(
+          found,
+          script -> {
+            new BenchmarkLoad(
+                    log, script, task.writers(), commit -> pipe.acknowledged(index, commit))
+                .write();
+            parkForEver(); // closing would sync
+          });
+    }
+
+    private void resume(RecoveryFinding found, Tasks.Action<RecordScript> writing) {
+      pipe.found(index, found); // before the first write
       try {
-        write(log, task.script().resumedAfter(foundLsn));
+        if (task.waits()) {
+          release.await();
+        }
+        writing.on(task.script().resumedAfter(found));
       } catch (IOException | RuntimeException | InterruptedException e) {
         pipe.failed(index, Reason.of(e));
       }
@@ -116,13 +143,15 @@ final class Victim {
 
     private void write(ScriptedLog log, RecordScript script)
         throws IOException, InterruptedException {
-      if (task.waits()) {
-        release.await();
-      }
       SplittableRandom random = new SplittableRandom(script.seed() ^ foundLsn(script));
       CrashWorkload.Habits habits =
           CrashWorkload.Habits.any(
-              random, task.outstanding(), task.snapshotEvery(), task.paceNs(), PAUSE, false);
+              random,
+              task.writers().count(),
+              task.snapshotEvery(),
+              task.writers().paceNs(),
+              PAUSE,
+              false);
       new CrashWorkload(log, ledger(script), habits, random).write(Long.MAX_VALUE);
     }
 
@@ -155,8 +184,7 @@ final class Victim {
         @Override
         public void acknowledged(RecordScript written, long lsn, Level level) {
           long fromNs = begunNs.get(Math.floorMod(lsn, begunNs.length()));
-          long nowNs = System.nanoTime();
-          pipe.acknowledged(index, lsn, nowNs, nowNs - fromNs);
+          pipe.acknowledged(index, new Commit(lsn, fromNs, System.nanoTime(), false, 0));
         }
       };
     }

@@ -1,5 +1,6 @@
 package org.ackmark.bench.crash.killed;
 
+import org.ackmark.bench.crash.lab.Commit;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 
 /**
@@ -15,15 +16,7 @@ interface VictimListener {
    */
   void found(RecoveryFinding found);
 
-  /**
-   * Called when a record and all before it were acknowledged.
-   *
-   * @param ackedNs time of the acknowledgement, by {@link System#nanoTime} on this machine
-   */
-  void acknowledged(long lsn, long ackedNs);
-
-  /** Receives the time from the start of a write to the acknowledgement that is reported next. */
-  default void commitTook(long tookNs, long ackedNs) {}
+  void acknowledged(Commit commit);
 
   /** Called when the log has stopped at the trap of its task. */
   default void trapped() {}

@@ -7,13 +7,15 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import org.ackmark.bench.crash.lab.Commit;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.apache.commons.io.function.IOConsumer;
 
 /**
  * Sends messages from a crash test's child JVM to its parent through a pipe, with one write per
  * message. Pipe writes of up to 4 KiB are atomic even with concurrent threads (pipe(7)), and remain
- * readable after the writer is killed.
+ * readable after the writer is killed. Only a finding can be longer, and no log writes until that
+ * is sent.
  */
 final class VictimPipe {
   private static final int MAX_CHARACTERS = 1000; // of at most 3 bytes each
@@ -34,14 +36,16 @@ final class VictimPipe {
     this.pipe = pipe;
   }
 
-  void acknowledged(int log, long lsn, long ackedNs, long tookNs) {
+  void acknowledged(int log, Commit commit) {
     send(
         Kind.ACKNOWLEDGED,
         log,
         out -> {
-          out.writeLong(lsn);
-          out.writeLong(ackedNs);
-          out.writeLong(tookNs);
+          out.writeLong(commit.lsn());
+          out.writeLong(commit.begunNs());
+          out.writeLong(commit.ackedNs());
+          out.writeBoolean(commit.callback());
+          out.writeInt(commit.inFlight());
         });
   }
 
@@ -49,7 +53,12 @@ final class VictimPipe {
     String detail = cut(found.detail());
     RecoveryFinding sent =
         new RecoveryFinding(
-            found.lsn(), found.fault(), detail, found.recoveryNs(), found.nextLsn());
+            found.lsn(),
+            found.fault(),
+            detail,
+            found.recoveryNs(),
+            found.nextLsn(),
+            found.absent());
     send(Kind.FOUND, log, out -> RecordCodec.write(sent, out));
   }
 
@@ -101,12 +110,14 @@ final class VictimPipe {
   private static void dispatch(Kind kind, VictimListener log, DataInputStream pipe)
       throws IOException {
     switch (kind) {
-      case ACKNOWLEDGED -> {
-        long lsn = pipe.readLong();
-        long ackedNs = pipe.readLong();
-        log.commitTook(pipe.readLong(), ackedNs);
-        log.acknowledged(lsn, ackedNs);
-      }
+      case ACKNOWLEDGED ->
+          log.acknowledged(
+              new Commit(
+                  pipe.readLong(),
+                  pipe.readLong(),
+                  pipe.readLong(),
+                  pipe.readBoolean(),
+                  pipe.readInt()));
       case FOUND -> log.found(RecordCodec.read(RecoveryFinding.class, pipe));
       case TRAPPED -> log.trapped();
       case FAILED -> log.failed(pipe.readUTF());

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.ackmark.bench.crash.lab.HangTimer;
+import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.wal.io.Joining;
 
@@ -26,7 +27,8 @@ final class VictimProcess implements AutoCloseable {
       List.of(
           "-XX:TieredStopAtLevel=1",
           "-XX:+UseSerialGC",
-          "-Xmx256m",
+          "-Xms64m",
+          "-Xmx1g",
           "-XX:+DisplayVMOutputToStderr",
           "-Xlog:disable",
           "-Xlog:all=error:stderr");
@@ -51,17 +53,17 @@ final class VictimProcess implements AutoCloseable {
    * @param errors file for its standard error; replaced if it exists
    */
   static VictimProcess start(Path errors, List<String> moreFlags) throws IOException {
-    return run(errors, command(errors, moreFlags));
+    return run(errors, command(errors, moreFlags), CallGate.OPEN);
   }
 
   /**
    * Starts a victim with the highest priority, which needs root. Otherwise other processes could
    * delay acknowledgements, and the log would seem slow.
    */
-  static VictimProcess startPreferred(Path errors) throws IOException {
+  static VictimProcess startPreferred(Path errors, CallGate gate) throws IOException {
     List<String> command = new ArrayList<>(List.of("nice", "-n", "-20"));
     command.addAll(command(errors, List.of()));
-    return run(errors, command);
+    return run(errors, command, gate);
   }
 
   private static List<String> command(Path errors, List<String> moreFlags) {
@@ -74,9 +76,10 @@ final class VictimProcess implements AutoCloseable {
     return JavaCommand.of(flags, Victim.class.getName(), List.of());
   }
 
-  private static VictimProcess run(Path errors, List<String> command) throws IOException {
+  private static VictimProcess run(Path errors, List<String> command, CallGate gate)
+      throws IOException {
     return new VictimProcess(
-        errors, new ProcessBuilder(command).redirectError(errors.toFile()).start());
+        errors, gate.start(new ProcessBuilder(command).redirectError(errors.toFile())));
   }
 
   /**

@@ -3,13 +3,17 @@ package org.ackmark.bench.crash.killed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.ackmark.bench.crash.lab.BenchmarkLoad;
 import org.ackmark.bench.crash.lab.HangTimer;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.RunningProgram;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.input.Quantity;
+import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.Tasks.Task;
+import org.ackmark.results.ThreadKind;
 
 /**
  * Starts child JVMs (victims) that write to a log while the caller injects a crash, such as a power
@@ -28,9 +32,33 @@ public final class VictimRunner implements AutoCloseable {
    * @param outstanding largest number of records that wait for their acknowledgement
    * @param snapshotEvery number of records between snapshots; 0 for none
    * @param paceNs shortest time between two writes
+   * @param threads how the writers of a numbered script wait; null for all kinds at once
+   * @param surplus they are still writing when they are crashed, but stop this many records later
    */
   public record Load(
-      long records, int incarnations, int outstanding, long snapshotEvery, long paceNs) {}
+      long records,
+      int incarnations,
+      int outstanding,
+      long snapshotEvery,
+      long paceNs,
+      ThreadKind threads,
+      long surplus) {
+
+    public Load(long records, int incarnations, int outstanding, long snapshotEvery, long paceNs) {
+      this(records, incarnations, outstanding, snapshotEvery, paceNs, null, Integer.MAX_VALUE);
+    }
+  }
+
+  /**
+   * What the caller adds to a run.
+   *
+   * @param gate sees the calls of each process
+   * @param mayFail whether an error of the log only ends the run, as on a nearly full disk
+   * @param enough ends a process before it has written its load
+   */
+  public record Supervision(CallGate gate, boolean mayFail, BooleanSupplier enough) {
+    public static final Supervision NONE = new Supervision(CallGate.OPEN, false, () -> false);
+  }
 
   /** Thrown if a log fails, or can't be opened, on a working device. This is a finding. */
   public static final class LogFailedException extends IOException {
@@ -60,16 +88,16 @@ public final class VictimRunner implements AutoCloseable {
   /** Starts the first victim. The error output of all victims goes to files in {@code folder}. */
   public VictimRunner(Path folder) throws IOException {
     this.folder = folder;
-    this.next = start();
+    this.next = start(CallGate.OPEN);
   }
 
-  private VictimProcess start() throws IOException {
-    return VictimProcess.startPreferred(folder.resolve("victim-" + ++started + ".txt"));
+  private VictimProcess start(CallGate gate) throws IOException {
+    return VictimProcess.startPreferred(folder.resolve("victim-" + ++started + ".txt"), gate);
   }
 
   private VictimProcess take() throws IOException {
     VictimProcess ready = next;
-    next = start();
+    next = start(CallGate.OPEN);
     return ready;
   }
 
@@ -78,7 +106,6 @@ public final class VictimRunner implements AutoCloseable {
    * processes are killed.
    *
    * @param acks provides the script, and receives the acknowledgements
-   * @param mayFail whether a failure of the log is expected, as on a nearly full disk
    * @return the {@link System#nanoTime} just before the crash
    * @throws LogFailedException if the log failed unexpectedly, or hung
    */
@@ -87,14 +114,16 @@ public final class VictimRunner implements AutoCloseable {
       Path directory,
       AcknowledgementTimes acks,
       Load load,
-      boolean mayFail,
+      Supervision supervision,
       Task crash)
       throws IOException, InterruptedException {
     long crashNs = 0;
     for (int incarnation = 1; incarnation <= load.incarnations(); incarnation++) {
-      try (VictimProcess victim = take()) {
-        victim.serve(task(log, directory, acks, load), acks);
-        if (!awaitRecords(victim, acks, incarnation, load.records()) && !mayFail) {
+      try (VictimProcess victim =
+          supervision.gate.equals(CallGate.OPEN) ? take() : start(supervision.gate)) {
+        victim.serve(task(log, directory, acks, load, load.records() + load.surplus()), acks);
+        if (!awaitRecords(victim, acks, incarnation, load.records(), supervision.enough)
+            && !(supervision.mayFail && acks.failure().isPresent())) {
           throw new LogFailedException(
               log,
               acks.failure()
@@ -119,7 +148,7 @@ public final class VictimRunner implements AutoCloseable {
       throws IOException {
     VictimProcess victim = take();
     try {
-      victim.serve(task(log, directory, acks, load), acks);
+      victim.serve(task(log, directory, acks, load, Long.MAX_VALUE), acks);
     } catch (IOException e) {
       victim.close();
       throw e;
@@ -176,15 +205,14 @@ public final class VictimRunner implements AutoCloseable {
   }
 
   private static VictimTask task(
-      TestedLog log, Path directory, AcknowledgementTimes acks, Load load) {
+      TestedLog log, Path directory, AcknowledgementTimes acks, Load load, long maxRecords) {
     return new VictimTask(
         directory.toString(),
         log,
         acks.script(),
-        load.outstanding(),
+        new BenchmarkLoad.Writers(load.threads(), load.outstanding(), load.paceNs(), maxRecords),
         load.snapshotEvery(),
         null,
-        load.paceNs(),
         false);
   }
 
@@ -192,10 +220,15 @@ public final class VictimRunner implements AutoCloseable {
    * Blocks until an incarnation has acknowledged the records. Returns false if it fails or hangs.
    */
   private static boolean awaitRecords(
-      VictimProcess victim, AcknowledgementTimes acks, int incarnation, long records)
+      VictimProcess victim,
+      AcknowledgementTimes acks,
+      int incarnation,
+      long records,
+      BooleanSupplier enough)
       throws InterruptedException {
     HangTimer timer = victim.hangTimer();
-    while (acks.count() < incarnation || acks.acknowledgedInLast() < records) {
+    while (acks.count() < incarnation
+        || (acks.acknowledgedInLast() < records && !enough.getAsBoolean())) {
       if (acks.failure().isPresent() || timer.isOver(_ -> acks.acknowledgedInLast())) {
         return false;
       }

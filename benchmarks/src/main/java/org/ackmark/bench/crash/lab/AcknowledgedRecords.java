@@ -1,6 +1,12 @@
 package org.ackmark.bench.crash.lab;
 
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
 import org.ackmark.results.stats.Bisection;
 
@@ -16,6 +22,7 @@ public final class AcknowledgedRecords {
   private final RecordScript script;
   private long firstLsn; // guarded by this, as is all below
   private long ackedLsn;
+  private final Map<Long, Long> numberedNs = new HashMap<>(); // by the number of the record
   private long[] ackNs = new long[FIRST_CAPACITY]; // times of firstLsn and the records after it
 
   /**
@@ -29,10 +36,13 @@ public final class AcknowledgedRecords {
   }
 
   /**
-   * Records that all records up to {@code lsn} are acknowledged at {@code nowNs}, by {@link
-   * System#nanoTime}.
+   * Records an acknowledgement at {@code nowNs}, by {@link System#nanoTime}. It includes all
+   * earlier records, unless they are numbered.
    */
   public synchronized void acknowledged(long lsn, long nowNs) {
+    if (script.numbered()) {
+      numberedNs.putIfAbsent(lsn, nowNs);
+    }
     if (lsn <= ackedLsn) {
       return;
     }
@@ -60,23 +70,32 @@ public final class AcknowledgedRecords {
    *
    * @param neededLsn last record acknowledged before the crash
    */
-  public StateVerdict verdict(RecoveryFinding found, long neededLsn, long crashNs) {
+  public synchronized StateVerdict verdict(RecoveryFinding found, long neededLsn, long crashNs) {
+    if (!found.valid()) {
+      return new StateVerdict(found, neededLsn);
+    }
+    List<Long> lost =
+        Stream.concat(
+                found.absent().stream(), LongStream.rangeClosed(found.lsn() + 1, neededLsn).boxed())
+            .filter(lsn -> !script.numbered() || wasAcknowledged(lsn, crashNs))
+            .sorted(Comparator.comparingLong(lsn -> ackNs(lsn) - crashNs))
+            .toList();
+    if (lost.isEmpty()) {
+      return new StateVerdict(found, neededLsn);
+    }
+    long oldestNs = ackNs(lost.getFirst());
+    long bytes = lost.stream().mapToLong(script::recordBytes).sum();
     return new StateVerdict(
-        found, neededLsn, found.valid() ? loss(found.lsn(), neededLsn, crashNs) : LostRecords.NONE);
+        found,
+        neededLsn,
+        new LostRecords(lost.size(), bytes, ackNs(lost.getLast()) - oldestNs, crashNs - oldestNs),
+        new Acknowledgement(lost.getFirst().toString(), oldestNs));
   }
 
-  /** Returns the records after {@code foundLsn} up to {@code neededLsn}. */
-  synchronized LostRecords loss(long foundLsn, long neededLsn, long crashNs) {
-    if (foundLsn >= neededLsn) {
-      return LostRecords.NONE;
-    }
-    long bytes = 0;
-    for (long lsn = foundLsn + 1; lsn <= neededLsn; lsn++) {
-      bytes += script.batch(lsn).encodedBytes();
-    }
-    long oldestNs = ackNs(foundLsn + 1);
-    return new LostRecords(
-        neededLsn - foundLsn, bytes, ackNs(neededLsn) - oldestNs, crashNs - oldestNs);
+  private boolean wasAcknowledged(long number, long byNs) {
+    return number < firstLsn
+        ? !script.skipped().contains(number)
+        : numberedNs.containsKey(number) && numberedNs.get(number) - byNs <= 0;
   }
 
   /**
@@ -84,6 +103,6 @@ public final class AcknowledgedRecords {
    * record.
    */
   private long ackNs(long lsn) {
-    return ackNs[(int) Math.max(0, lsn - firstLsn)];
+    return numberedNs.getOrDefault(lsn, ackNs[(int) Math.max(0, lsn - firstLsn)]);
   }
 }

@@ -1,6 +1,7 @@
 package org.ackmark.bench.crash.lab;
 
 import java.io.IOException;
+import java.util.List;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 
 /** Thrown if the content of a log differs from what was written. */
@@ -24,6 +25,6 @@ final class FaultException extends IOException {
   }
 
   RecoveryFinding finding(long recoveryNs) {
-    return new RecoveryFinding(validLsn, fault, getMessage(), recoveryNs, nextLsn);
+    return new RecoveryFinding(validLsn, fault, getMessage(), recoveryNs, nextLsn, List.of());
   }
 }

@@ -24,13 +24,25 @@ import org.ackmark.wal.store.StoreRecord;
  * new records differ from the old records with the same LSNs ({@link #resumedAfter}), so that the
  * test can detect a truncated record that reappears.
  *
+ * <p>Appends that overlap reach the log in an unknown order. They use a <i>numbered</i> script,
+ * whose records are {@link NumberedRecord}s for a bare log. There, "LSN" means the number that a
+ * record carries.
+ *
  * @param valueBytes the maximum size of an ordinary value. If this is less than 8, every record has
  *     the smallest size that the store can write, and some records are identical
  * @param largeBytes the maximum size of the occasional large value; 0 disables large values
  * @param resumptions the LSNs after which writing resumed following a recovery, in chronological
  *     order
+ * @param skipped the numbered records that a recovery did not return, although it returned higher
+ *     ones
  */
-public record RecordScript(long seed, int valueBytes, int largeBytes, List<Long> resumptions) {
+public record RecordScript(
+    long seed,
+    int valueBytes,
+    int largeBytes,
+    List<Long> resumptions,
+    boolean numbered,
+    List<Long> skipped) {
   /** Few keys, so that most records of a log affect the store's content. */
   public static final int KEYS = 24;
 
@@ -50,6 +62,7 @@ public record RecordScript(long seed, int valueBytes, int largeBytes, List<Long>
       throw new IllegalArgumentException("valueBytes=" + valueBytes + " largeBytes=" + largeBytes);
     }
     resumptions = List.copyOf(resumptions);
+    skipped = skipped == null ? List.of() : List.copyOf(skipped); // absent from older saved states
   }
 
   public RecordScript(long seed, int valueBytes) {
@@ -57,14 +70,28 @@ public record RecordScript(long seed, int valueBytes, int largeBytes, List<Long>
   }
 
   public RecordScript(long seed, int valueBytes, int largeBytes) {
-    this(seed, valueBytes, largeBytes, List.of());
+    this(seed, valueBytes, largeBytes, List.of(), false, List.of());
+  }
+
+  /** Returns a numbered script with records between these sizes, most of them near the smaller. */
+  public static RecordScript ofNumbered(long seed, int minBytes, int maxBytes) {
+    if (minBytes < NumberedRecord.MIN_BYTES) {
+      throw new IllegalArgumentException("minBytes=" + minBytes);
+    }
+    return new RecordScript(
+        seed, minBytes, maxBytes == minBytes ? 0 : maxBytes, List.of(), true, List.of());
   }
 
   /** Returns a script with the same records up to {@code lsn}, and other records after it. */
   public RecordScript resumedAfter(long lsn) {
+    return resumedAfter(RecoveryFinding.valid(lsn, 0));
+  }
+
+  /** Returns a script with the records that a recovery has found, and other records after them. */
+  public RecordScript resumedAfter(RecoveryFinding found) {
     List<Long> more = new ArrayList<>(resumptions);
-    more.add(lsn);
-    return new RecordScript(seed, valueBytes, largeBytes, more);
+    more.add(found.lsn());
+    return new RecordScript(seed, valueBytes, largeBytes, more, numbered, found.absent());
   }
 
   /** Returns how often writing had been resumed when the current record of that LSN was written. */
@@ -102,8 +129,11 @@ public record RecordScript(long seed, int valueBytes, int largeBytes, List<Long>
     return valueBytes < DISTINCT_BYTES ? 1 : 1 + random.nextInt(MAX_CHANGES);
   }
 
-  private SplittableRandom random(long lsn, int generation) {
-    return new SplittableRandom(seed ^ (lsn * 0x9E3779B97F4A7C15L) ^ ((long) generation << 56));
+  SplittableRandom random(long lsn, int generation) {
+    SplittableRandom random =
+        new SplittableRandom(seed ^ (lsn * 0x9E3779B97F4A7C15L) ^ ((long) generation << 56));
+    // These seeds may lie a few steps apart, and numbered records must share no bytes.
+    return numbered ? random.split() : random;
   }
 
   private Bytes value(SplittableRandom random) {
@@ -124,7 +154,24 @@ public record RecordScript(long seed, int valueBytes, int largeBytes, List<Long>
   }
 
   public ByteBuffer record(long lsn) {
-    return StoreRecord.encode(batch(lsn));
+    return numbered
+        ? new NumberedRecord(lsn, lsn - 1).encode(this, generation(lsn))
+        : StoreRecord.encode(batch(lsn));
+  }
+
+  public int recordBytes(long lsn) {
+    return numbered
+        ? NumberedRecord.sizeBytes(this, random(lsn, generation(lsn)))
+        : Math.toIntExact(batch(lsn).encodedBytes());
+  }
+
+  /** Returns how many records from the first on make this many bytes. */
+  public long recordsIn(long bytes) {
+    long lsn = 0;
+    for (long left = bytes; left > 0; left -= recordBytes(lsn)) {
+      lsn++;
+    }
+    return lsn;
   }
 
   /** Returns the store's content after the record of {@code lsn}: the last value of each key. */

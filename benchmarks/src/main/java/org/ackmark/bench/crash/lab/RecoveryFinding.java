@@ -1,6 +1,10 @@
 package org.ackmark.bench.crash.lab;
 
+import java.io.IOException;
+import java.util.List;
 import java.util.function.Supplier;
+import org.ackmark.results.Reason;
+import org.apache.commons.io.function.IOFunction;
 
 /**
  * The result of recovering a log after a crash and verifying its records against the data written.
@@ -11,19 +15,45 @@ import java.util.function.Supplier;
  * @param detail a description of the failure; empty if there was no failure
  * @param recoveryNs the time taken to open and recover the log
  * @param nextLsn the record with which one replay went on after a hole; null otherwise
+ * @param absent the numbered records below {@code lsn} that are missing, which is no fault because
+ *     their appends overlapped with later ones
  */
 public record RecoveryFinding(
-    long lsn, ContentFault fault, String detail, long recoveryNs, Long nextLsn) {
+    long lsn, ContentFault fault, String detail, long recoveryNs, Long nextLsn, List<Long> absent) {
+  public RecoveryFinding {
+    absent = List.copyOf(absent);
+  }
+
   public RecoveryFinding(long lsn, ContentFault fault, String detail, long recoveryNs) {
-    this(lsn, fault, detail, recoveryNs, null);
+    this(lsn, fault, detail, recoveryNs, null, List.of());
   }
 
   static RecoveryFinding valid(long lsn, long recoveryNs) {
     return new RecoveryFinding(lsn, ContentFault.NONE, "", recoveryNs);
   }
 
+  /**
+   * Runs a recovery, which receives its start time. Any error but a wrong record counts as a
+   * refusal.
+   */
+  static RecoveryFinding of(IOFunction<Long, RecoveryFinding> recovery) {
+    long startNs = System.nanoTime();
+    try {
+      return recovery.apply(startNs);
+    } catch (FaultException e) {
+      return e.finding(System.nanoTime() - startNs);
+    } catch (IOException | RuntimeException | Error e) {
+      return new RecoveryFinding(
+          0, ContentFault.REFUSED, Reason.of(e), System.nanoTime() - startNs);
+    }
+  }
+
   public boolean valid() {
     return fault == ContentFault.NONE;
+  }
+
+  public boolean holds(long number) {
+    return number <= lsn && !absent.contains(number);
   }
 
   /** Returns a copy that reports a hole, described by {@code detail}. */
@@ -51,9 +81,9 @@ public record RecoveryFinding(
         : this;
   }
 
-  /** Reclassifies a valid log that ends before {@code neededLsn} as one with a hole. */
+  /** Reclassifies a valid log that lacks {@code neededLsn} as one with a hole. */
   public RecoveryFinding reaching(long neededLsn, Supplier<String> detail) {
-    return !valid() || lsn >= neededLsn ? this : withHole(detail.get());
+    return !valid() || holds(neededLsn) ? this : withHole(detail.get());
   }
 
   /**

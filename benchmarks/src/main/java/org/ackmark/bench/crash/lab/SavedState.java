@@ -57,7 +57,7 @@ public record SavedState(TestedLog subject, RecordScript script, long neededLsn,
    */
   public RecoveryFinding again(Path folder, Path scratch) throws IOException {
     Contents.of(folder.resolve(FILES)).writeTo(scratch);
-    RecoveryFinding again = ScriptedLog.inspect(() -> subject.open(scratch), script);
+    RecoveryFinding again = subject.inspect(scratch, script);
     return again.reaching(
         neededLsn,
         () ->

@@ -2,8 +2,6 @@ package org.ackmark.bench.crash.lab;
 
 import java.io.IOException;
 import java.util.function.LongConsumer;
-import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
-import org.ackmark.results.Reason;
 import org.ackmark.wal.Level;
 
 /**
@@ -88,18 +86,14 @@ public interface ScriptedLog extends AutoCloseable {
    * Recovers and reads a log. Passes it to {@code sequel} before closing it, if it has no fault.
    */
   static RecoveryFinding inspect(Opening opening, RecordScript script, Sequel sequel) {
-    long startNs = System.nanoTime();
-    try (ScriptedLog log = opening.open()) {
-      long recoveryNs = System.nanoTime() - startNs;
-      long lsn = log.lastLsn();
-      log.compare(script);
-      sequel.with(log);
-      return RecoveryFinding.valid(lsn, recoveryNs);
-    } catch (FaultException e) {
-      return e.finding(System.nanoTime() - startNs);
-    } catch (IOException | RuntimeException | Error e) { // any error counts as a refusal
-      return new RecoveryFinding(
-          0, ContentFault.REFUSED, Reason.of(e), System.nanoTime() - startNs);
-    }
+    return RecoveryFinding.of(startNs -> {
+      try (ScriptedLog log = opening.open()) {
+        long recoveryNs = System.nanoTime() - startNs;
+        long lsn = log.lastLsn();
+        log.compare(script);
+        sequel.with(log);
+        return RecoveryFinding.valid(lsn, recoveryNs);
+      }
+    });
   }
 }

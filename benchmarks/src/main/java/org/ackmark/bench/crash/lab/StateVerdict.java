@@ -11,8 +11,8 @@ import org.ackmark.results.crash.LossBound;
  *
  * @param ackedLsn last record acknowledged before the crash
  * @param loss the acknowledged records that are missing
- * @param oldestLost the acknowledgement of the oldest operation that a user's program lost; null if
- *     a log was tested, or if no operation is known to be lost
+ * @param oldestLost the acknowledgement of the oldest operation or record that was lost; null if
+ *     none is known to be lost
  * @param uncertainty how far delays may have changed the time span of the loss
  */
 public record StateVerdict(
@@ -83,10 +83,20 @@ public record StateVerdict(
         && loss.windowNs + uncertainty.hiddenNs > allowed.ns();
   }
 
+  /** Returns the record of a log that a repeated recovery must find. */
+  public long neededLsn() {
+    return oldestLost != null && found.holds(ackedLsn) ? Long.parseLong(oldestLost.id()) : ackedLsn;
+  }
+
   /** Describes the fault or the loss. */
   public String text() {
     return found.detail().isEmpty()
-        ? "%s acknowledged records are missing after lsn=%s".formatted(loss.records, found.lsn())
+        ? "%s acknowledged records are missing after lsn=%s"
+            .formatted(
+                loss.records,
+                found.absent().isEmpty() || oldestLost == null
+                    ? found.lsn()
+                    : Math.min(found.lsn(), Long.parseLong(oldestLost.id()) - 1))
         : found.detail();
   }
 }

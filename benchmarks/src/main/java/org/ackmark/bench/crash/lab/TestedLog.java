@@ -9,9 +9,12 @@ import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;
+import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
+import org.ackmark.wal.spi.ForeignWal;
+import org.ackmark.wal.spi.LogProvider;
 import org.ackmark.wal.store.StoreOptions;
 
 /**
@@ -23,6 +26,9 @@ import org.ackmark.wal.store.StoreOptions;
  * @param foreignLog the provider name of a third-party log; null for Ackmark's own log
  */
 public record TestedLog(WalOptions options, String foreignLog) implements Lab.Subject {
+  /** The size of segments that a third-party log is asked for. */
+  private static final long FOREIGN_SEGMENT_BYTES = 320 << 10;
+
   public static TestedLog of(WalOptions options) {
     return new TestedLog(options, null);
   }
@@ -75,11 +81,33 @@ public record TestedLog(WalOptions options, String foreignLog) implements Lab.Su
         : this;
   }
 
-  /** Opens the log in an existing directory. Blocks while it recovers. */
-  public ScriptedLog open(Path directory) throws IOException {
-    return foreignLog == null
-        ? open(new PosixDisk(directory))
-        : new ScriptedForeignLog(spec().provider().orElseThrow().open(directory));
+  /** Returns the recovery of the log without a store, in an existing directory. */
+  public BareRecovery bare(Path directory, RecordScript script) {
+    if (isOurs()) {
+      return new BareRecovery(() -> Wal.open(directory, options));
+    }
+    return new BareRecovery(() -> {
+      LogProvider provider = spec().provider().orElseThrow();
+      return new ForeignWal(
+          provider,
+          script.numbered()
+              ? provider.open(directory, FOREIGN_SEGMENT_BYTES)
+              : provider.open(directory));
+    });
+  }
+
+  /**
+   * Recovers the files that a crash left, which may change them. All errors become part of the
+   * result.
+   */
+  public RecoveryFinding inspect(Path directory, RecordScript script) {
+    if (isOurs() && !script.numbered()) {
+      return ScriptedLog.inspect(() -> open(new PosixDisk(directory)), script);
+    }
+    // Ackmark's logs are continued in the simulation, which is faster.
+    return isOurs() || !script.numbered() || guarantee().compareTo(Guarantee.PROCESS_CRASH) < 0
+        ? bare(directory, script).inspect(script)
+        : bare(directory, script).inspectAndContinue(script);
   }
 
   /**

@@ -6,6 +6,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.ackmark.bench.crash.killed.AcknowledgementTimes;
 import org.ackmark.bench.crash.killed.KillLab;
+import org.ackmark.bench.crash.killed.VictimRunner;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.killed.VictimRunner.LogFailedException;
 import org.ackmark.bench.crash.lab.CrashNotes;
@@ -118,7 +119,7 @@ record ControlCrashes(PowerHarness harness, SplittableRandom random) {
                     volume.folder().resolve(TestedFileSystem.DIRECTORY),
                     acks,
                     SHORT_LOAD,
-                    /* mayFail= */ false,
+                    VictimRunner.Supervision.NONE,
                     volume::shutDown);
       }
       BlockTrace trace = new BlockTrace(device.contents(), List.of(new DeviceEvent.Cut(stoppedNs)));

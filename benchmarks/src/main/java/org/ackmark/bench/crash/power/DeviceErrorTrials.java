@@ -43,9 +43,14 @@ record DeviceErrorTrials(PowerHarness harness, SmallestFailures failures, Splitt
     TestedFileSystem on =
         full ? testedFs.nearlyFull(FREE_BYTES, harness.folder().resolve("full")) : testedFs;
     Load load = new Load(200, 1, 8, full ? 0 : 150, 100_000);
-    RecordScript script = new RecordScript(random.nextLong(), VALUE_BYTES);
+    RecordScript script =
+        subject.isOurs()
+            ? new RecordScript(random.nextLong(), VALUE_BYTES)
+            : RecordScript.ofNumbered(random.nextLong(), VALUE_BYTES, VALUE_BYTES);
     RecordedRun run =
-        harness.recorder().record(KillLab.small(subject), on, script, 0, load, defect);
+        harness
+            .recorder()
+            .record(KillLab.small(subject), on, script, 0, load, new Surroundings.Failing(defect));
     List<StateSelection.Chosen> all =
         StateSelection.of(run.trace(), 10 * STATES, random.nextLong());
     AtomicInteger broken = new AtomicInteger();

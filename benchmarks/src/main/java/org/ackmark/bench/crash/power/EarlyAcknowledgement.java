@@ -5,17 +5,23 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.ackmark.bench.crash.killed.AcknowledgementTimes;
+import org.ackmark.bench.crash.lab.Commit;
+import org.ackmark.bench.crash.lab.NumberedRecord;
 import org.ackmark.bench.crash.lab.RecordScript;
 
 /**
- * Scans a block I/O trace for records that a log acknowledged before they were fully durable. The
- * scan does not mount the file system. Instead, it takes unique eight-byte samples from each record
- * and searches the written blocks for them. If a sample was flushed only after its record was
- * acknowledged, the test simulates a crash just before that flush to expose the bug. Not
- * thread-safe; single use.
+ * Scans a block I/O trace for records that a log acknowledged before they were durable, so that one
+ * early acknowledgement among thousands is found. It takes unique samples of eight bytes from each
+ * record, and searches the written blocks for them. It only proposes crashes: the log's recovery
+ * decides. Not thread-safe; single use.
  */
 final class EarlyAcknowledgement {
   /**
@@ -23,75 +29,117 @@ final class EarlyAcknowledgement {
    */
   private static final int BETWEEN_PARTS_BYTES = 2048;
 
-  private static final int PART_BYTES = Long.BYTES; // records are aligned to it
-  private static final long AMBIGUOUS = -1;
-  private static final int MAX_STATES = 8;
+  private static final int MAX_STATES =
+      5; // for parts that came late, and as many for those that never did
+  private static final int NEVER = Integer.MAX_VALUE;
+  private static final int FILTER_MASK = (1 << 23) - 1;
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-  private final RecordedRun run;
   private final BlockTrace trace;
-  private final Map<Long, Long> parts = new HashMap<>(); // LSNs of the parts not yet written
-  private final List<Written> pending = new ArrayList<>();
+  private final RecordScript script;
+  private final List<Part> parts = new ArrayList<>();
+  private final Map<Long, Part> bySample = new HashMap<>();
+  private final BitSet filter = new BitSet(FILTER_MASK + 1); // spares most lookups
 
-  private record Written(int event, long lsn) {}
+  private static final class Part {
+    final int cut; // the first flush to end after its acknowledgement
+    int written = NEVER; // the first event that holds it
+    boolean ambiguous;
+
+    Part(int cut) {
+      this.cut = cut;
+    }
+  }
 
   private EarlyAcknowledgement(RecordedRun run) {
-    this.run = run;
     this.trace = run.trace();
-  }
-
-  /** Returns a few crashes that may reveal a loss, in order; none for a log that always waits. */
-  static List<CrashState> states(RecordedRun run) {
-    return new EarlyAcknowledgement(run).states();
-  }
-
-  private List<CrashState> states() {
-    long last = run.acks().ackedLsn(trace.atNs(trace.events().size() - 1));
-    for (long lsn = 1 + run.acks().servedLsn(trace.atNs(0)); lsn <= last; lsn++) {
-      addParts(run.acks().script(), lsn);
-    }
-    List<CrashState> states = new ArrayList<>();
-    for (int i = 0; i < trace.events().size() && states.size() < MAX_STATES; i++) {
-      DeviceEvent event = trace.events().get(i);
-      if (event instanceof DeviceEvent.Write write) {
-        find(write.content(), i);
-      } else if (isHasty(event.atNs(), event instanceof DeviceEvent.Flush f ? f.covered() : i)) {
-        states.add(new FlushEpoch(trace, i).dropped());
-      }
-    }
-    return states;
-  }
-
-  private void addParts(RecordScript script, long lsn) {
-    ByteBuffer record = script.record(lsn).order(ByteOrder.LITTLE_ENDIAN);
-    int start = record.position();
-    int end = record.remaining() / PART_BYTES * PART_BYTES - PART_BYTES;
-    for (int at = end; at > 0; at -= BETWEEN_PARTS_BYTES) {
-      parts.merge(record.getLong(start + at), lsn, (one, other) -> AMBIGUOUS);
-    }
-  }
-
-  private void find(byte[] content, int event) {
-    for (int at = 0; at < content.length; at += PART_BYTES) {
-      long part = (long) LONG.get(content, at);
-      Long lsn = part == 0 ? null : parts.remove(part);
-      if (lsn != null && lsn != AMBIGUOUS) {
-        pending.add(new Written(event, lsn));
-      }
-    }
+    this.script = run.acks().script();
   }
 
   /**
-   * Returns whether a record was acknowledged before the flush (or the cut) that covers a part of
-   * it, or although a part was never written. Such a part is still in the page cache, and may never
-   * leave it.
+   * Returns a few crashes that may reveal a loss, in order; usually none for a log that always
+   * waits.
    */
-  private boolean isHasty(long atNs, int covered) {
-    long ackedLsn = run.acks().ackedLsn(atNs);
-    boolean hasty = pending.stream().anyMatch(w -> w.event < covered && w.lsn <= ackedLsn);
-    pending.removeIf(written -> written.event < covered);
-    boolean unwritten = parts.values().removeIf(lsn -> lsn != AMBIGUOUS && lsn <= ackedLsn);
-    return hasty || unwritten;
+  static List<CrashState> states(RecordedRun run) {
+    return new EarlyAcknowledgement(run).states(run.acks());
+  }
+
+  private List<CrashState> states(AcknowledgementTimes acks) {
+    long lastLsn = acks.servedLsn(trace.atNs(0));
+    for (Commit commit : acks.commits()) {
+      int cut = trace.firstAfter(commit.ackedNs());
+      while (trace.events().get(cut) instanceof DeviceEvent.Write) {
+        cut++;
+      }
+      if (trace.atNs(cut) - commit.ackedNs() >= 0) {
+        for (long lsn = script.numbered() ? commit.lsn() : lastLsn + 1;
+            lsn <= commit.lsn();
+            lsn++) {
+          addParts(lsn, cut);
+        }
+        lastLsn = Math.max(lastLsn, commit.lsn());
+      }
+    }
+    trace.writes(0, trace.events().size()).forEach(this::find);
+    // A part that never came may be in the page cache, or only hidden by the log's format.
+    return Stream.concat(cuts(part -> part.written != NEVER), cuts(part -> part.written == NEVER))
+        .distinct()
+        .sorted()
+        .map(cut -> new FlushEpoch(trace, cut).dropped())
+        .toList();
+  }
+
+  private Stream<Integer> cuts(Predicate<Part> wanted) {
+    List<Integer> all =
+        parts.stream()
+            .filter(part -> !part.ambiguous && part.written >= trace.durable(part.cut))
+            .filter(wanted)
+            .map(part -> part.cut)
+            .distinct()
+            .sorted()
+            .toList();
+    int count = Math.min(MAX_STATES, all.size());
+    return IntStream.range(0, count).mapToObj(i -> all.get(all.size() * i / count));
+  }
+
+  /**
+   * Ackmark aligns records. In another format a boundary may split a sample, but not two
+   * neighbours.
+   */
+  private void addParts(long lsn, int cut) {
+    ByteBuffer record = script.record(lsn).slice().order(ByteOrder.LITTLE_ENDIAN);
+    int first = Long.BYTES + (script.numbered() ? NumberedRecord.HEADER_BYTES : 0);
+    int end = script.numbered() ? record.limit() : record.limit() / Long.BYTES * Long.BYTES;
+    for (int at = end - Long.BYTES; at >= first; at -= BETWEEN_PARTS_BYTES) {
+      Part part = new Part(cut);
+      parts.add(part);
+      add(record.getLong(at), part);
+      if (script.numbered()) {
+        add(record.getLong(at - Long.BYTES), part);
+      }
+    }
+  }
+
+  private void add(long sample, Part part) {
+    Part other = bySample.put(sample, part);
+    if (other != null) {
+      other.ambiguous = true;
+      part.ambiguous = true;
+    }
+    filter.set((int) sample & FILTER_MASK);
+  }
+
+  private void find(int event) {
+    byte[] content = trace.write(event).content();
+    int step = script.numbered() ? 1 : Long.BYTES;
+    for (int at = 0; at + Long.BYTES <= content.length; at += step) {
+      long sample = (long) LONG.get(content, at);
+      Part part =
+          sample != 0 && filter.get((int) sample & FILTER_MASK) ? bySample.get(sample) : null;
+      if (part != null) {
+        part.written = Math.min(part.written, event);
+      }
+    }
   }
 }

@@ -1,7 +1,12 @@
 package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
@@ -13,10 +18,12 @@ import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.wal.Guarantee;
 
 /**
- * Records successive runs of a log for power loss tests. Every second run starts from the disk
- * contents left by a crash of the previous run, and every third run includes a process kill. Half
- * of the runs include records larger than a log segment. Such large records make the disk images
- * several times larger, and slower to check. Not thread-safe.
+ * Records successive runs of a log for power loss tests. A third-party log goes through each {@link
+ * RunKind}.
+ *
+ * <p>Ackmark's logs alternate between two such runs and two under a store, which takes snapshots.
+ * The second of those starts from a crash of the first, and every third includes a process kill.
+ * Half of them have records larger than a segment. Not thread-safe.
  */
 final class LogRuns implements FaultedRuns {
   private static final int VALUE_BYTES = 200;
@@ -24,12 +31,22 @@ final class LogRuns implements FaultedRuns {
   private static final int MAX_OUTSTANDING = 512; // more than the buffer holds
   private static final long SNAPSHOT_EVERY = 250;
   private static final long PACE_NS = 250_000; // a log that doesn't wait then takes 150 ms
+  private static final int ENOUGH_ROLLS = 3; // in one run
+
+  /** The simulation stalls Ackmark's logs and crashes them between their calls, and is faster. */
+  private static final List<RunKind> OF_OURS =
+      List.copyOf(EnumSet.range(RunKind.MIXED, RunKind.LONE_WRITER));
 
   private final TestedLog subject;
   private final PowerHarness harness;
   private final SplittableRandom random;
+  private final Deque<RunKind> untried = new ArrayDeque<>(); // in this round
+  private int rounds;
   private int runs;
+  private int storeRuns;
+  private RunKind lastKind; // null after the run of a store
   private RecordedRun last; // null before the first
+  private RecordedRun lastOfStore;
 
   /** Creates the runs of a log from {@link KillLab#small}. */
   LogRuns(TestedLog subject, PowerHarness harness, SplittableRandom random) {
@@ -53,60 +70,170 @@ final class LogRuns implements FaultedRuns {
   }
 
   @Override
+  public boolean hasUntriedKind() {
+    return subject.isOurs() ? last == null : rounds == 0 || (rounds == 1 && !untried.isEmpty());
+  }
+
+  @Override
   public CrashableRun next() throws IOException, InterruptedException {
-    last = runs % 2 == 0 ? fresh() : resumed(last);
+    lastKind = isTurnOfStore() ? null : nextKind();
     runs++;
-    return last;
+    return lastKind == null ? underStore() : bare(lastKind);
+  }
+
+  private boolean isTurnOfStore() {
+    return subject.isOurs() && runs / 2 % 2 == 0;
+  }
+
+  private RunKind nextKind() {
+    if (untried.isEmpty()) {
+      untried.addAll(subject.isOurs() ? OF_OURS : List.of(RunKind.values()));
+      if (Integer.bitCount(++rounds + 1)
+          > 1) { // it is slow, so only rounds 1, 3, 7 and so on have it
+        skipLongRun();
+      }
+      if (!waitsForDevice()) {
+        untried.remove(RunKind.SLOW_FLUSH);
+      }
+    }
+    return untried.remove();
+  }
+
+  private void skipLongRun() {
+    untried.removeAll(Set.of(RunKind.LONG, RunKind.AFTER_ROLL));
   }
 
   @Override
   public void repeatKind() {
     runs--;
+    if (lastKind == null) {
+      storeRuns--;
+    } else {
+      untried.addFirst(lastKind);
+    }
+  }
+
+  private RecordedRun bare(RunKind kind) throws IOException, InterruptedException {
+    Start start = fresh(kind.script(random.nextLong()));
+    if (kind.continues()) {
+      List<FlushEpoch> epochs = FlushEpoch.of(last.trace());
+      start =
+          after(
+                  last,
+                  kind == RunKind.AFTER_ROLL && rolls() > 0
+                      ? Rolls.around(epochs, last, last.rolls().getFirst())
+                      : epochs.subList(epochs.size() / 2, epochs.size()))
+              .orElse(start);
+    }
+    Surroundings surroundings = kind.surroundings(harness.testedFs().type());
+    last =
+        record(start, kind.load(waitsForDevice()), surroundings)
+            .examined(surroundings.momentsNs(), harness.lanes().first());
+    if (kind == RunKind.LONG ? rolls() == 0 : rolls() >= ENOUGH_ROLLS) {
+      skipLongRun();
+    }
+    return last;
+  }
+
+  private int rolls() {
+    return last.rolls() == null ? 0 : last.rolls().size();
+  }
+
+  private RecordedRun underStore() throws IOException, InterruptedException {
+    Start start = fresh(storeScript());
+    if (storeRuns % 2 == 1) {
+      start = after(lastOfStore, List.of()).orElse(start);
+    }
+    lastOfStore = record(start, storeLoad(), Surroundings.QUIET);
+    storeRuns++;
+    return lastOfStore;
+  }
+
+  /** The disk before a run, and the records that it holds. */
+  private record Start(TestedFileSystem disk, RecordScript script, long heldLsn) {}
+
+  private Start fresh(RecordScript script) {
+    return new Start(harness.testedFs(), script, 0);
+  }
+
+  /**
+   * Returns what a power loss leaves at one of these flushes, or else at the end; empty if the log
+   * is damaged.
+   */
+  private Optional<Start> after(RecordedRun before, List<FlushEpoch> epochs) throws IOException {
+    BlockTrace trace = before.trace();
+    FlushEpoch epoch =
+        epochs.isEmpty()
+            ? new FlushEpoch(trace, trace.events().size() - 1)
+            : epochs.get(random.nextInt(epochs.size()));
+    TestedFileSystem left =
+        harness
+            .testedFs()
+            .holding(new TracePlayer(trace).image(epoch.states(random.nextLong()).getFirst()));
+    RecordScript script = before.acks().script();
+    RecoveryFinding found = harness.lanes().first().inspect(left.empty(), subject, script);
+    return found.valid()
+        ? Optional.of(new Start(left, script.resumedAfter(found), found.lsn()))
+        : Optional.empty();
+  }
+
+  private RecordedRun record(Start start, Load load, Surroundings surroundings)
+      throws IOException, InterruptedException {
+    return harness
+        .recorder()
+        .record(subject, start.disk, start.script, start.heldLsn, load, surroundings);
   }
 
   @Override
   public FaultTiming moments(long stallNs) throws IOException, InterruptedException {
-    return FaultTiming.of(fresh().trace(), RECORDS, stallNs);
+    return FaultTiming.of(
+        record(fresh(faultedScript()), faultedLoad(), Surroundings.QUIET).trace(),
+        RECORDS,
+        stallNs);
   }
 
   @Override
   public CrashableRun through(FaultInjection course) throws IOException, InterruptedException {
     runs++;
-    return harness.recorder().record(subject, harness.testedFs(), script(), load(), course);
+    storeRuns += isTurnOfStore() ? 1 : 0;
+    return harness
+        .recorder()
+        .record(subject, harness.testedFs(), faultedScript(), faultedLoad(), course);
   }
 
-  private RecordedRun fresh() throws IOException, InterruptedException {
-    return harness.recorder().record(subject, harness.testedFs(), script(), 0, load());
+  private RecordScript faultedScript() {
+    return isTurnOfStore()
+        ? storeScript()
+        : (runs % 3 == 2 ? RunKind.RESTARTED : RunKind.MIXED).script(random.nextLong());
   }
 
-  private RecordScript script() {
-    int largeBytes = runs / 2 % 2 == 1 ? KillLab.LARGE_BYTES : 0;
-    return new RecordScript(random.nextLong(), VALUE_BYTES, largeBytes);
+  private Load faultedLoad() {
+    return isTurnOfStore()
+        ? storeLoad()
+        : new Load(
+            RECORDS,
+            1,
+            runs % 2 == 0 && waitsForDevice() ? 64 : 8,
+            0,
+            waitsForDevice() ? 0 : PACE_NS);
   }
 
-  /** Records a run that continues after a power loss, with the same content of the device. */
-  private RecordedRun resumed(RecordedRun before) throws IOException, InterruptedException {
-    BlockTrace trace = before.trace();
-    List<CrashState> states =
-        new FlushEpoch(trace, trace.events().size() - 1).states(random.nextLong());
-    CrashState state = states.getFirst();
-    TestedFileSystem left = harness.testedFs().holding(new TracePlayer(trace).image(state));
-    RecordScript script = before.acks().script();
-    RecoveryFinding found = harness.lanes().first().inspect(left.empty(), subject, script);
-    return found.valid()
-        ? harness.recorder().record(subject, left, script, found.lsn(), load())
-        : fresh();
+  private RecordScript storeScript() {
+    return new RecordScript(
+        random.nextLong(), VALUE_BYTES, storeRuns / 2 % 2 == 1 ? KillLab.LARGE_BYTES : 0);
   }
 
   /**
-   * Chooses the load. In every second run, a log that waits for the device receives records faster
-   * than it can sync.
+   * In every second run, a log that waits for the device receives records faster than it can sync.
    */
-  private Load load() {
-    int acks = runs % 3 == 2 ? 2 : 1;
-    int outstanding = 2 << random.nextInt(4);
-    return subject.guarantee() == Guarantee.POWER_LOSS && runs % 2 == 0
-        ? new Load(RECORDS, acks, MAX_OUTSTANDING, SNAPSHOT_EVERY, 0)
-        : new Load(RECORDS, acks, outstanding, SNAPSHOT_EVERY, PACE_NS);
+  private Load storeLoad() {
+    int incarnations = storeRuns % 3 == 2 ? 2 : 1;
+    return waitsForDevice() && storeRuns % 2 == 0
+        ? new Load(RECORDS, incarnations, MAX_OUTSTANDING, SNAPSHOT_EVERY, 0)
+        : new Load(RECORDS, incarnations, 2 << random.nextInt(4), SNAPSHOT_EVERY, PACE_NS);
+  }
+
+  private boolean waitsForDevice() {
+    return subject.guarantee() == Guarantee.POWER_LOSS;
   }
 }

@@ -2,13 +2,19 @@ package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.crash.killed.AcknowledgementTimes;
+import org.ackmark.bench.crash.lab.CoverageCounter;
+import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.wal.Guarantee;
 
@@ -16,10 +22,65 @@ import org.ackmark.wal.Guarantee;
  * One recorded run of a log on a real file system: its acknowledgements and its block I/O trace.
  *
  * @param testedFs the file system before the run
+ * @param rolls the first record after each roll; null if they are unknown
+ * @param momentsNs further times at which a crash is worth testing
  */
 record RecordedRun(
-    TestedLog subject, TestedFileSystem testedFs, AcknowledgementTimes acks, BlockTrace trace)
+    TestedLog subject,
+    TestedFileSystem testedFs,
+    AcknowledgementTimes acks,
+    BlockTrace trace,
+    List<Long> rolls,
+    List<Long> momentsNs)
     implements CrashableRun {
+  /** A log of this size takes so long to recover that only a few states are sampled. */
+  private static final long LARGE_BYTES = 32 << 20;
+
+  private static final int STATES_IF_LARGE = 8;
+
+  RecordedRun(
+      TestedLog subject, TestedFileSystem testedFs, AcknowledgementTimes acks, BlockTrace trace) {
+    this(subject, testedFs, acks, trace, null, List.of());
+  }
+
+  /** Returns a copy that knows its rolls and these moments. {@code lane} must be free meanwhile. */
+  RecordedRun examined(List<Long> atNs, RecoveryLane lane) throws IOException {
+    long heldLsn = acks.servedLsn(trace.atNs(0));
+    List<Long> own =
+        new LaneCrash(this, CrashState.atEnd(trace, CrashState.Shape.KEPT), lane)
+            .mount(directory -> Rolls.in(directory, acks.script()))
+            .flatMap(all -> all)
+            .map(all -> all.stream().filter(number -> number > heldLsn).toList())
+            .orElse(null);
+    return new RecordedRun(subject, testedFs, acks, trace, own, atNs);
+  }
+
+  @Override
+  public Optional<Coverage> coverage() {
+    CoverageCounter counter = new CoverageCounter();
+    acks.commits().forEach(commit -> counter.add(commit, acks.script()));
+    return Optional.of(
+        rolls == null ? counter.coverage() : counter.coverage().withRolls(rolls.size()));
+  }
+
+  @Override
+  public int maxSampledStates() {
+    return isLarge() ? STATES_IF_LARGE : Integer.MAX_VALUE;
+  }
+
+  private boolean isLarge() {
+    return acks.script().numbered()
+        && acks.ackedLsn(System.nanoTime()) > acks.script().recordsIn(LARGE_BYTES);
+  }
+
+  @Override
+  public Optional<String> warning(RecoveryLane lane) {
+    return acks.failure()
+        .map(why ->
+            "a run ended after %s, because the log reported: %s"
+                .formatted(Quantities.count(acks.acknowledgedInLast(), "record"), why));
+  }
+
   @Override
   public CrashedLog log() {
     return subject.log();
@@ -27,7 +88,14 @@ record RecordedRun(
 
   @Override
   public StateVerdict judge(CrashState state, Path directory) {
-    return verdict(state, RecoveryLane.recover(directory, subject, acks.script()));
+    RecordScript script = acks.script();
+    // A log that has reached a limit of its own can't be asked for another commit.
+    boolean mayBeFull = !subject.isOurs() && acks.failure().isPresent();
+    return verdict(
+        state,
+        mayBeFull
+            ? subject.bare(directory, script).inspect(script)
+            : RecoveryLane.recover(directory, subject, script));
   }
 
   @Override
@@ -42,13 +110,37 @@ record RecordedRun(
     if (subject.isOurs()) {
       return early;
     }
-    // In an unknown format the records may not be recognized, and then all seem to be early.
-    return Stream.concat(
-            early.stream().limit(2),
-            StateSelection.afterAcknowledgements(trace, acks::ackedLsn).stream())
+    List<CrashState> atMoments =
+        momentsNs.stream()
+            .map(trace::firstAfter)
+            .map(cut -> new CrashState(CrashState.Shape.PREFIX, trace.durable(cut), cut, List.of()))
+            .toList();
+    return Stream.of(
+            early,
+            atMoments,
+            aroundRolls(),
+            StateSelection.afterAcknowledgements(trace, acks::ackedLsn))
+        .flatMap(List::stream)
         .distinct()
         .sorted(Comparator.comparingInt(CrashState::cut))
         .toList();
+  }
+
+  /**
+   * Returns crashes around the first two rolls and the last: all unflushed writes are lost in the
+   * first, and any in the others.
+   */
+  private List<CrashState> aroundRolls() {
+    List<FlushEpoch> epochs = FlushEpoch.of(trace);
+    List<CrashState> states = new ArrayList<>();
+    for (int i = 0; rolls != null && i < rolls.size(); i++) {
+      if (i < 2 || i == rolls.size() - 1) {
+        for (FlushEpoch epoch : Rolls.around(epochs, this, rolls.get(i))) {
+          states.add(i == 0 ? epoch.dropped() : epoch.states(acks.script().seed()).getFirst());
+        }
+      }
+    }
+    return states;
   }
 
   @Override

@@ -16,11 +16,6 @@ import org.ackmark.bench.machine.device.MountedFileSystem;
  * simulates a power loss. Not thread-safe.
  */
 final class Recorder implements AutoCloseable {
-  private static final long TIMEOUT_NS = 60_000_000_000L;
-  private static final int POLL_INTERVAL_MS = 2;
-
-  /** A log that acknowledges nothing for this long has stopped. */
-  private static final long STALLED_NS = 500_000_000;
 
   private final FuseBlockDevices devices;
   private final Path folder;
@@ -47,33 +42,41 @@ final class Recorder implements AutoCloseable {
   RecordedRun record(
       TestedLog subject, TestedFileSystem testedFs, RecordScript script, long heldLsn, Load load)
       throws IOException, InterruptedException {
-    return record(subject, testedFs, script, heldLsn, load, null);
+    return record(subject, testedFs, script, heldLsn, load, Surroundings.QUIET);
   }
 
-  /**
-   * Records a log on a device that may fail after the load. The power is then cut when the log has
-   * stopped.
-   *
-   * @param defect null for none
-   */
+  /** Records a log while something else happens to its disk. */
   RecordedRun record(
       TestedLog subject,
       TestedFileSystem testedFs,
       RecordScript script,
       long heldLsn,
       Load load,
-      Recording.Defect defect)
+      Surroundings surroundings)
       throws IOException, InterruptedException {
     AcknowledgementTimes acks = new AcknowledgementTimes(script, heldLsn, subject.isOurs());
-    // A log that needs more space than others fills the disk before its load is written.
-    boolean mayFail = defect == Recording.Defect.DISK_FULL;
+
     BlockTrace trace =
         record(
             testedFs,
             (directory, recording) -> {
               try (WakeUpDelay late = new WakeUpDelay()) {
-                victims.run(
-                    subject, directory, acks, load, mayFail, () -> end(recording, acks, defect));
+                surroundings.surround(
+                    directory,
+                    recording,
+                    acks,
+                    (supervision, beforeCut) ->
+                        victims.run(
+                            subject,
+                            directory,
+                            acks,
+                            load,
+                            supervision,
+                            () -> {
+                              beforeCut.run();
+                              recording.cut();
+                              recording.mend(); // allows unmounting the file system
+                            }));
                 acks.setDelays(late.delays());
               }
             });
@@ -120,31 +123,6 @@ final class Recorder implements AutoCloseable {
       work.in(volume.folder().resolve(TestedFileSystem.DIRECTORY), recording);
     }
     return recording.cut();
-  }
-
-  private static void end(Recording recording, AcknowledgementTimes acks, Recording.Defect defect)
-      throws InterruptedException {
-    if (defect != null) {
-      recording.begin(defect);
-      awaitStalled(acks);
-    }
-    recording.cut();
-    recording.mend(); // allows unmounting the file system
-  }
-
-  private static void awaitStalled(AcknowledgementTimes acks) throws InterruptedException {
-    long deadline = System.nanoTime() + TIMEOUT_NS;
-    long last = -1;
-    for (long sinceNs = System.nanoTime(); System.nanoTime() - sinceNs < STALLED_NS; ) {
-      if (acks.acknowledgedInLast() != last) {
-        last = acks.acknowledgedInLast();
-        sinceNs = System.nanoTime();
-      }
-      if (System.nanoTime() > deadline) {
-        return; // the log never noticed the fault; the states will show its losses
-      }
-      Thread.sleep(POLL_INTERVAL_MS);
-    }
   }
 
   @Override

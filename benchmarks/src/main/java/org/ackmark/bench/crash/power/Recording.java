@@ -71,6 +71,7 @@ final class Recording implements BlockImage {
   private final PagedImage current;
   private final long flushNs;
   private final List<DeviceEvent> events = new ArrayList<>(); // guarded by this
+  private long heldBytes; // guarded by this
   private boolean cut; // guarded by this
   private volatile Gate gate = Gate.OPEN;
 
@@ -129,6 +130,7 @@ final class Recording implements BlockImage {
     synchronized (this) {
       add(new DeviceEvent.Write(System.nanoTime(), offset, content.length, content));
       current.share(offset, MemorySegment.ofArray(content));
+      heldBytes += content.length;
     }
   }
 
@@ -160,6 +162,11 @@ final class Recording implements BlockImage {
     synchronized (this) {
       add(new DeviceEvent.Flush(System.nanoTime(), covered));
     }
+  }
+
+  /** Returns the memory that the recorded writes take. */
+  synchronized long heldBytes() {
+    return heldBytes;
   }
 
   private synchronized int position() {

@@ -10,7 +10,6 @@ import org.ackmark.bench.crash.cause.Crash.Visit;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
-import org.ackmark.bench.crash.lab.ScriptedLog;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.device.MemoryDevice;
@@ -76,8 +75,7 @@ final class RecoveryLane implements AutoCloseable {
   }
 
   static RecoveryFinding recover(Path directory, TestedLog subject, RecordScript script) {
-    TestedLog reader = subject.recoveredAs(Variant.BUFFERED);
-    return ScriptedLog.inspect(() -> reader.open(directory), script);
+    return subject.recoveredAs(Variant.BUFFERED).inspect(directory, script);
   }
 
   /** Mounts a state, and unmounts it after the visit. */

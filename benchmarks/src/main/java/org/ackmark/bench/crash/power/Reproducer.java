@@ -77,7 +77,7 @@ public record Reproducer(Note note, BlockTrace trace) {
             run.testedFs().type(),
             run.testedFs().mountOptions(),
             run.acks().script(),
-            verdict.ackedLsn(),
+            verdict.neededLsn(),
             state.after(state.from()),
             verdict.text(),
             null),

@@ -6,8 +6,10 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import org.ackmark.bench.crash.lab.BenchmarkLoad;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
@@ -18,8 +20,24 @@ class RecordCodecTest {
     RecordScript script = new RecordScript(7, 100).resumedAfter(3).resumedAfter(2);
     TestedLog subject = TestedLog.of(WalOptions.of(Variant.MMAP_ASYNC).withGroupsInFlight(3));
     KillPoint.Trap trap = new KillPoint.Trap(KillPoint.MID_ROLL, 2);
-    requireSame(new VictimTask("/a/b", subject, script, 8, 100, trap, 5, true));
-    requireSame(new VictimTask("", TestedLog.foreign("ä"), script, 1, 0, null, 0, false));
+    requireSame(
+        new VictimTask(
+            "/a/b",
+            subject,
+            script,
+            new BenchmarkLoad.Writers(ThreadKind.VIRTUAL, 8, 5, 9),
+            100,
+            trap,
+            true));
+    requireSame(
+        new VictimTask(
+            "",
+            TestedLog.foreign("ä"),
+            script,
+            new BenchmarkLoad.Writers(null, 1, 0, 1),
+            0,
+            null,
+            false));
   }
 
   private static void requireSame(VictimTask task) throws Exception {

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.crash.lab.AcknowledgedRecords;
+import org.ackmark.bench.crash.lab.BenchmarkLoad;
+import org.ackmark.bench.crash.lab.Commit;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.TestedLog;
@@ -44,9 +46,11 @@ class VictimProcessIT {
     }
 
     @Override
-    public void acknowledged(long lsn, long ackedNs) {
+    public void acknowledged(Commit commit) {
+      long lsn = commit.lsn();
+
       assertTrue(lsn > found.lsn(), "acked=" + lsn + " found=" + found); // callers take turns
-      acks.acknowledged(lsn, ackedNs);
+      acks.acknowledged(lsn, commit.ackedNs());
       acknowledged.countDown();
     }
 
@@ -66,7 +70,15 @@ class VictimProcessIT {
       try (VictimProcess victim = VictimProcess.start(folder.resolve("errors.txt"), List.of())) {
         Path log = Files.createDirectories(folder.resolve("log"));
         victim.serve(
-            new VictimTask(log.toString(), subject, script, 8, 100, null, 0, false), parent);
+            new VictimTask(
+                log.toString(),
+                subject,
+                script,
+                new BenchmarkLoad.Writers(null, 8, 0, Long.MAX_VALUE),
+                100,
+                null,
+                false),
+            parent);
         assertTrue(
             parent.acknowledged.await(90, TimeUnit.SECONDS), () -> "failure=" + parent.failure);
         victim.kill();

@@ -15,16 +15,18 @@ class AcknowledgedRecordsTest {
     acks.acknowledged(13, 1_500);
     acks.acknowledged(15, 4_000);
 
-    LostRecords loss = acks.loss(12, 15, 9_000);
+    LostRecords loss = acks.verdict(RecoveryFinding.valid(12, 0), 15, 9_000).loss();
 
     long bytes = 0;
     for (long lsn = 13; lsn <= 15; lsn++) {
       bytes += script.record(lsn).remaining();
     }
     assertEquals(new LostRecords(3, bytes, 2_500, 7_500), loss);
-    assertEquals(LostRecords.NONE, acks.loss(15, 15, 9_000));
+    assertEquals(LostRecords.NONE, acks.verdict(RecoveryFinding.valid(15, 0), 15, 9_000).loss());
     assertEquals(
-        LostRecords.NONE, acks.loss(16, 15, 9_000), "more than was acknowledged may be there");
+        LostRecords.NONE,
+        acks.verdict(RecoveryFinding.valid(16, 0), 15, 9_000).loss(),
+        "more than was acknowledged may be there");
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.ackmark.bench.crash.killed.AcknowledgementTimes;
+import org.ackmark.bench.crash.lab.Commit;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
@@ -33,7 +34,7 @@ class EarlyAcknowledgementTest {
   }
 
   private void acknowledge(long lsn) {
-    acks.acknowledged(lsn, System.nanoTime());
+    acks.acknowledged(new Commit(lsn, 0, System.nanoTime(), false, 1));
   }
 
   private List<CrashState> found() {

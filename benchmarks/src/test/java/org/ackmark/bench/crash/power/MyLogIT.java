@@ -58,7 +58,7 @@ class MyLogIT {
     assumeTrue(missing.isEmpty(), "SKIPPED: " + missing);
     AtomicInteger broken = new AtomicInteger();
     try (PowerHarness harness = PowerHarness.open(EXT4, folder)) {
-      RecordScript script = new RecordScript(seed, 100);
+      RecordScript script = RecordScript.ofNumbered(seed, 100, 100);
       RecordedRun run =
           harness.recorder().record(TestedLog.foreign(NAME), harness.testedFs(), script, 0, SHORT);
       List<StateSelection.Chosen> states =

@@ -1,0 +1,71 @@
+package org.ackmark.bench.crash.lab;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
+import org.ackmark.wal.Wal;
+import org.apache.commons.io.function.IOBiConsumer;
+import org.apache.commons.io.function.IOSupplier;
+
+/**
+ * Recovers a log that has no store, and compares it with a script. Its errors become part of the
+ * finding.
+ */
+public record BareRecovery(IOSupplier<Wal> opening) {
+  /** Passes the log to {@code sequel} before closing it, if it has no fault. */
+  public RecoveryFinding inspect(RecordScript script, IOBiConsumer<Wal, RecoveryFinding> sequel) {
+    return RecoveryFinding.of(startNs -> {
+      try (Wal log = opening.get()) {
+        RecoveryFinding found = read(log, script, System.nanoTime() - startNs);
+        sequel.accept(log, found);
+        return found;
+      }
+    });
+  }
+
+  public RecoveryFinding inspect(RecordScript script) {
+    return inspect(script, (_, _) -> {});
+  }
+
+  private static RecoveryFinding read(Wal log, RecordScript script, long recoveryNs)
+      throws IOException {
+    if (!script.numbered()) { // a state that an earlier release saved
+      return RecoveryFinding.valid(log.replay(1, new RecordCheck(script, 1)), recoveryNs);
+    }
+    NumberedCheck check = new NumberedCheck(script);
+    log.replay(1, check);
+    return check.finding(recoveryNs);
+  }
+
+  /**
+   * Also commits one more record, and reopens the log. A recovery that leaves a torn record in
+   * place looks sound, but hides the next record or revives old ones.
+   */
+  RecoveryFinding inspectAndContinue(RecordScript script) {
+    RecoveryFinding found =
+        inspect(
+            script, (log, held) -> commit(log, script.resumedAfter(held).record(held.lsn() + 1)));
+    if (!found.valid()) {
+      return found;
+    }
+    RecoveryFinding again =
+        inspect(script.resumedAfter(found))
+            .reaching(found.lsn() + 1, () -> "that commit is missing");
+    return again.valid()
+        ? found
+        : new RecoveryFinding(
+            0,
+            again.fault(),
+            "the log recovered, but after one more commit and a clean restart: " + again.detail(),
+            found.recoveryNs());
+  }
+
+  private static void commit(Wal log, ByteBuffer record) throws IOException {
+    try {
+      log.commit(log.append(record));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the first commit after the recovery did not end");
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package org.ackmark.bench.crash.power;
+
+import org.ackmark.bench.crash.killed.KillLab;
+import org.ackmark.bench.crash.killed.VictimRunner.Load;
+import org.ackmark.bench.crash.lab.NumberedRecord;
+import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.machine.device.FileSystemType;
+import org.ackmark.results.ThreadKind;
+
+/** The runs in which the loads of the benchmarks drive a bare log, in the order of a test. */
+enum RunKind {
+  /** All ways to wait, at once. It comes first, so that the shortest test has them. */
+  MIXED(null, 64, 1 << 10, 1 << 10, 700),
+
+  /**
+   * The load of the profile {@code gate}. No waiting thread causes a sync that would hide a flaw.
+   */
+  CALLBACKS(ThreadKind.CALLBACKS, 64, 700),
+
+  /** A few threads, whose process is killed and restarted before the power fails. */
+  RESTARTED(ThreadKind.PLATFORM, 8, NumberedRecord.MIN_BYTES, KillLab.LARGE_BYTES, 200),
+
+  MANY_THREADS(ThreadKind.VIRTUAL, 256, 128, 128, 1500),
+  EVENT_LOOP(ThreadKind.EVENT_LOOP, 256, 1500),
+  LONE_WRITER(ThreadKind.PLATFORM, 1, 1 << 10, 1 << 10, 350),
+
+  /** Also the largest records of any shipped profile, which a log may refuse. */
+  BETWEEN_CALLS(null, 8, 16 << 10, 256 << 10, 40),
+
+  SLOW_FLUSH(null, 8, 1 << 10, 1 << 10, 60),
+
+  /** About 200 MiB, for three rolls of 64 MiB. Only a log that has shown too few rolls needs it. */
+  LONG(null, 32, 8 << 10, KillLab.LARGE_BYTES, 8700),
+
+  /** Continues after a crash at the first roll of the long run. */
+  AFTER_ROLL(ThreadKind.CALLBACKS, 8, 60);
+
+  private static final long PACE_NS = 250_000;
+  private static final int FEW_WRITERS = 8;
+  private static final int MAX_SURPLUS = 600;
+
+  private final ThreadKind threads;
+  private final int writers;
+  private final int minBytes;
+  private final int maxBytes;
+  private final int records;
+
+  RunKind(ThreadKind threads, int writers, int minBytes, int maxBytes, int records) {
+    this.threads = threads;
+    this.writers = writers;
+    this.minBytes = minBytes;
+    this.maxBytes = maxBytes;
+    this.records = records;
+  }
+
+  /** Creates a kind that continues the previous run after a power loss, with the same sizes. */
+  RunKind(ThreadKind threads, int writers, int records) {
+    this(threads, writers, 0, 0, records);
+  }
+
+  boolean continues() {
+    return minBytes == 0;
+  }
+
+  RecordScript script(long seed) {
+    return continues() ? MIXED.script(seed) : RecordScript.ofNumbered(seed, minBytes, maxBytes);
+  }
+
+  /**
+   * A log that doesn't wait for the device is paced, or it could write all before its first sync.
+   * Many writers are paced less, because a listener that waits delays the reports of all others.
+   */
+  Load load(boolean waitsForDevice) {
+    long paceNs = waitsForDevice ? 0 : PACE_NS * FEW_WRITERS / Math.max(FEW_WRITERS, writers);
+    return new Load(
+        records,
+        this == RESTARTED ? 2 : 1,
+        writers,
+        0,
+        paceNs,
+        threads,
+        Math.min(records, MAX_SURPLUS));
+  }
+
+  Surroundings surroundings(FileSystemType type) {
+    return switch (this) {
+      case BETWEEN_CALLS -> new SyncsBetweenCalls(type, _ -> true);
+      case SLOW_FLUSH -> new Surroundings.SlowFlush(records / 3);
+      case LONG ->
+          new SyncsBetweenCalls(type, acked -> acked * 4 / records == 2); // has the second roll
+      default -> Surroundings.QUIET;
+    };
+  }
+}
