@@ -12,6 +12,7 @@ import org.ackmark.bench.process.ClassPath;
 import org.ackmark.bench.process.Plugin;
 import org.ackmark.bench.process.PluginLoader;
 import org.ackmark.bench.subject.Logs;
+import org.ackmark.results.text.Shell;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.spi.LogProvider;
 import picocli.CommandLine.Option;
@@ -214,7 +215,9 @@ public final class ThirdPartyLogOptions {
 
   /** Returns the options to repeat when a run is continued, each after a space. */
   String repeated() {
-    return places.stream().map(place -> " --log-path " + place).collect(Collectors.joining());
+    return places.stream()
+        .map(place -> " --log-path " + Shell.word(place.toString()))
+        .collect(Collectors.joining());
   }
 
   /**

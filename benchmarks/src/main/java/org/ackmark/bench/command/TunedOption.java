@@ -25,6 +25,10 @@ public final class TunedOption {
           "Use the log settings in this file, such as the tuned.yaml that ackmark tune writes.")
   private Path file;
 
+  public Optional<Path> file() {
+    return Optional.ofNullable(file);
+  }
+
   public Optional<WalOptions> setting() {
     if (file == null) {
       return Optional.empty();

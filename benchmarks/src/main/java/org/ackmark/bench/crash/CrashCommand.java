@@ -16,6 +16,7 @@ import org.ackmark.bench.command.TunedOption;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.ReplayCommand;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
@@ -148,7 +149,8 @@ public final class CrashCommand extends RecordingCommand {
     if (replays) {
       return replay.run(directory.path(), logs, program, terminal);
     }
-    CrashOptions options = (resumes() ? stopped(CrashCommand.class) : this).plan();
+    CrashCommand started = resumes() ? stopped(CrashCommand.class) : this;
+    CrashOptions options = started.plan();
     tuned
         .replication()
         .ifPresent(on ->
@@ -156,6 +158,7 @@ public final class CrashCommand extends RecordingCommand {
                 "the --tuned file specifies %s replicas, but only a single replica's log is crash-tested"
                     .formatted(on.quorum().n())));
     CrashNotes notes = new CrashNotes(this::begin, this::progress);
+    notes.completeCommands(new ReplayCommand(logs.places(), started.tuned.file(), options.like()));
     if (dryRun) {
       Experiment session = CrashSession.planned(options, notes);
       CrashPlan plan = CrashPlan.of(options);

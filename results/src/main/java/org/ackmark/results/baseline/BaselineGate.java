@@ -140,15 +140,7 @@ public final class BaselineGate {
 
   private String acceptance(StoredRun run) {
     return "ackmark baseline promote %s --to %s%s --accept"
-        .formatted(word(run.source()), word(root), name.equals(MAIN) ? "" : " --name " + name);
-  }
-
-  /** Returns a path for a shell, without the home directory: the command is stored with the run. */
-  private static String word(Path path) {
-    Path home = Path.of(System.getProperty("user.home"));
-    boolean atHome = home.getNameCount() > 0 && path.startsWith(home);
-    String text = (atHome ? home.relativize(path) : path).toString();
-    String quoted = text.matches("[\\w./+-]*") ? text : Shell.quoted(text);
-    return (atHome ? "~/" : text.startsWith("-") ? "./" : "") + quoted;
+        .formatted(
+            Shell.word(run.source()), Shell.word(root), name.equals(MAIN) ? "" : " --name " + name);
   }
 }

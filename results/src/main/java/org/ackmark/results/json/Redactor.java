@@ -188,6 +188,10 @@ public final class Redactor {
     if (Rule.secretName(field)) {
       return "<secret>";
     }
+    if (field.equals("replay")) { // must still run, and a relative path says nothing of the machine
+      return new Redactor(true, paths.stream().filter(Rule::isOfAbsolutePath).toList(), names)
+          .redact(text);
+    }
     return VOCABULARY.contains(field) ? withoutPaths(text) : redact(text);
   }
 }

@@ -91,6 +91,10 @@ record Rule(Pattern pattern, String replacement, int length) {
         .toList();
   }
 
+  boolean isOfAbsolutePath() {
+    return pattern.pattern().startsWith("\\Q/");
+  }
+
   static List<Rule> forName(String name, String label) {
     if (name == null || name.length() < SHORTEST_NAME || COMMON_NAMES.contains(name)) {
       return List.of();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Run;
@@ -21,6 +22,7 @@ import org.ackmark.results.environment.Kernel;
  * the results collected so far remain usable if the test is interrupted. Thread-safe.
  */
 public final class CrashNotes {
+  private volatile UnaryOperator<FailingState> completion = UnaryOperator.identity();
   private final Consumer<String> stages;
   private final Consumer<String> details;
   private final List<CrashRow> rows = new ArrayList<>(); // guarded by this, as is all below
@@ -99,7 +101,12 @@ public final class CrashNotes {
   }
 
   public synchronized void add(FailingState failure) {
-    failures.add(failure);
+    failures.add(completion.apply(failure));
+  }
+
+  /** Completes the command of each failure that is added from now on. */
+  public void completeCommands(ReplayCommand commands) {
+    completion = commands::completed;
   }
 
   /** Adds a sentence about a danger that no crash state shows, unless it is there already. */

@@ -64,7 +64,7 @@ public final class Failures {
             position,
             null,
             null,
-            "ackmark crash --replay " + place,
+            ReplayCommand.of(place),
             null));
   }
 

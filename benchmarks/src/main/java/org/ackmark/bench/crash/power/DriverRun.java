@@ -11,6 +11,7 @@ import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.OperationHistory;
 import org.ackmark.bench.crash.lab.Delays;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.ReplayCommand;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.machine.trace.FileCall;
@@ -129,7 +130,7 @@ record DriverRun(
                 testedFs.type(), testedFs.mountOptions(), state, verdict.text(), printed),
             trace)
         .save(file);
-    return "ackmark crash --replay " + file;
+    return ReplayCommand.of(file);
   }
 
   /**

@@ -11,6 +11,7 @@ import org.ackmark.bench.crash.killed.AcknowledgementTimes;
 import org.ackmark.bench.crash.lab.CoverageCounter;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.ReplayCommand;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.results.Quantities;
@@ -146,7 +147,7 @@ record RecordedRun(
   @Override
   public String keep(CrashState state, StateVerdict verdict, Path file) throws IOException {
     Reproducer.of(this, state, verdict).save(file);
-    return "ackmark crash --replay " + file;
+    return ReplayCommand.of(file);
   }
 
   /** Compares a recovery with what had been acknowledged, or read, before the crash. */

@@ -85,7 +85,7 @@ class SimulatedLabIT {
 
     assertTrue(outcome.statesLosing() + outcome.damaged() > 0, outcome.toString());
     FailingState first = failures.kept().getFirst();
-    Path saved = Path.of(first.replay().substring(first.replay().indexOf('/')));
+    Path saved = Path.of(first.replay().replace("ackmark crash --replay ", ""));
     Path scratch = Files.createDirectory(folder.resolve("scratch"));
     RecoveryFinding again = SavedState.read(saved).again(saved, scratch);
     assertTrue(!again.valid(), "found again in its files: " + first + " " + again);
