@@ -1,8 +1,9 @@
 package org.ackmark.bench.crash;
 
-import java.util.EnumSet;
-import java.util.Set;
+import java.util.List;
+import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.input.Label;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashOutcome;
@@ -47,35 +48,19 @@ enum CrashExtent implements Label {
   }
 
   /**
-   * Returns the budget if there is a time limit for the whole run. The controls take some
-   * additional time.
-   *
-   * @param fileSystemCount number of real file systems
-   * @param classes classes that share the time
+   * Returns roughly how many seconds the verdicts on these subjects take on one file system,
+   * without controls. A fixed time is shared in this proportion.
    */
-  static StateBudget budget(
-      CrashClass crashClass, int logs, int fileSystemCount, Set<CrashClass> classes, long totalNs) {
-    Set<CrashClass> sharing = EnumSet.noneOf(CrashClass.class);
-    sharing.addAll(classes);
-    if (sharing.contains(CrashClass.POWER)) {
-      sharing.remove(CrashClass.KERNEL); // the same run tests both
-    }
-    long shares = Math.max(1, sharing.stream().mapToLong(CrashExtent::share).sum());
-    long ns = totalNs / shares * share(crashClass);
-    long parts =
-        switch (crashClass) {
-          case KILL -> 1; // all logs are killed together
-          case SIMULATED -> logs;
-          case KERNEL, POWER, FULL, EIO, STALL -> (long) logs * Math.max(1, fileSystemCount);
-        };
-    return StateBudget.ofTime(Math.max(1, ns / parts));
-  }
-
-  private static long share(CrashClass crashClass) {
+  static long secondsForVerdicts(CrashClass crashClass, List<? extends Lab.Subject> subjects) {
+    long ours =
+        subjects.stream().filter(each -> each instanceof TestedLog log && log.isOurs()).count();
+    long others = subjects.size() - ours;
     return switch (crashClass) {
-      case KILL -> 1;
-      case SIMULATED -> 3;
-      case KERNEL, POWER, FULL, EIO, STALL -> 4;
+      case KILL -> 4 * ours + 15 * others;
+      case SIMULATED -> 4 * ours;
+      case KERNEL, POWER -> 12 * ours + 45 * others;
+      case FULL, EIO -> 45L * subjects.size();
+      case STALL -> 120L * subjects.size();
     };
   }
 }

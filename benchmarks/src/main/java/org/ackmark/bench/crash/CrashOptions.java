@@ -66,17 +66,13 @@ record CrashOptions(
   }
 
   /**
-   * Returns the budget for each log in a class, on each of the real file systems.
-   *
-   * @param tried the classes that share the time
+   * Returns the budget for each log in a class, on each file system. With a fixed time, it is that
+   * of the first round of {@link LabSchedule}.
    */
-  StateBudget budget(CrashClass crashClass, int fileSystemCount, Set<CrashClass> tried) {
+  StateBudget budget(CrashClass crashClass) {
     int logs = Math.max(1, subjects.size());
-    return states
-        .map(StateBudget::ofStates)
-        .or(() ->
-            timeNs.map(
-                total -> CrashExtent.budget(crashClass, logs, fileSystemCount, tried, total)))
-        .orElseGet(() -> extent.budget(crashClass, logs));
+    return timeNs.isPresent()
+        ? CrashExtent.QUICK.budget(crashClass, logs).forAVerdict()
+        : states.map(StateBudget::ofStates).orElseGet(() -> extent.budget(crashClass, logs));
   }
 }

@@ -2,9 +2,11 @@ package org.ackmark.bench.crash;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.results.Quantities;
@@ -48,38 +50,49 @@ record CrashPlan(List<String> subjects, List<Step> steps, Long timeNs, String le
   }
 
   static CrashPlan of(CrashOptions options) throws IOException {
-    Set<CrashClass> tried = Labs.tried(options);
+
     List<String> subjects = options.anySubjects().stream().map(Lab.Subject::label).toList();
     List<Step> steps = new ArrayList<>();
     options
         .cost()
         .ifPresent(cost -> steps.add(new Step("measuring commit cost", null, cost.timeNs())));
-    if (tried.contains(CrashClass.KILL)) {
-      steps.add(Step.of(Labs.KILLED, options.budget(CrashClass.KILL, 0, tried), 1));
+    Map<String, CrashClass> labs = new LinkedHashMap<>();
+    labs.put(Labs.KILLED, CrashClass.KILL);
+    labs.put(Labs.SIMULATED, CrashClass.SIMULATED);
+    ToLongFunction<CrashClass> seconds =
+        kind -> CrashExtent.secondsForVerdicts(kind, options.anySubjects());
+    labs.values().removeIf(kind -> !Labs.wants(options, kind) || seconds.applyAsLong(kind) == 0);
+    Optional<String> missing = Labs.leftOut(options);
+    if (missing.isEmpty()) {
+      for (CrashClass kind : Labs.onRealFileSystems(options)) {
+        RealFileSystems.titles(options, kind).forEach(title -> labs.put(title, kind));
+      }
     }
-    if (tried.contains(CrashClass.SIMULATED)) {
-      StateBudget budget = options.budget(CrashClass.SIMULATED, 0, tried);
-      steps.add(Step.of(Labs.SIMULATED, budget, subjects.size()));
-    }
-    Optional<String> missing = Optional.empty();
-    for (CrashClass kind : Labs.onRealFileSystems(options)) {
-      missing = RealFileSystems.missing(options);
-      List<String> titles = missing.isPresent() ? List.of() : RealFileSystems.titles(options, kind);
-      StateBudget budget = options.budget(kind, titles.size(), tried);
-      titles.forEach(title -> steps.add(Step.of(title, budget, subjects.size())));
-    }
+    long whole = labs.values().stream().mapToLong(seconds).sum();
+    labs.forEach((title, kind) ->
+        steps.add(
+            options
+                .timeNs()
+                .map(ns ->
+                    new Step(title, null, LabSchedule.share(ns, seconds.applyAsLong(kind), whole)))
+                .orElseGet(() ->
+                    Step.of(title, options.budget(kind), LabSchedule.turns(kind, subjects)))));
     boolean timed = steps.stream().allMatch(step -> step.timeNs != null);
     Long timeNs = timed ? steps.stream().mapToLong(Step::timeNs).sum() : null;
     return new CrashPlan(subjects, steps, timeNs, missing.orElse(null));
   }
 
   String text(TableStyle style) {
+    boolean fixed = steps.stream().allMatch(step -> step.states == null);
     String time =
         timeNs == null
             ? "with no time limit"
             : "for about "
                 + Quantities.duration(timeNs)
-                + ", plus time for control experiments and fault injection";
+                + (fixed
+                    ? " in all, beginning with what each verdict needs"
+                    : ", plus time for controls, fault injection and the crashes that a verdict"
+                        + " needs");
     List<String> lines = new ArrayList<>();
     lines.addAll(style.wrapped("Would crash " + String.join(", ", subjects) + " " + time + ".", 0));
     steps.forEach(step -> lines.add("  " + step.text()));

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.ackmark.bench.crash.driver.CostBlocks;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.process.Interruption;
@@ -37,6 +38,8 @@ final class CrashSession implements Experiment {
 
   private final CrashOptions options;
   private final CrashNotes notes;
+  private final LabSchedule schedule;
+  private boolean recalled; // until then, the list of an earlier attempt must stay
   private Recording recording; // null until the first lab can start
 
   /** The outcome of a run: its directory, its status and its results. */
@@ -45,6 +48,7 @@ final class CrashSession implements Experiment {
   private CrashSession(CrashOptions options, CrashNotes notes) {
     this.options = options;
     this.notes = notes;
+    this.schedule = new LabSchedule(options, notes, System::nanoTime);
   }
 
   /**
@@ -62,7 +66,7 @@ final class CrashSession implements Experiment {
       return RecordedSession.run(options.session(), session, console, interruption)
           .map(recorded -> session.ended(recorded.run()));
     } finally {
-      session.keepCutShort();
+      session.keepCutShort(notes.cutShort());
     }
   }
 
@@ -115,16 +119,15 @@ final class CrashSession implements Experiment {
     this.recording = recording;
     List<LabWork<?>> labs = Labs.of(options, recording.work(), recording.results().file(FAILED));
     recall(recording.results());
-    List<CrashRow> earlier = notes.rows();
+    recalled = true;
     notes.onChange(this::keepSoFar);
     keepSoFar();
-    Files.deleteIfExists(recording.results().file(CUT_SHORT));
     if (options.cost().isPresent()) {
       measureCost(options.cost().get());
     }
-    for (LabWork<?> work : labs) {
-      work.run(earlier, notes);
-    }
+    Labs.leftOut(options).ifPresent(why -> notes.begin(RealFileSystems.LEFT_OUT + why));
+    schedule.run(labs);
+    Files.deleteIfExists(recording.results().file(CUT_SHORT));
     return ExperimentEnd.COMPLETE;
   }
 
@@ -170,6 +173,7 @@ final class CrashSession implements Experiment {
         recording
             .run()
             .ended(RunStatus.INTERRUPTED, "the process was terminated externally", Instant.now()));
+    keepCutShort(List.of());
   }
 
   private CrashResult keep(Run run) {
@@ -179,9 +183,11 @@ final class CrashSession implements Experiment {
     return result;
   }
 
-  private void keepCutShort() {
-    if (recording != null && !notes.cutShort().isEmpty()) {
-      recording.results().write(CUT_SHORT, notes.cutShort());
+  private void keepCutShort(List<CrashRow> interrupted) {
+    List<CrashRow> rows =
+        Stream.concat(interrupted.stream(), schedule.unfinished().stream()).toList();
+    if (recalled && (!rows.isEmpty() || recording.results().exists(CUT_SHORT))) {
+      recording.results().write(CUT_SHORT, rows);
     }
   }
 }

@@ -3,16 +3,14 @@ package org.ackmark.bench.crash;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.DriverKills;
 import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.lab.Lab;
-import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.simulated.SimulatedLab;
 import org.ackmark.bench.input.UsageException;
@@ -27,7 +25,7 @@ import org.ackmark.results.crash.CrashClass;
  */
 final class Labs {
   static final String KILLED = "killing processes";
-  static final String SIMULATED = "testing power loss on simulated disks";
+  static final String SIMULATED = "testing faults and power loss on simulated disks";
 
   private Labs() {}
 
@@ -55,16 +53,16 @@ final class Labs {
    */
   static List<LabWork<?>> of(CrashOptions options, WorkDirectory work, Path failed)
       throws IOException {
-    Set<CrashClass> tried = tried(options);
     List<LabWork<?>> labs = new ArrayList<>();
     if (wants(options, CrashClass.KILL)) {
-      labs.add(killed(options, work, options.budget(CrashClass.KILL, 0, tried), failed));
+      labs.add(killed(options, work, failed));
     }
     if (wants(options, CrashClass.SIMULATED)) {
-      SimulatedLab lab =
-          new SimulatedLab(options.seed(), options.budget(CrashClass.SIMULATED, 0, tried), failed);
-      labs.add(simulated(options, "injecting faults into simulated disks", lab.ofFaults()));
-      labs.add(simulated(options, SIMULATED, lab));
+      LabWork.Maker<TestedLog> lab =
+          (seed, budget) -> withFaults(new SimulatedLab(seed, budget, failed));
+      labs.add(
+          new LabWork<>(
+              SIMULATED, lab, options.subjects(), CrashClass.SIMULATED, SimulatedLab.FILE_SYSTEM));
     }
     for (CrashClass kind : onRealFileSystems(options)) {
       labs.addAll(RealFileSystems.labs(options, kind, work, failed));
@@ -72,43 +70,43 @@ final class Labs {
     return labs;
   }
 
-  private static LabWork<?> killed(
-      CrashOptions options, WorkDirectory work, StateBudget budget, Path failed)
+  private static LabWork<?> killed(CrashOptions options, WorkDirectory work, Path failed)
       throws IOException {
     String fileSystem = MeasuredDirectory.of(work.path(), KernelFiles.live()).fileSystem();
     Path folder = work.folder("killed").resolve("logs");
-    Set<CrashClass> kill = Set.of(CrashClass.KILL);
     if (options.driver().isPresent()) {
       Driver driver = options.driver().get();
       String missing = driver.missingIsolation();
       return new LabWork<>(
           missing.isEmpty() ? KILLED : KILLED + "; " + missing,
-          new DriverKills(folder, fileSystem, options.seed(), budget),
+          (seed, budget) -> new DriverKills(folder, fileSystem, seed, budget),
           List.of(driver),
-          kill,
+          CrashClass.KILL,
           fileSystem);
     }
-    SplittableRandom random = new SplittableRandom(options.seed());
-    Lab<TestedLog> kills = new KillLab(folder, fileSystem, random, budget, failed);
-    return new LabWork<>(KILLED, kills, options.subjects(), kill, fileSystem);
+    LabWork.Maker<TestedLog> kills =
+        (seed, budget) ->
+            new KillLab(folder, fileSystem, new SplittableRandom(seed), budget, failed);
+    return new LabWork<>(KILLED, kills, options.subjects(), CrashClass.KILL, fileSystem);
   }
 
-  private static LabWork<?> simulated(CrashOptions options, String title, Lab<TestedLog> lab) {
-    return new LabWork<>(
-        title, lab, options.subjects(), Set.of(CrashClass.SIMULATED), SimulatedLab.FILE_SYSTEM);
+  private static Lab<TestedLog> withFaults(SimulatedLab lab) {
+    return (logs, notes) -> {
+      if (notes.isFirstRound() && logs.stream().anyMatch(TestedLog::isOurs)) {
+        lab.ofFaults().run(logs, notes);
+      }
+      lab.run(logs, notes);
+    };
   }
 
-  /** Returns the crash classes that are wanted, and possible here. */
-  static Set<CrashClass> tried(CrashOptions options) throws IOException {
-    Set<CrashClass> tried = EnumSet.allOf(CrashClass.class);
-    tried.removeIf(each -> !wants(options, each));
-    if (RealFileSystems.missing(options).isPresent()) {
-      tried.removeAll(Set.of(CrashClass.KERNEL, CrashClass.POWER));
-    }
-    return tried;
+  /** Returns why real file systems are wanted but left out; empty if they are not. */
+  static Optional<String> leftOut(CrashOptions options) {
+    return onRealFileSystems(options).isEmpty()
+        ? Optional.empty()
+        : RealFileSystems.missing(options);
   }
 
-  private static boolean wants(CrashOptions options, CrashClass crashClass) {
+  static boolean wants(CrashOptions options, CrashClass crashClass) {
     return options.classes().isEmpty()
         ? !crashClass.isFault()
             && (options.driver().isEmpty() || crashClass != CrashClass.SIMULATED)

@@ -6,9 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.ackmark.bench.crash.lab.Lab;
-import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.power.DiskFaultLab;
 import org.ackmark.bench.crash.power.PowerLab;
@@ -103,39 +101,26 @@ final class RealFileSystems {
   }
 
   /**
-   * Returns a lab for each file system, or one that only says what is missing.
+   * Returns a lab for each file system; none if something is {@link #missing}.
    *
    * @param kind a disk fault, or the power loss, which includes the kernel crash
    */
   static List<LabWork<?>> labs(
       CrashOptions options, CrashClass kind, WorkDirectory work, Path failed) throws IOException {
     List<Lab.Subject> subjects = List.copyOf(options.anySubjects());
-    Optional<String> missing = missing(options);
-    if (missing.isPresent()) {
-      return List.of(new LabWork<>(LEFT_OUT + missing.get(), (_, _) -> {}, subjects, Set.of(), ""));
+    if (missing(options).isPresent()) {
+      return List.of();
     }
-    List<FileSystemLike> specs = specs(options);
     Path folder = work.folder(kind.label()).resolve("lab");
-    StateBudget budget = options.budget(kind, specs.size(), Labs.tried(options));
     List<LabWork<?>> labs = new ArrayList<>();
-    for (FileSystemLike spec : specs) {
-      if (kind.isFault()) {
-        DiskFaultLab lab = new DiskFaultLab(kind, options.seed(), budget, spec, folder, failed);
-        labs.add(work(kind, spec, lab, subjects));
-      } else {
-        PowerLab lab = new PowerLab(options.seed(), budget, spec, folder, failed);
-        labs.add(
-            options.driver().isPresent()
-                ? work(kind, spec, lab.ofDrivers(), List.of(options.driver().get()))
-                : work(kind, spec, lab, options.subjects()));
-      }
+    for (FileSystemLike spec : specs(options)) {
+      LabWork.Maker<Lab.Subject> lab =
+          (seed, budget) ->
+              kind.isFault()
+                  ? new DiskFaultLab(kind, seed, budget, spec, folder, failed)
+                  : new PowerLab(seed, budget, spec, folder, failed);
+      labs.add(new LabWork<>(title(kind, spec), lab, subjects, kind, spec.type().text()));
     }
     return labs;
-  }
-
-  private static <S extends Lab.Subject> LabWork<S> work(
-      CrashClass kind, FileSystemLike spec, Lab<S> lab, List<S> subjects) {
-    Set<CrashClass> classes = kind.isFault() ? Set.of(kind) : Set.of(CrashClass.KERNEL, kind);
-    return new LabWork<>(title(kind, spec), lab, subjects, classes, spec.type().text());
   }
 }

@@ -3,9 +3,9 @@ package org.ackmark.bench.crash;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
-import java.util.Set;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.Lab;
+import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.lab.TooSlowException;
 import org.ackmark.results.crash.CrashClass;
@@ -25,7 +25,8 @@ class LabWorkTest {
     CrashNotes notes = new CrashNotes(_ -> {}, _ -> {});
     List<TestedLog> logs = List.of(TestedLog.of(WalOptions.of(Variant.GROUP)));
 
-    new LabWork<>("killing", slow, logs, Set.of(CrashClass.KILL), "ext4").run(List.of(), notes);
+    new LabWork<>("killing", (_, _) -> slow, logs, CrashClass.KILL, "ext4")
+        .run(1, StateBudget.ofStates(1), notes);
 
     assertEquals(
         new Verdict.NotJudged(new Gap("it was slow", "wait longer")),

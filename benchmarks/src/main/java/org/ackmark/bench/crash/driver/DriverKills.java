@@ -7,9 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import org.ackmark.bench.crash.lab.CrashLoop;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.CrashTally;
-import org.ackmark.bench.crash.lab.DelayedRuns;
 import org.ackmark.bench.crash.lab.Delays;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
@@ -18,7 +19,6 @@ import org.ackmark.bench.crash.lab.WakeUpDelay;
 import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.verdict.Gap;
 
@@ -40,22 +40,10 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
   @Override
   public void run(List<Driver> drivers, CrashNotes notes) throws IOException, InterruptedException {
     for (Driver driver : drivers) {
-      CrashTally tally = new CrashTally();
-      List<FailingState> failures = new ArrayList<>();
-      DelayedRuns delayed = new DelayedRuns();
-      Optional<Gap> gap = Optional.of(StateBudget.INTERRUPTED);
       try {
-        gap = kill(driver, tally, delayed, failures, notes);
-      } finally { // an interrupted run keeps its findings
+        kill(driver, notes);
+      } finally {
         DirectoryTrees.delete(folder);
-        if (tally.tried() > 0) {
-          notes.add(
-              delayed
-                  .qualify(
-                      CrashRow.of(driver.log(), CrashClass.KILL, fileSystem, tally.outcome(true)))
-                  .lacking(gap));
-        }
-        failures.forEach(notes::add);
       }
     }
   }
@@ -75,43 +63,53 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
     default void startOver() {}
   }
 
-  /** Returns why a loss may have been missed; empty if every chosen step was tested. */
-  private Optional<Gap> kill(
-      Driver driver,
-      CrashTally tally,
-      DelayedRuns delayed,
-      List<FailingState> failures,
-      CrashNotes notes)
-      throws IOException, InterruptedException {
+  private void kill(Driver driver, CrashNotes notes) throws IOException, InterruptedException {
     SplittableRandom random = new SplittableRandom(seed);
     DirectoryTrees.delete(folder);
     KillsBetweenSteps steps =
         new KillsBetweenSteps(
             driver.rehearse(action -> driver.preparedFor(action, folder)), folder);
     Kills kills = driver.commands() == null ? new OfKeys(driver) : new OfCommand(driver);
-    long startNs = System.nanoTime();
-    boolean repeat;
-    do {
-      notes.progress("killed processes: " + tally.tried());
-      // The first run is never paused, so that it reports the mistakes of a driver.
-      boolean stepped = steps.hasNext() && (tally.tried() % 2 == 1 || budget.spent(tally, startNs));
-      if (stepped) {
-        kills.startOver(); // so that every stepped run makes the same steps
+    CrashTally tally = notes.tally(driver.log(), CrashClass.KILL, fileSystem);
+    List<FailingState> failures = new ArrayList<>();
+    CrashLoop loop = new CrashLoop();
+    BooleanSupplier hasStep = () -> notes.isFirstRound() && steps.hasNext();
+    Optional<Gap> gap = Optional.of(StateBudget.INTERRUPTED);
+    try {
+      loop.run(
+          () ->
+              !loop.hasSpent(budget, tally)
+                  || (hasStep.getAsBoolean() && failures.isEmpty() && budget.allowsMore(tally)),
+          () -> {
+            notes.progress("killed processes: " + tally.tried());
+            // The first run is never paused, so that it reports the mistakes of a driver.
+            boolean stepped =
+                hasStep.getAsBoolean() && (tally.tried() % 2 == 1 || loop.hasSpent(budget, tally));
+            if (stepped) {
+              kills.startOver(); // so that every stepped run makes the same steps
+            }
+            StateVerdict verdict = kills.after(stepped ? steps::next : kills.atRandom(random));
+            tally.addRun();
+            tally.add(random.nextLong(), verdict);
+            loop.note(verdict, driver.log(), CrashClass.KILL);
+            loop.endRun(tally);
+            if (verdict.breaks(driver.log(), CrashClass.KILL)) {
+              failures.add(failing(driver, verdict, stepped ? steps.position() : ""));
+            }
+            if (failures.size() >= MAX_FAILURES) {
+              loop.stop();
+            }
+          });
+      gap =
+          hasStep.getAsBoolean() && budget.isTimeUp()
+              ? Optional.of(StateBudget.OUT_OF_TIME)
+              : steps.gap();
+    } finally { // an interrupted run keeps its findings
+      if (tally.tried() > 0) {
+        notes.add(loop.row(driver.log(), CrashClass.KILL, fileSystem, tally).lacking(gap));
       }
-      StateVerdict verdict = kills.after(stepped ? steps::next : kills.atRandom(random));
-      tally.addRun();
-      tally.add(random.nextLong(), verdict);
-      delayed.add(verdict, driver.log(), CrashClass.KILL);
-      repeat = delayed.endRun(tally);
-      if (verdict.breaks(driver.log(), CrashClass.KILL)) {
-        failures.add(failing(driver, verdict, stepped ? steps.position() : ""));
-      }
-    } while (failures.size() < MAX_FAILURES
-        && !delayed.hasGivenUp()
-        && (repeat
-            || !budget.spent(tally, startNs)
-            || (steps.hasNext() && failures.isEmpty() && budget.allowsMore(tally, startNs))));
-    return steps.hasNext() && budget.byClock() ? Optional.of(StateBudget.OUT_OF_TIME) : steps.gap();
+      failures.forEach(notes::add);
+    }
   }
 
   private Driver.Prepared begin(Driver driver) throws IOException, InterruptedException {

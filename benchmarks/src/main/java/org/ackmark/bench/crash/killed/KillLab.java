@@ -82,7 +82,11 @@ public record KillLab(
   public void run(List<TestedLog> subjects, CrashNotes notes)
       throws IOException, InterruptedException {
     Failures failures = new Failures(failed);
-    List<KillResults> kills = subjects.stream().map(KillLab::small).map(KillResults::new).toList();
+    List<KillResults> kills =
+        subjects.stream()
+            .map(each ->
+                new KillResults(small(each), notes.tally(each.log(), CrashClass.KILL, fileSystem)))
+            .toList();
     long startNs = System.nanoTime();
     try {
       killAll(
@@ -103,7 +107,7 @@ public record KillLab(
 
   /** Two kills may leave the same state, so a verdict can need more kills than states. */
   private boolean lackStates(List<KillResults> kills, long killed) {
-    return budget.states() >= CrashOutcome.MIN_STATES
+    return budget.allowsAVerdict()
         && killed < MAX_KILLS_FOR_A_VERDICT
         && kills.stream().anyMatch(each -> each.tally().tried() > 0 && !each.tally().isTelling());
   }

@@ -10,12 +10,17 @@ import org.ackmark.bench.crash.lab.TestedLog;
  */
 final class KillResults {
   private final TestedLog subject;
-  private final CrashTally tally = new CrashTally();
+  private final CrashTally tally;
   private int logs; // guarded by this
   private long count; // guarded by this
   private String refusal; // guarded by this; null if every new log could be opened
 
   KillResults(TestedLog subject) {
+    this(subject, new CrashTally());
+  }
+
+  KillResults(TestedLog subject, CrashTally tally) {
+    this.tally = tally;
     this.subject = subject;
   }
 

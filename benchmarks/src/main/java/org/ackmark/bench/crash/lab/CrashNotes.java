@@ -2,8 +2,11 @@ package org.ackmark.bench.crash.lab;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -11,9 +14,11 @@ import java.util.function.UnaryOperator;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Run;
+import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashControl;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.environment.Kernel;
 
@@ -27,11 +32,15 @@ public final class CrashNotes {
   private final Consumer<String> details;
   private final List<CrashRow> rows = new ArrayList<>(); // guarded by this, as is all below
   private Runnable onChange = () -> {};
-  private int whole; // number of rows that are known to be complete
+  private final List<CrashRow> unconfirmed = new ArrayList<>();
+  private final Map<Cell, CrashTally> tallies = new HashMap<>();
+  private boolean secondRound;
   private final List<CrashControl> controls = new ArrayList<>();
   private final List<FailingState> failures = new ArrayList<>();
   private final List<Observation> costs = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
+
+  private record Cell(String log, CrashClass crashClass, String fileSystem) {}
 
   /**
    * Creates empty notes.
@@ -61,12 +70,12 @@ public final class CrashNotes {
    * again.
    */
   public synchronized void confirm() {
-    whole = rows.size();
+    unconfirmed.clear();
   }
 
   /** Returns the rows that may cover fewer states than planned. */
   public synchronized List<CrashRow> cutShort() {
-    return List.copyOf(rows.subList(whole, rows.size()));
+    return List.copyOf(unconfirmed);
   }
 
   /** Sets an action to run after each row, which can store the findings so far. */
@@ -74,8 +83,33 @@ public final class CrashNotes {
     this.onChange = onChange;
   }
 
+  /**
+   * Begins the round in which labs only add random states: they repeat no controls and no required
+   * crashes. Each row therefore inherits the gap of the one that it replaces.
+   */
+  public synchronized void beginSecondRound() {
+    secondRound = true;
+  }
+
+  public synchronized boolean isFirstRound() {
+    return !secondRound;
+  }
+
+  /** Returns the tally for a row: an empty one in the first round, and the same in the second. */
+  public synchronized CrashTally tally(CrashedLog log, CrashClass crashClass, String fileSystem) {
+    return tallies.compute(
+        new Cell(log.variant(), crashClass, fileSystem),
+        (_, first) -> secondRound ? Objects.requireNonNull(first) : new CrashTally());
+  }
+
   public synchronized void add(CrashRow row) {
-    rows.add(row);
+    if (secondRound && rows.stream().anyMatch(row::isSameCase)) {
+      rows.replaceAll(
+          each -> row.isSameCase(each) ? row.lacking(Optional.ofNullable(each.gap())) : each);
+    } else {
+      rows.add(row);
+    }
+    unconfirmed.add(row);
     onChange.run();
   }
 
@@ -140,7 +174,7 @@ public final class CrashNotes {
   /** Returns the result without the {@link #cutShort} rows; empty if no other row is left. */
   public synchronized Optional<CrashResult> confirmedResult(
       Run run, Kernel kernel, Instant endedAt) {
-    List<CrashRow> confirmed = rows.subList(0, whole);
+    List<CrashRow> confirmed = rows.stream().filter(row -> !unconfirmed.contains(row)).toList();
     List<FailingState> theirs =
         failures.stream().filter(failure -> confirmed.stream().anyMatch(failure::of)).toList();
     return confirmed.isEmpty()

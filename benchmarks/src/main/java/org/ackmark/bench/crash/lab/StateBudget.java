@@ -1,5 +1,6 @@
 package org.ackmark.bench.crash.lab;
 
+import java.util.function.BooleanSupplier;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.verdict.Gap;
 
@@ -10,12 +11,14 @@ import org.ackmark.results.verdict.Gap;
  * extended, unless the budget was created by {@link #ofTime}.
  *
  * @param byClock whether the time limit is strict and is never extended
+ * @param timeIsUp whether the time of the whole command has run out, which ends any test
  */
-public record StateBudget(long states, long timeNs, boolean byClock) {
+public record StateBudget(long states, long timeNs, boolean byClock, BooleanSupplier timeIsUp) {
   public static final Gap OUT_OF_TIME =
+      new Gap("the time ran out before a verdict was reached", "increase --time");
+  public static final Gap NO_STATE =
       new Gap(
-          "the time ran out before the program was crashed between its system calls",
-          "increase --time");
+          "the sample was too small to include this kind of crash", "increase --states or --time");
   public static final Gap INTERRUPTED =
       new Gap("the test was interrupted", "continue it with --resume");
 
@@ -28,7 +31,7 @@ public record StateBudget(long states, long timeNs, boolean byClock) {
   private static final int MAX_RUNS = 2 * CrashOutcome.MIN_STATES;
 
   public StateBudget(long states, long timeNs) {
-    this(states, timeNs, false);
+    this(states, timeNs, false, () -> false);
   }
 
   public StateBudget {
@@ -39,7 +42,7 @@ public record StateBudget(long states, long timeNs, boolean byClock) {
 
   /** Returns a budget of a fixed time, even on a busy machine. */
   public static StateBudget ofTime(long timeNs) {
-    return new StateBudget(Long.MAX_VALUE, timeNs, true);
+    return new StateBudget(Long.MAX_VALUE, timeNs, true, () -> false);
   }
 
   /** Returns a budget of a number of states, without a time limit. */
@@ -49,21 +52,27 @@ public record StateBudget(long states, long timeNs, boolean byClock) {
 
   /** Returns the same budget with no more states than a verdict needs. */
   public StateBudget forAVerdict() {
-    return new StateBudget(Math.min(states, CrashOutcome.MIN_STATES), timeNs, byClock);
+    return new StateBudget(Math.min(states, CrashOutcome.MIN_STATES), timeNs, byClock, timeIsUp);
   }
 
-  /** Returns whether a strict time limit has passed, so that even required states are left out. */
-  public boolean isOverdue(long startNs) {
-    return byClock && System.nanoTime() - startNs >= timeNs;
+  public StateBudget until(BooleanSupplier deadline) {
+    return new StateBudget(states, timeNs, byClock, deadline);
+  }
+
+  public boolean isTimeUp() {
+    return timeIsUp.getAsBoolean();
+  }
+
+  public boolean allowsAVerdict() {
+    return states >= CrashOutcome.MIN_STATES;
   }
 
   /**
    * Returns whether the states that a pass requires may exceed the budget. A budget that is too
    * small for a pass must not grow into one.
    */
-  public boolean allowsMore(CrashTally tally, long startNs) {
-    return !isOverdue(startNs)
-        && (states >= CrashOutcome.MIN_STATES || tally.distinct() < CrashOutcome.MIN_STATES - 1);
+  public boolean allowsMore(CrashTally tally) {
+    return !isTimeUp() && (allowsAVerdict() || tally.distinct() < CrashOutcome.MIN_STATES - 1);
   }
 
   /** Returns whether the budget is spent, for a tally that began at {@code startNs}. */
@@ -73,7 +82,8 @@ public record StateBudget(long states, long timeNs, boolean byClock) {
 
   public boolean spentAfter(CrashTally tally, long tookNs) {
     boolean futile = tookNs / MAX_TIMES >= timeNs && tally.runsBegun() >= MAX_RUNS;
-    return (tally.distinct() >= states && (states < CrashOutcome.MIN_STATES || tally.isTelling()))
+    return isTimeUp()
+        || (tally.distinct() >= states && (!allowsAVerdict() || tally.isTelling()))
         || tookNs >= timeNs && (byClock || tally.isTelling() || futile);
   }
 }

@@ -2,10 +2,7 @@ package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -35,30 +32,29 @@ public record DiskFaultLab(
   @Override
   public void run(List<Subject> subjects, CrashNotes notes)
       throws IOException, InterruptedException {
-    open((harness, random) -> {
-      List<DiskFaultTrial> trials = new ArrayList<>();
-      for (Subject subject : subjects) { // a faulty driver fails before the control runs
-        trials.add(trial(subject, harness, random.split()));
-      }
-      control(harness, random.split(), notes);
-      for (int i = 0; i < trials.size(); i++) {
-        run(subjects.get(i).label() + " on " + spec.type().text(), trials.get(i), notes);
-      }
-    });
+    order(notes)
+        .inTurn(
+            subjects,
+            budget,
+            (subject, harness, random) -> {
+              DiskFaultTrial trial = trial(subject, harness, random);
+              return () -> run(subject, trial, notes);
+            });
   }
 
-  private void run(String where, DiskFaultTrial trial, CrashNotes notes)
+  private void run(Subject subject, DiskFaultTrial trial, CrashNotes notes)
       throws IOException, InterruptedException {
-    CrashTally tally = new CrashTally();
-    long startNs = System.nanoTime();
-    trial.planSteps();
+    String where = subject.label() + " on " + spec.type().text();
+    CrashTally tally = notes.tally(subject.log(), fault, spec.type().text());
+    if (notes.isFirstRound()) {
+      trial.planSteps();
+    }
     try {
       trial.run(
           tally,
           () -> {
             notes.progress(where + ": " + tally.distinct() + " states");
-            return budget.spent(tally, startNs)
-                && (!trial.hasPlanned() || !budget.allowsMore(tally, startNs));
+            return trial.hasSpent(budget, tally);
           },
           new FaultFailures(failed, fault, notes));
     } finally { // an interrupted run keeps its findings
@@ -74,40 +70,27 @@ public record DiskFaultLab(
     }
   }
 
-  private record Begun(DiskFaultTrial trial, DiskFaultTrial.Listener failures) {}
-
   /**
    * Adds a row of one run for each subject that the schedule chooses; a skipped one if its runs do
    * not count. Skips the control if the notes already have one.
    */
   public void run(PowerLab.Schedule schedule, CrashNotes notes)
       throws IOException, InterruptedException {
-    open((harness, random) -> {
-      if (notes.controls().isEmpty()) {
-        control(harness, random.split(), notes);
-      }
-      Map<Subject, Begun> all = new HashMap<>();
-      for (Optional<Subject> next = schedule.next(); next.isPresent(); next = schedule.next()) {
-        Subject subject = next.get();
-        if (!all.containsKey(subject)) {
-          DiskFaultTrial.Listener failures =
-              schedule.needsFailures(subject)
-                  ? new FaultFailures(failed, fault, notes)
-                  : (_, _) -> {};
-          all.put(subject, new Begun(trial(subject, harness, random.split()), failures));
-        }
-        Begun begun = all.get(subject);
-        CrashTally tally = new CrashTally();
-        begun.trial.run(tally, () -> tally.tried() > 0, begun.failures);
-        notes.add(begun.trial.row(tally));
-      }
-    });
-  }
-
-  private void control(PowerHarness harness, SplittableRandom random, CrashNotes notes)
-      throws IOException, InterruptedException {
-    notes.progress("control experiment on " + spec.type().text());
-    notes.add(FaultControl.run(harness, fault, STALL_NS, random));
+    order(notes)
+        .asScheduled(
+            schedule,
+            (subject, harness, random) -> {
+              DiskFaultTrial.Listener failures =
+                  schedule.needsFailures(subject)
+                      ? new FaultFailures(failed, fault, notes)
+                      : (_, _) -> {};
+              DiskFaultTrial trial = trial(subject, harness, random);
+              return () -> {
+                CrashTally tally = new CrashTally();
+                trial.run(tally, () -> tally.tried() > 0, failures);
+                notes.add(trial.row(tally));
+              };
+            });
   }
 
   private DiskFaultTrial trial(Subject subject, PowerHarness harness, SplittableRandom random)
@@ -117,7 +100,12 @@ public record DiskFaultLab(
     return new DiskFaultTrial(harness, runs, fault, runs.moments(stallNs), random);
   }
 
-  private void open(PowerLab.Tests tests) throws IOException, InterruptedException {
-    new PowerLab(seed, budget, spec.withoutReservedBlocks(), folder, failed).open(tests);
+  private TrialOrder order(CrashNotes notes) {
+    TrialOrder.Tests control =
+        (harness, random) -> {
+          notes.progress("control experiment on " + spec.type().text());
+          notes.add(FaultControl.run(harness, fault, STALL_NS, random));
+        };
+    return new TrialOrder(seed, spec.withoutReservedBlocks(), folder, control, notes);
   }
 }

@@ -12,9 +12,8 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.ackmark.bench.crash.driver.RehearsedDriver;
+import org.ackmark.bench.crash.lab.CrashLoop;
 import org.ackmark.bench.crash.lab.CrashTally;
-import org.ackmark.bench.crash.lab.DelayedRuns;
-import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.UsageException;
@@ -60,7 +59,7 @@ final class DiskFaultTrial {
   private final FaultTiming moments;
   private final SplittableRandom random;
   private final Map<String, Integer> uncounted = new TreeMap<>(); // runs by reason
-  private DelayedRuns delayed = new DelayedRuns(); // of the newest tally
+  private CrashLoop loop = new CrashLoop(); // of the newest tally
   private final Deque<DiskFault> planned = new ArrayDeque<>();
   private Optional<Gap> gap = Optional.empty(); // why planned faults may be missing
   private boolean plannedTurn;
@@ -107,36 +106,36 @@ final class DiskFaultTrial {
     if (runs.forcesSyncs()) {
       tally.noteForcedSyncs();
     }
-    delayed = new DelayedRuns();
-    boolean repeat = false;
-    int hangs = 0;
-    while ((uncountedInARow < MAX_UNCOUNTED || hasPlanned())
-        && hangs < PowerTrial.MAX_HANGS
-        && !delayed.hasGivenUp()
-        && (repeat || !enough.getAsBoolean())) {
-      List<Judged> states = next(choose(tally));
-      if (states.isEmpty()) {
-        continue;
+    loop = new CrashLoop();
+    loop.run(() -> !enough.getAsBoolean(), () -> count(next(choose(tally)), tally, listener));
+  }
+
+  private void count(List<Judged> states, CrashTally tally, Listener listener) throws IOException {
+    if (states.isEmpty()) {
+      if (uncountedInARow >= MAX_UNCOUNTED && !hasPlanned()) {
+        loop.stop();
       }
-      uncountedInARow = 0;
-      tally.addRun();
-      states.getFirst().run.coverage().ifPresent(tally::cover);
-      for (Judged each : states) {
-        tally.add(random.nextLong(), each.verdict);
-        delayed.add(each.verdict, runs.log(), fault);
-        if (each.verdict.found().fault() == ContentFault.LATE) {
-          hangs++;
-        }
-        if (each.isBroken()) {
-          planned.clear();
-          listener.broken(each, harness.lanes().first());
-        }
-      }
-      repeat = delayed.endRun(tally);
-      if (repeat) {
-        uncounted.merge(DELAYED, 1, Integer::sum);
+      return;
+    }
+    uncountedInARow = 0;
+    tally.addRun();
+    states.getFirst().run.coverage().ifPresent(tally::cover);
+    for (Judged each : states) {
+      tally.add(random.nextLong(), each.verdict);
+      loop.note(each.verdict, runs.log(), fault);
+      if (each.isBroken()) {
+        planned.clear();
+        listener.broken(each, harness.lanes().first());
       }
     }
+    if (loop.endRun(tally)) {
+      uncounted.merge(DELAYED, 1, Integer::sum);
+    }
+  }
+
+  /** Returns whether the budget is spent, and allows no planned fault beyond it. */
+  boolean hasSpent(StateBudget budget, CrashTally tally) {
+    return loop.hasSpent(budget, tally) && !(hasPlanned() && budget.allowsMore(tally));
   }
 
   /** Alternates planned faults with random ones, as long as the tally needs more states. */
@@ -216,11 +215,9 @@ final class DiskFaultTrial {
 
   CrashRow row(CrashTally tally) {
     String fileSystem = harness.testedFs().type().text();
-    return tally.tried() == 0
-        ? CrashRow.skipped(runs.log(), fault, fileSystem, uncounted().orElse("no test was run"))
-        : delayed
-            .qualify(CrashRow.of(runs.log(), fault, fileSystem, tally.outcome(true)))
-            .lacking(gap(tally));
+    return tally.tried() == 0 && !uncounted.isEmpty()
+        ? CrashRow.skipped(runs.log(), fault, fileSystem, uncounted().orElseThrow())
+        : loop.row(runs.log(), fault, fileSystem, tally).lacking(gap(tally));
   }
 
   private Optional<Gap> gap(CrashTally tally) {

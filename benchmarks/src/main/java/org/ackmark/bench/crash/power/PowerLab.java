@@ -1,12 +1,8 @@
 package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.ackmark.bench.crash.driver.Driver;
@@ -16,7 +12,6 @@ import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.device.FileSystemLike;
-import org.ackmark.bench.process.DirectoryTrees;
 
 /**
  * Tests how logs recover from kernel crashes and power loss on a real file system, using a virtual
@@ -30,46 +25,44 @@ import org.ackmark.bench.process.DirectoryTrees;
  * @param failed the directory in which the disk contents of failed tests are saved; need not exist
  */
 public record PowerLab(long seed, StateBudget budget, FileSystemLike spec, Path folder, Path failed)
-    implements Lab<TestedLog> {
+    implements Lab<Lab.Subject> {
   /** From this many states for each log, failing devices are tested too, which takes a minute. */
   private static final long THOROUGH_STATES = 1000;
 
+  /** The same threshold for a fixed time, for all logs together. */
+  private static final long THOROUGH_NS = 120_000_000_000L;
+
   @Override
-  public void run(List<TestedLog> subjects, CrashNotes notes)
+  public void run(List<Subject> subjects, CrashNotes notes)
       throws IOException, InterruptedException {
-    test(
-        notes,
-        (harness, random) -> {
-          for (TestedLog subject : subjects) {
-            SplittableRandom own = random.split();
-            new PowerTrial(harness, new SmallestFailures(failed), own)
-                .run(new LogRuns(KillLab.small(subject), harness, own), budget, notes);
-          }
-          if (budget.states() >= THOROUGH_STATES) {
-            SmallestFailures failures = new SmallestFailures(failed.resolve("defects"));
-            new DeviceErrorTrials(harness, failures, random.split()).run(subjects, notes);
-          }
-        });
+    if (budget.byClock() && budget.timeNs() >= THOROUGH_NS / subjects.size()) {
+      failDevices(subjects, notes); // first, because only a sample can stop on time
+    }
+    order(notes)
+        .inTurn(
+            subjects,
+            budget,
+            (subject, harness, random) -> {
+              FaultedRuns runs = runs(subject, harness, random.split());
+              return () ->
+                  new PowerTrial(harness, new SmallestFailures(failed), random)
+                      .run(runs, budget, notes);
+            });
+    if (!budget.byClock() && budget.states() >= THOROUGH_STATES) {
+      failDevices(subjects, notes);
+    }
   }
 
-  /** Returns a lab that tests drivers in the same way, on the same file system. */
-  public Lab<Driver> ofDrivers() {
-    return (drivers, notes) -> {
-      List<DriverRuns> prepared = new ArrayList<>();
-      test(
-          notes,
-          (harness, random) -> { // a faulty driver fails before the slow controls run
-            for (Driver driver : drivers) {
-              prepared.add(DriverRuns.of(driver, harness));
-            }
-          },
-          (harness, random) -> {
-            for (DriverRuns runs : prepared) {
-              new PowerTrial(harness, new SmallestFailures(failed), random.split())
-                  .run(runs, budget, notes);
-            }
-          });
-    };
+  private void failDevices(List<Subject> subjects, CrashNotes notes)
+      throws IOException, InterruptedException {
+    List<TestedLog> logs =
+        subjects.stream().filter(TestedLog.class::isInstance).map(TestedLog.class::cast).toList();
+    if (!logs.isEmpty()) {
+      SmallestFailures failures = new SmallestFailures(failed.resolve("defects"));
+      order(notes)
+          .open((harness, random) ->
+              new DeviceErrorTrials(harness, failures, random).run(logs, notes));
+    }
   }
 
   /** Decides which subject is run next. Not thread-safe. */
@@ -84,8 +77,6 @@ public record PowerLab(long seed, StateBudget budget, FileSystemLike spec, Path 
     boolean needsSteps();
   }
 
-  private record Begun(PowerTrial.Runs runs, SmallestFailures failures) {}
-
   /**
    * Records runs of the subjects that the schedule chooses, and crashes each in some states. Skips
    * the controls if the notes already have some.
@@ -94,35 +85,17 @@ public record PowerLab(long seed, StateBudget budget, FileSystemLike spec, Path 
    */
   public void run(Schedule schedule, int states, CrashNotes notes)
       throws IOException, InterruptedException {
-    Tests tests = (harness, random) -> run(schedule, states, notes, harness, random);
-    if (notes.controls().isEmpty()) {
-      test(notes, tests);
-    } else {
-      open(tests);
-    }
-  }
-
-  private void run(
-      Schedule schedule,
-      int states,
-      CrashNotes notes,
-      PowerHarness harness,
-      SplittableRandom random)
-      throws IOException, InterruptedException {
-    Map<Lab.Subject, Begun> all = new HashMap<>();
-    Optional<Lab.Subject> next = schedule.next();
-    while (next.isPresent()) {
-      Lab.Subject subject = next.get();
-      if (!all.containsKey(subject)) {
-        int max = schedule.needsFailures(subject) ? 1 : 0;
-        SmallestFailures failures = new SmallestFailures(failed, max);
-        all.put(subject, new Begun(runs(subject, harness, random.split()), failures));
-      }
-      Begun begun = all.get(subject);
-      new PowerTrial(harness, begun.failures, random.split())
-          .runOnce(begun.runs, states, schedule.needsSteps(), notes);
-      next = schedule.next();
-    }
+    order(notes)
+        .asScheduled(
+            schedule,
+            (subject, harness, random) -> {
+              SmallestFailures failures =
+                  new SmallestFailures(failed, schedule.needsFailures(subject) ? 1 : 0);
+              FaultedRuns runs = runs(subject, harness, random.split());
+              return () ->
+                  new PowerTrial(harness, failures, random.split())
+                      .runOnce(runs, states, schedule.needsSteps(), notes);
+            });
   }
 
   static FaultedRuns runs(Lab.Subject subject, PowerHarness harness, SplittableRandom random)
@@ -134,31 +107,12 @@ public record PowerLab(long seed, StateBudget budget, FileSystemLike spec, Path 
     };
   }
 
-  interface Tests {
-    void run(PowerHarness harness, SplittableRandom random)
-        throws IOException, InterruptedException;
-  }
-
-  private void test(CrashNotes notes, Tests tests) throws IOException, InterruptedException {
-    test(notes, (harness, random) -> {}, tests);
-  }
-
-  private void test(CrashNotes notes, Tests beforeControls, Tests tests)
-      throws IOException, InterruptedException {
-    open((harness, random) -> {
-      beforeControls.run(harness, random);
-      new ControlCrashes(harness, random.split()).run(notes);
-      tests.run(harness, random);
-    });
-  }
-
-  void open(Tests tests) throws IOException, InterruptedException {
-    Files.createDirectories(folder);
-    SplittableRandom random = new SplittableRandom(seed);
-    try (PowerHarness harness = PowerHarness.open(spec, folder)) {
-      tests.run(harness, random);
-    } finally {
-      DirectoryTrees.delete(folder);
-    }
+  private TrialOrder order(CrashNotes notes) {
+    return new TrialOrder(
+        seed,
+        spec,
+        folder,
+        (harness, random) -> new ControlCrashes(harness, random).run(notes),
+        notes);
   }
 }

@@ -5,18 +5,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.ackmark.bench.crash.killed.VictimRunner.LogFailedException;
+import org.ackmark.bench.crash.lab.CrashLoop;
 import org.ackmark.bench.crash.lab.CrashTally;
-import org.ackmark.bench.crash.lab.DelayedRuns;
-import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashedLog;
-import org.ackmark.results.verdict.Gap;
 
 /**
  * Checks crash states of recorded runs, and counts them as kernel crashes and as power losses. Each
@@ -26,14 +25,20 @@ final class PowerTally {
   private final PowerHarness harness;
   private final SmallestFailures failures;
   private final SplittableRandom random;
-  private final CrashTally kernel = new CrashTally();
-  private final CrashTally power = new CrashTally();
+  private final CrashTally kernel;
+  private final CrashTally power;
   private final Set<CrashClass> broken = ConcurrentHashMap.newKeySet();
-  private final AtomicInteger hangs = new AtomicInteger(); // states whose recovery timed out
-  private final DelayedRuns delayed = new DelayedRuns();
+  private final CrashLoop loop = new CrashLoop();
+  private volatile long maxCounted = Long.MAX_VALUE;
   private long salt; // equal hashes of different runs are different states
 
-  PowerTally(PowerHarness harness, SmallestFailures failures, SplittableRandom random) {
+  PowerTally(
+      PowerHarness harness,
+      SmallestFailures failures,
+      SplittableRandom random,
+      Function<CrashClass, CrashTally> tallies) {
+    this.kernel = tallies.apply(CrashClass.KERNEL);
+    this.power = tallies.apply(CrashClass.POWER);
     this.harness = harness;
     this.failures = failures;
     this.random = random;
@@ -47,14 +52,18 @@ final class PowerTally {
     return broken.contains(crashClass);
   }
 
-  /** Returns whether further runs would only hang or be delayed again. */
-  boolean isHopeless() {
-    return hangs.get() >= PowerTrial.MAX_HANGS || delayed.hasGivenUp();
+  CrashLoop loop() {
+    return loop;
+  }
+
+  /** Stops counting intact states just before they would make a pass. */
+  void stayBelowAPass() {
+    maxCounted = CrashOutcome.MIN_STATES - 1;
   }
 
   /** Returns whether no further state is worth checking. */
   boolean isSettled() {
-    return isHopeless() || (isBroken(CrashClass.KERNEL) && isBroken(CrashClass.POWER));
+    return loop.isOver() || (isBroken(CrashClass.KERNEL) && isBroken(CrashClass.POWER));
   }
 
   /** Begins a run, to which the following states belong. */
@@ -71,7 +80,7 @@ final class PowerTally {
 
   /** Ends a run. Returns whether a delay has made it worthless, so that it must be repeated. */
   boolean endRun() {
-    return delayed.endRun(kernel, power);
+    return loop.endRun(kernel, power);
   }
 
   /** Checks states of the current run until there are enough. */
@@ -82,9 +91,9 @@ final class PowerTally {
         .judge(
             run,
             states,
-            () -> isHopeless() || enough.getAsBoolean(),
+            () -> loop.isOver() || enough.getAsBoolean(),
             (chosen, verdict, lane) -> {
-              of(chosen.state().crashClass()).add(chosen.fingerprint() ^ salt, verdict);
+              count(chosen, verdict);
               note(run, chosen.state(), verdict, lane);
             });
   }
@@ -135,12 +144,18 @@ final class PowerTally {
             });
   }
 
+  private synchronized void count(StateSelection.Chosen chosen, StateVerdict verdict) {
+    CrashTally tally = of(chosen.state().crashClass());
+    if (tally.distinct() < maxCounted) {
+      tally.add(chosen.fingerprint() ^ salt, verdict);
+    } else {
+      tally.addUncounted(verdict);
+    }
+  }
+
   private void note(CrashableRun run, CrashState state, StateVerdict verdict, RecoveryLane lane)
       throws IOException {
-    delayed.add(verdict, run.log(), state.crashClass());
-    if (verdict.found().fault() == ContentFault.LATE) {
-      hangs.incrementAndGet();
-    }
+    loop.note(verdict, run.log(), state.crashClass());
     if (verdict.breaks(run.log(), state.crashClass())) {
       broken.add(state.crashClass());
       failures.add(run, state, verdict, lane);
@@ -152,20 +167,11 @@ final class PowerTally {
     StateVerdict failed = new StateVerdict(failure.found(), 0);
     power.addRun();
     power.add(random.nextLong(), failed);
-    delayed.add(failed, log, CrashClass.POWER);
+    loop.note(failed, log, CrashClass.POWER);
     failures.add(harness.testedFs(), failure);
   }
 
   CrashRow row(CrashedLog log, CrashClass crashClass) {
-    String fileSystem = harness.testedFs().type().text();
-    return of(crashClass).tried() == 0
-        ? CrashRow.skipped(
-            log,
-            crashClass,
-            fileSystem,
-            new Gap(
-                "the sample was too small to include this kind of crash",
-                "increase --states or --time"))
-        : delayed.qualify(CrashRow.of(log, crashClass, fileSystem, of(crashClass).outcome(true)));
+    return loop.row(log, crashClass, harness.testedFs().type().text(), of(crashClass));
   }
 }

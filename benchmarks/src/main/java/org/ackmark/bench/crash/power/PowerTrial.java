@@ -1,15 +1,22 @@
 package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import java.util.function.ToIntFunction;
 import org.ackmark.bench.crash.killed.VictimRunner.LogFailedException;
+import org.ackmark.bench.crash.lab.CrashLoop;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.power.CrashState.Shape;
+import org.ackmark.bench.crash.power.StateSelection.Chosen;
+import org.ackmark.bench.process.Tasks;
 import org.ackmark.bench.process.Tasks.Task;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashOutcome;
@@ -23,17 +30,29 @@ import org.ackmark.results.verdict.Gap;
 final class PowerTrial {
   private static final int RUNS = 4; // the minimum, however few states are wanted
   private static final int MAX_OF_A_RUN = 500;
+  private static final int MAX_OF_A_LOG_RUN = 100; // a log has more kinds of runs
   private static final int KERNEL_OF_A_RUN = CrashOutcome.MIN_STATES / CrashOutcome.MIN_RUNS;
 
-  /** Each hung recovery takes its whole timeout, and the first has decided the verdict. */
-  static final int MAX_HANGS = 3;
+  /** Each kind of run of a log gets a few states of each of these groups, whatever the budget. */
+  private static final List<Set<Shape>> SHAPES_OF_A_KIND =
+      List.of(
+          Set.of(Shape.KEPT),
+          Set.of(Shape.DROPPED, Shape.PREFIX),
+          Set.of(Shape.ONE_DROPPED, Shape.SUBSET),
+          Set.of(Shape.TORN_SECTORS, Shape.TORN_BLOCKS));
+
+  private static final int STATES_OF_A_GROUP = 4;
+  private static final int CANDIDATES_OF_A_GROUP = 24;
+  private static final Gap KINDS_LEFT_OUT =
+      new Gap(
+          "the test ended before the log was crashed under every kind of load",
+          "correct any failure, and repeat it");
 
   private final PowerHarness harness;
   private final SmallestFailures failures;
   private final SplittableRandom random;
-  private final PowerTally tally;
-  private long discardedNs; // does not count against the budget
-  private Optional<Gap> gap = Optional.empty(); // why states between steps are missing
+  private PowerTally tally; // null until the trial runs
+  private Optional<Gap> gap = Optional.empty(); // why required states are missing
 
   /** Records one run of a subject after another, all on one file system. Not thread-safe. */
   interface Runs {
@@ -69,38 +88,95 @@ final class PowerTrial {
     this.harness = harness;
     this.failures = failures;
     this.random = random;
-    this.tally = new PowerTally(harness, failures, random);
   }
 
   /** Records and crashes runs until the budget is spent, or several recoveries have hung. */
   void run(Runs runs, StateBudget budget, CrashNotes notes)
       throws IOException, InterruptedException {
-    long startNs = System.nanoTime();
-    long commits =
-        Math.max(CrashesBetweenSteps.MAX_COMMITS, budget.byClock() ? 0 : budget.states());
-    Task sample = () -> sample(runs, budget, startNs, notes);
-    Task step = () -> step(runs, commits, () -> budget.isOverdue(startNs), notes);
-    Task minimum = () -> sample(runs, budget.forAVerdict(), startNs, notes);
-    // The whole sample would leave nothing of a fixed time.
-    run(runs, notes, budget.byClock() ? List.of(minimum, step, sample) : List.of(sample, step));
+    long commits = Math.max(CrashesBetweenSteps.MAX_COMMITS, budget.states());
+    Task sample = () -> sample(runs, budget, notes);
+    Task step = () -> step(runs, commits, budget::isTimeUp, notes);
+    run(runs, notes, notes.isFirstRound() ? List.of(sample, step) : List.of(sample));
   }
 
-  private void sample(Runs runs, StateBudget budget, long startNs, CrashNotes notes)
+  private void sample(Runs runs, StateBudget budget, CrashNotes notes)
       throws IOException, InterruptedException {
-    int states = Math.clamp(budget.states() / RUNS, 1, MAX_OF_A_RUN);
-    BooleanSupplier enough = () -> budget.spent(tally.of(CrashClass.POWER), startNs + discardedNs);
+    CrashLoop loop = tally.loop();
+    boolean isLog = runs.steppable().isEmpty();
+    if (isLog && !budget.allowsAVerdict()) {
+      tally.stayBelowAPass();
+    } else if (isLog && notes.isFirstRound() && !tryEachKind(runs, budget, notes)) {
+      return;
+    }
+    int states = Math.clamp(budget.states() / RUNS, 1, isLog ? MAX_OF_A_LOG_RUN : MAX_OF_A_RUN);
+    BooleanSupplier enough = () -> loop.hasSpent(budget, tally.of(CrashClass.POWER));
     BooleanSupplier enoughOfKernel =
         () ->
             tally.isBroken(CrashClass.KERNEL)
-                || budget.forAVerdict().spent(tally.of(CrashClass.KERNEL), startNs + discardedNs);
-    do {
-      String failed = tally.isBroken(CrashClass.POWER) ? ", guarantee violated" : "";
-      notes.progress(where(runs) + tally.of(CrashClass.POWER).distinct() + " states" + failed);
-      judgeNext(runs, _ -> states, enough, enoughOfKernel, notes);
-    } while (!tally.isHopeless()
-        && (!enough.getAsBoolean()
-            || !enoughOfKernel.getAsBoolean()
-            || (!tally.isSettled() && runs.hasUntriedKind())));
+                || loop.hasSpent(budget.forAVerdict(), tally.of(CrashClass.KERNEL));
+    Tasks.Action<CrashableRun> check =
+        run -> {
+          List<Chosen> chosen = spread(run, states);
+          // The budget may end within the run, and must not always leave out the same part.
+          int first = isLog ? random.nextInt(chosen.size() + 1) : 0;
+          tally.check(run, chosen.subList(first, chosen.size()), enough);
+          tally.check(run, chosen.subList(0, first), enough);
+          if (!enoughOfKernel.getAsBoolean()) {
+            tally.check(run, ofShapes(run, KERNEL_OF_A_RUN, Set.of(Shape.KEPT)), enoughOfKernel);
+          }
+        };
+    boolean needsKinds = !isLog && notes.isFirstRound();
+    loop.run(
+        () ->
+            !enough.getAsBoolean()
+                || !enoughOfKernel.getAsBoolean()
+                || (needsKinds
+                    && runs.hasUntriedKind()
+                    && !tally.isSettled()
+                    && !budget.isTimeUp()),
+        () -> judgeNext(runs, check, notes));
+  }
+
+  /** Crashes each kind of run of a log in a few states. Returns whether none was left out. */
+  private boolean tryEachKind(Runs runs, StateBudget budget, CrashNotes notes)
+      throws IOException, InterruptedException {
+    gap = Optional.of(KINDS_LEFT_OUT);
+    tally
+        .loop()
+        .run(
+            () -> runs.hasUntriedKind() && !tally.isBroken(CrashClass.POWER) && !budget.isTimeUp(),
+            () ->
+                judgeNext(runs, run -> tally.check(run, someOfEachShape(run), () -> false), notes));
+    boolean leftOut = runs.hasUntriedKind() || tally.loop().isOver();
+    gap =
+        Optional.of(budget.isTimeUp() ? StateBudget.OUT_OF_TIME : KINDS_LEFT_OUT)
+            .filter(_ -> leftOut);
+    return !leftOut;
+  }
+
+  /** Picks at random, because so few evenly spaced states would always miss the same moments. */
+  private List<Chosen> someOfEachShape(CrashableRun run) {
+    int count =
+        Math.min(STATES_OF_A_GROUP, Math.ceilDiv(run.maxSampledStates(), SHAPES_OF_A_KIND.size()));
+    List<Chosen> chosen = new ArrayList<>();
+    for (Set<Shape> shapes : SHAPES_OF_A_KIND) {
+      List<Chosen> candidates = new ArrayList<>(ofShapes(run, CANDIDATES_OF_A_GROUP, shapes));
+      Collections.shuffle(candidates, random);
+      candidates.stream().limit(count).forEach(chosen::add);
+    }
+    chosen.sort(Comparator.comparingInt(each -> each.state().cut()));
+    return chosen;
+  }
+
+  private List<Chosen> ofShapes(CrashableRun run, int wanted, Set<Shape> shapes) {
+    int count = Math.min(run.maxSampledStates(), wanted);
+    return count == 0
+        ? List.of()
+        : StateSelection.ofShapes(run.trace(), count, random.nextLong(), shapes);
+  }
+
+  private List<Chosen> spread(CrashableRun run, int wanted) {
+    return ofShapes(run, wanted, Set.of(Shape.values()));
   }
 
   private void step(Runs runs, long maxCommits, BooleanSupplier overdue, CrashNotes notes)
@@ -109,7 +185,10 @@ final class PowerTrial {
     if (program.isPresent() && !tally.isSettled()) {
       notes.progress(where(runs) + "between system calls");
       gap =
-          new CrashesBetweenSteps(program.get(), tally, maxCommits, random.nextLong()).run(overdue);
+          overdue.getAsBoolean()
+              ? Optional.of(StateBudget.OUT_OF_TIME)
+              : new CrashesBetweenSteps(program.get(), tally, maxCommits, random.nextLong())
+                  .run(overdue);
     }
   }
 
@@ -125,16 +204,18 @@ final class PowerTrial {
    */
   void runOnce(Runs runs, int states, boolean stepped, CrashNotes notes)
       throws IOException, InterruptedException {
-    // One state may repeat a suspicious one.
-    ToIntFunction<CrashableRun> spread =
-        each -> Math.max(states / 2, states - each.suspicious().size()) + 1;
-    Task sample =
-        () -> {
-          CrashableRun run;
-          do {
-            run = judgeNext(runs, spread, () -> false, () -> true, notes);
-          } while (!run.reachedTheDevice() && !tally.isHopeless());
+    AtomicBoolean counted = new AtomicBoolean();
+    Tasks.Action<CrashableRun> check =
+        run -> {
+          // One state may repeat a suspicious one.
+          int count = Math.max(states / 2, states - run.suspicious().size()) + 1;
+          tally.check(run, spread(run, count), () -> false);
         };
+    Task sample =
+        () ->
+            tally
+                .loop()
+                .run(() -> !counted.get(), () -> counted.set(judgeNext(runs, check, notes)));
     Task step =
         stepped
             ? () -> step(runs, CrashesBetweenSteps.MAX_COMMITS, () -> false, notes)
@@ -142,55 +223,43 @@ final class PowerTrial {
     run(runs, notes, List.of(sample, step));
   }
 
-  /** Records and checks a run, and repeats that while a delay decides a verdict. */
-  private CrashableRun judgeNext(
-      Runs runs,
-      ToIntFunction<CrashableRun> states,
-      BooleanSupplier enough,
-      BooleanSupplier enoughOfKernel,
-      CrashNotes notes)
+  /** Records a run, and checks its suspicious states and a sample. Returns whether it counts. */
+  private boolean judgeNext(Runs runs, Tasks.Action<CrashableRun> sample, CrashNotes notes)
       throws IOException, InterruptedException {
-    while (true) {
-      long startNs = System.nanoTime();
-      CrashableRun run = runs.next();
-      if (run.reachedTheDevice()) {
-        BlockTrace trace = run.trace();
-        tally.beginRun();
-        run.coverage().ifPresent(tally::cover);
-        tally.check(run, StateSelection.these(trace, run.suspicious()), () -> false);
-        tally.check(
-            run,
-            StateSelection.of(
-                trace, Math.min(run.maxSampledStates(), states.applyAsInt(run)), random.nextLong()),
-            enough);
-        if (!enoughOfKernel.getAsBoolean()) {
-          tally.check(
-              run,
-              StateSelection.ofShapes(
-                  trace, KERNEL_OF_A_RUN, random.nextLong(), Set.of(CrashState.Shape.KEPT)),
-              enoughOfKernel);
-        }
-        failures.warnOf(run, harness.lanes().first());
-      } else {
-        tally.checkUncounted(run);
-      }
-      if (!tally.endRun()) {
-        return run;
-      }
+    if (tally.of(CrashClass.POWER).tried() > 0) { // until then, the caller's message stands
+      String failed = tally.isBroken(CrashClass.POWER) ? ", guarantee violated" : "";
+      notes.progress(where(runs) + tally.of(CrashClass.POWER).distinct() + " states" + failed);
+    }
+    CrashableRun run = runs.next();
+    if (run.reachedTheDevice()) {
+      tally.beginRun();
+      run.coverage().ifPresent(tally::cover);
+      tally.check(run, StateSelection.these(run.trace(), run.suspicious()), () -> false);
+      sample.on(run);
+      failures.warnOf(run, harness.lanes().first());
+    } else {
+      tally.checkUncounted(run);
+    }
+    if (tally.endRun()) {
       runs.repeatKind();
-      discardedNs += System.nanoTime() - startNs;
       notes.begin("  repeating a run of " + runs.log().variant() + ", because it was delayed");
     }
+    return run.reachedTheDevice();
   }
 
   private void run(Runs runs, CrashNotes notes, List<Task> parts)
       throws IOException, InterruptedException {
+    String fileSystem = harness.testedFs().type().text();
+    tally =
+        new PowerTally(
+            harness, failures, random, each -> notes.tally(runs.log(), each, fileSystem));
     List<CrashClass> classes = List.of(CrashClass.KERNEL, CrashClass.POWER);
     if (runs.forcesSyncs()) {
       classes.forEach(each -> tally.of(each).noteForcedSyncs());
     }
     gap =
         runs.steppable()
+            .filter(_ -> notes.isFirstRound())
             .map(_ ->
                 new Gap(
                     "the test ended before the program was crashed between its system calls",

@@ -71,9 +71,14 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
   @Override
   public void run(List<TestedLog> subjects, CrashNotes notes)
       throws IOException, InterruptedException {
-    notes.progress("control experiment on disks that ignore syncs");
-    notes.add(control());
+    if (notes.isFirstRound() && subjects.stream().anyMatch(TestedLog::isOurs)) {
+      notes.progress("control experiment on disks that ignore syncs");
+      notes.add(control());
+    }
     for (TestedLog subject : subjects) {
+      if (budget.isTimeUp()) {
+        break;
+      }
       notes.progress(subject.label() + " on simulated disks");
       crash(subject, notes);
     }
@@ -95,7 +100,7 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
       return;
     }
     Failures failures = new Failures(failed);
-    CrashTally tally = new CrashTally();
+    CrashTally tally = notes.tally(subject.log(), CrashClass.SIMULATED, FILE_SYSTEM);
     try {
       crash(
           small(subject),

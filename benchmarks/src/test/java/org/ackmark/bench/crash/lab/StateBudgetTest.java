@@ -53,9 +53,9 @@ class StateBudgetTest {
 
   @Test
   void shouldNotLetASmallBudgetGrowIntoAPass() {
-    assertTrue(StateBudget.ofStates(1).allowsMore(tally(ENOUGH - 2), 0));
-    assertFalse(StateBudget.ofStates(1).allowsMore(tally(ENOUGH - 1), 0));
-    assertTrue(StateBudget.ofStates(ENOUGH).allowsMore(tally(ENOUGH), 0));
+    assertTrue(StateBudget.ofStates(1).allowsMore(tally(ENOUGH - 2)));
+    assertFalse(StateBudget.ofStates(1).allowsMore(tally(ENOUGH - 1)));
+    assertTrue(StateBudget.ofStates(ENOUGH).allowsMore(tally(ENOUGH)));
   }
 
   @Test

@@ -15,6 +15,7 @@ import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.crash.driver.RehearsedDriver;
 import org.ackmark.bench.crash.killed.KillLab;
+import org.ackmark.bench.crash.lab.CrashLoop;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.TestedLog;
@@ -180,7 +181,7 @@ class DiskFaultIT {
 
     trial.run(tally, () -> tally.tried() >= 20, (_, _) -> {});
 
-    assertEquals(PowerTrial.MAX_HANGS, trial.row(tally).outcome().lateStarts());
+    assertEquals(CrashLoop.MAX_HANGS, trial.row(tally).outcome().lateStarts());
   }
 
   @Test

@@ -18,6 +18,7 @@ import org.ackmark.bench.crash.driver.Commands;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.machine.device.FileSystemLike;
@@ -322,7 +323,11 @@ class DriverPowerIT {
   }
 
   private static PowerTally newTally() {
-    return new PowerTally(harness, new SmallestFailures(folder, 0), new SplittableRandom(SEED));
+    return new PowerTally(
+        harness,
+        new SmallestFailures(folder, 0),
+        new SplittableRandom(SEED),
+        _ -> new CrashTally());
   }
 
   @ParameterizedTest
