@@ -191,7 +191,7 @@ final class LossRuns implements PowerLab.Schedule {
 
   private void keep() {
     List<CrashRow> all = notes.rows();
-    if (fault != null && all.getLast().outcome() == null) {
+    if (all.getLast().outcome() == null) {
       uncounted.put(running, all.getLast().reason());
       losses.remove(running);
       return;

@@ -26,6 +26,7 @@ public final class AcknowledgementTimes implements VictimListener {
   private RecordScript script;
   private final List<Commit> commits = new ArrayList<>();
   private String failure;
+  private boolean neverStarted;
   private Delays delays = Delays.NONE;
   private final Map<Long, Long> commitNs = new HashMap<>(); // by the time of the acknowledgement
 
@@ -52,6 +53,8 @@ public final class AcknowledgementTimes implements VictimListener {
   public synchronized void found(RecoveryFinding found) {
     if (!found.valid()) {
       failure = found.detail();
+      neverStarted =
+          found.fault() == RecoveryFinding.ContentFault.REFUSED && script.resumptions().isEmpty();
       return;
     }
     script = script.resumedAfter(found);
@@ -85,6 +88,11 @@ public final class AcknowledgementTimes implements VictimListener {
 
   public synchronized long acknowledgedInLast() {
     return incarnations.getLast().acks().ackedLsn() - incarnations.getLast().foundLsn();
+  }
+
+  /** Returns whether the log refused to open in an empty directory. */
+  synchronized boolean neverStarted() {
+    return neverStarted;
   }
 
   /** Returns why a process failed without being killed. */

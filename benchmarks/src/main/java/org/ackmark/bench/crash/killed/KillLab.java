@@ -26,6 +26,7 @@ import org.ackmark.bench.process.Tasks;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.verdict.Gap;
 
 /**
  * Tests process crashes by killing JVMs that write to logs. To save JVM start-up time, each JVM
@@ -119,10 +120,11 @@ public record KillLab(
             CrashClass.KILL,
             fileSystem,
             kills
-                .refusal()
-                .map(why -> "the log cannot be opened on this machine: " + why)
-                .orElse("the run was stopped before this log was tested"))
-        : CrashRow.of(subject.log(), CrashClass.KILL, fileSystem, kills.tally().outcome(true));
+                .obstacle()
+                .orElse(
+                    new Gap("the run was stopped before this log was tested", "repeat the test")))
+        : CrashRow.of(subject.log(), CrashClass.KILL, fileSystem, kills.tally().outcome(true))
+            .lacking(kills.obstacle());
   }
 
   /**

@@ -1,8 +1,11 @@
 package org.ackmark.bench.crash.killed;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.verdict.Gap;
 
 /**
  * The accumulated results of the process kill tests for one log variant or third-party log.
@@ -13,7 +16,7 @@ final class KillResults {
   private final CrashTally tally;
   private int logs; // guarded by this
   private long count; // guarded by this
-  private String refusal; // guarded by this; null if every new log could be opened
+  private Gap obstacle; // guarded by this; null if there was none
 
   KillResults(TestedLog subject) {
     this(subject, new CrashTally());
@@ -33,13 +36,17 @@ final class KillResults {
     return logs++;
   }
 
-  synchronized void refused(String why) {
-    refusal = why;
+  /** Notes that the log can't start in an empty directory, or has filled the disk. */
+  synchronized void hindered(String what, String error, Path directory) {
+    String free = Quantities.size(directory.toFile().getUsableSpace());
+    obstacle =
+        new Gap(
+            "the log %s, with %s free: %s".formatted(what, free, error),
+            "if it needs more space, choose another --dir");
   }
 
-  /** Returns why a new log could not be opened; empty if that never happened. */
-  synchronized Optional<String> refusal() {
-    return Optional.ofNullable(refusal);
+  synchronized Optional<Gap> obstacle() {
+    return Optional.ofNullable(obstacle);
   }
 
   TestedLog subject() {

@@ -210,7 +210,7 @@ final class KilledLog implements VictimListener {
       covered = new CoverageCounter();
       crash = null;
     } else if (!found.valid()) {
-      kills.refused(found.detail());
+      kills.hindered("cannot be opened on this machine", found.detail(), folder);
     }
     if (found.valid()) {
       script = script.resumedAfter(found);
@@ -222,6 +222,12 @@ final class KilledLog implements VictimListener {
   }
 
   private void record(StateVerdict verdict, Crash crash) {
+    String error = verdict.found().detail();
+    if (verdict.found().fault() == ContentFault.REFUSED
+        && SmallDiskException.explains(error, folder)) {
+      kills.hindered("ran out of space", error, folder);
+      return;
+    }
     kills.tally().add(crash.contents.hash(), verdict);
     if (!verdict.isIntact()) {
       SavedState state = new SavedState(subject, script, verdict.neededLsn(), verdict.text());

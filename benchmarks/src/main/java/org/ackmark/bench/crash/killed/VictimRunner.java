@@ -60,15 +60,29 @@ public final class VictimRunner implements AutoCloseable {
     public static final Supervision NONE = new Supervision(CallGate.OPEN, false, () -> false);
   }
 
-  /** Thrown if a log fails, or can't be opened, on a working device. This is a finding. */
-  public static final class LogFailedException extends IOException {
+  /**
+   * Thrown if a log fails, or can't be opened, on a working device. This is a finding, unless it is
+   * a {@link SmallDiskException}.
+   */
+  public static class LogFailedException extends IOException {
     private static final long serialVersionUID = 1L;
 
     private final String label;
+    private final String error; // in the log's own words
+    private final boolean atStart;
 
-    private LogFailedException(TestedLog log, String why) {
+    LogFailedException(String label, String why, String error, boolean atStart) {
       super(why);
-      this.label = log.label();
+      this.label = label;
+      this.error = error;
+      this.atStart = atStart;
+    }
+
+    /** Returns this failure, or one that blames the test disk, which must still be mounted. */
+    public LogFailedException on(Path volume, long diskBytes) {
+      return atStart || SmallDiskException.explains(error, volume)
+          ? new SmallDiskException(label, error, atStart, diskBytes)
+          : this;
     }
 
     public String label() {
@@ -124,14 +138,16 @@ public final class VictimRunner implements AutoCloseable {
         victim.serve(task(log, directory, acks, load, load.records() + load.surplus()), acks);
         if (!awaitRecords(victim, acks, incarnation, load.records(), supervision.enough)
             && !(supervision.mayFail && acks.failure().isPresent())) {
-          throw new LogFailedException(
-              log,
+          String error =
               acks.failure()
-                  .map(why -> "the log failed although no disk fault was injected: " + why)
                   .orElse(
                       "the log made no progress for %s after %s records"
-                          .formatted(
-                              Quantity.ofNs(HangTimer.LIMIT_NS), acks.acknowledgedInLast())));
+                          .formatted(Quantity.ofNs(HangTimer.LIMIT_NS), acks.acknowledgedInLast()));
+          String why =
+              acks.failure()
+                  .map("the log failed although no disk fault was injected: "::concat)
+                  .orElse(error);
+          throw new LogFailedException(log.label(), why, error, acks.neverStarted());
         }
         if (incarnation == load.incarnations()) {
           crashNs = System.nanoTime();

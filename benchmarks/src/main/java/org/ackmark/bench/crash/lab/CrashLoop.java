@@ -1,6 +1,7 @@
 package org.ackmark.bench.crash.lab;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -9,6 +10,7 @@ import org.ackmark.bench.process.Tasks.Task;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.verdict.Gap;
 
 /**
  * Crashes one subject in run after run. Repeats a run in which a delay decided a verdict, gives up
@@ -25,6 +27,7 @@ public final class CrashLoop {
   private final AtomicLong discardedNs = new AtomicLong(); // does not count against a budget
   private volatile boolean stopped;
   private boolean repeats;
+  private Optional<Gap> obstacle = Optional.empty();
 
   /**
    * Makes runs while more are wanted or one must be repeated. Each calls {@link #endRun}, unless it
@@ -57,6 +60,12 @@ public final class CrashLoop {
     stopped = true;
   }
 
+  /** Ends the loop, and gives this reason to each row that has found no loss. */
+  public void stop(Gap why) {
+    obstacle = Optional.of(why);
+    stop();
+  }
+
   /** Returns whether it was stopped, or further runs would only hang or be delayed again. */
   public boolean isOver() {
     return stopped || hangs.get() >= MAX_HANGS || delayed.hasGivenUp();
@@ -73,7 +82,9 @@ public final class CrashLoop {
             log,
             crashClass,
             fileSystem,
-            delayed.hasGivenUp() ? DelayedRuns.GAP : StateBudget.NO_STATE)
-        : delayed.qualify(CrashRow.of(log, crashClass, fileSystem, tally.outcome(true)));
+            obstacle.orElse(delayed.hasGivenUp() ? DelayedRuns.GAP : StateBudget.NO_STATE))
+        : delayed
+            .qualify(CrashRow.of(log, crashClass, fileSystem, tally.outcome(true)))
+            .lacking(obstacle);
   }
 }

@@ -7,6 +7,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.ackmark.bench.crash.killed.KillLab;
+import org.ackmark.bench.crash.killed.SmallDiskException;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.RecordScript;
@@ -31,7 +32,11 @@ record DeviceErrorTrials(PowerHarness harness, SmallestFailures failures, Splitt
       notes.progress(
           "%s on %s: %s"
               .formatted(subject.label(), harness.testedFs().type().text(), defect.text()));
-      broken(subject, defect);
+      try {
+        broken(subject, defect);
+      } catch (SmallDiskException e) {
+        notes.warn(subject.label() + " was not tested on a failing device: " + e.gap().text());
+      }
     }
     failures.kept().forEach(notes::add);
   }

@@ -6,12 +6,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.ackmark.bench.crash.killed.SmallDiskException;
+import org.ackmark.bench.crash.killed.VictimRunner;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.machine.device.FileSystemLike;
 import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashRow;
 
 /**
  * Tests logs and programs on a real file system that fills up, or whose device fails or stalls.
@@ -36,10 +40,12 @@ public record DiskFaultLab(
         .inTurn(
             subjects,
             budget,
-            (subject, harness, random) -> {
-              DiskFaultTrial trial = trial(subject, harness, random);
-              return () -> run(subject, trial, notes);
-            });
+            unlessItFails(
+                notes,
+                (subject, harness, random) -> {
+                  DiskFaultTrial trial = trial(subject, harness, random);
+                  return () -> run(subject, trial, notes);
+                }));
   }
 
   private void run(Subject subject, DiskFaultTrial trial, CrashNotes notes)
@@ -79,18 +85,40 @@ public record DiskFaultLab(
     order(notes)
         .asScheduled(
             schedule,
-            (subject, harness, random) -> {
-              DiskFaultTrial.Listener failures =
-                  schedule.needsFailures(subject)
-                      ? new FaultFailures(failed, fault, notes)
-                      : (_, _) -> {};
-              DiskFaultTrial trial = trial(subject, harness, random);
-              return () -> {
-                CrashTally tally = new CrashTally();
-                trial.run(tally, () -> tally.tried() > 0, failures);
-                notes.add(trial.row(tally));
-              };
-            });
+            unlessItFails(
+                notes,
+                (subject, harness, random) -> {
+                  DiskFaultTrial.Listener failures =
+                      schedule.needsFailures(subject)
+                          ? new FaultFailures(failed, fault, notes)
+                          : (_, _) -> {};
+                  DiskFaultTrial trial = trial(subject, harness, random);
+                  return () -> {
+                    CrashTally tally = new CrashTally();
+                    trial.run(tally, () -> tally.tried() > 0, failures);
+                    notes.add(trial.row(tally));
+                  };
+                }));
+  }
+
+  /** Replaces the trial of a log that fails in its first run, which has no fault, with its row. */
+  private TrialOrder.Trials unlessItFails(CrashNotes notes, TrialOrder.Trials trials) {
+    String fileSystem = spec.type().text();
+    return (subject, harness, random) -> {
+      try {
+        return trials.prepare(subject, harness, random);
+      } catch (SmallDiskException e) {
+        return () -> notes.add(CrashRow.skipped(subject.log(), fault, fileSystem, e.gap()));
+      } catch (VictimRunner.LogFailedException e) {
+        return () -> {
+          CrashTally tally = notes.tally(subject.log(), fault, fileSystem);
+          tally.addRun();
+          tally.add(random.nextLong(), new StateVerdict(e.found(), 0));
+          notes.add(CrashRow.of(subject.log(), fault, fileSystem, tally.outcome(true)));
+          notes.add(SmallestFailures.beforeAnyCrash(fault, harness.testedFs(), e));
+        };
+      }
+    };
   }
 
   private DiskFaultTrial trial(Subject subject, PowerHarness harness, SplittableRandom random)

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.ackmark.bench.crash.driver.RehearsedDriver;
+import org.ackmark.bench.crash.killed.SmallDiskException;
 import org.ackmark.bench.crash.lab.CrashLoop;
 import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.StateBudget;
@@ -107,7 +108,12 @@ final class DiskFaultTrial {
       tally.noteForcedSyncs();
     }
     loop = new CrashLoop();
-    loop.run(() -> !enough.getAsBoolean(), () -> count(next(choose(tally)), tally, listener));
+    try {
+      loop.run(() -> !enough.getAsBoolean(), () -> count(next(choose(tally)), tally, listener));
+    } catch (SmallDiskException e) {
+      loop.stop(e.gap());
+      uncounted.clear(); // they are not why the row has no verdict
+    }
   }
 
   private void count(List<Judged> states, CrashTally tally, Listener listener) throws IOException {

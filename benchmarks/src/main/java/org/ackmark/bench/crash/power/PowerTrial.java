@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import org.ackmark.bench.crash.killed.SmallDiskException;
 import org.ackmark.bench.crash.killed.VictimRunner.LogFailedException;
 import org.ackmark.bench.crash.lab.CrashLoop;
 import org.ackmark.bench.crash.lab.CrashNotes;
@@ -268,6 +269,8 @@ final class PowerTrial {
       for (Task part : parts) {
         part.run();
       }
+    } catch (SmallDiskException e) {
+      tally.loop().stop(e.gap());
     } catch (LogFailedException e) {
       tally.add(runs.log(), e);
     } finally { // an interrupted run keeps its findings

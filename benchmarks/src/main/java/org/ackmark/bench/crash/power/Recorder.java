@@ -120,7 +120,11 @@ final class Recorder implements AutoCloseable {
     Recording recording = new Recording(testedFs.empty(), Recording.FLUSH_NS);
     try (FuseBlockDevices.Device device = devices.attach("recorded", recording);
         MountedFileSystem volume = testedFs.mount(device.path(), folder.resolve("recorded"))) {
-      work.in(volume.folder().resolve(TestedFileSystem.DIRECTORY), recording);
+      try {
+        work.in(volume.folder().resolve(TestedFileSystem.DIRECTORY), recording);
+      } catch (VictimRunner.LogFailedException e) {
+        throw e.on(volume.folder(), recording.sizeBytes());
+      }
     }
     return recording.cut();
   }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.ackmark.bench.crash.cause.Crash.Visit;
+import org.ackmark.bench.crash.killed.SmallDiskException;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
@@ -46,17 +47,32 @@ final class RecoveryLane implements AutoCloseable {
    * Mounts a crash state of a run, recovers its files, and checks the result. Empty if a torn block
    * made the file system itself unusable: ext4, xfs and btrfs can't repair that, because they rely
    * on devices that write 4 KiB completely or not at all.
+   *
+   * @throws SmallDiskException if the recovery of a log lacks space
    */
   Optional<StateVerdict> judge(CrashableRun run, CrashState state, PagedImage left)
       throws IOException {
     long startNs = System.nanoTime();
     try {
-      return Optional.of(visit(left, directory -> run.judge(state, directory)));
+      return Optional.of(visit(left, directory -> verdict(run, state, directory)));
     } catch (UnmountableException e) {
       return state.shape() == CrashState.Shape.TORN_SECTORS
           ? Optional.empty()
           : Optional.of(run.refused(state, refusal(e, startNs)));
     }
+  }
+
+  private StateVerdict verdict(CrashableRun run, CrashState state, Path directory)
+      throws IOException {
+    StateVerdict verdict = run.judge(state, directory);
+    String error = verdict.found().detail();
+    if (run instanceof RecordedRun
+        && verdict.found().fault() == ContentFault.REFUSED
+        && SmallDiskException.explains(error, folder)) {
+      throw new SmallDiskException(
+          run.log().variant(), error, /* atStart= */ false, testedFs.empty().sizeBytes());
+    }
+    return verdict;
   }
 
   private static RecoveryFinding refusal(UnmountableException e, long startNs) {

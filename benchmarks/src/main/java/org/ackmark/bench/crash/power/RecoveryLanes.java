@@ -9,8 +9,10 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.ackmark.bench.crash.killed.SmallDiskException;
 import org.ackmark.bench.crash.lab.Parallelism;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.machine.device.PagedImage;
@@ -60,6 +62,7 @@ final class RecoveryLanes implements AutoCloseable {
       Listener listener)
       throws IOException, InterruptedException {
     Supplier<Built> queue = inOrder(new TracePlayer(run.trace()), states.iterator());
+    AtomicReference<SmallDiskException> small = new AtomicReference<>();
     List<Future<Void>> working = new ArrayList<>();
     int fitting = Parallelism.withDisks(neededBytes(run.trace()));
     for (RecoveryLane lane : lanes.subList(0, Math.min(fitting, lanes.size()))) {
@@ -73,14 +76,21 @@ final class RecoveryLanes implements AutoCloseable {
                         && !Thread.currentThread().isInterrupted();
                     next = queue.get()) {
                   CrashState state = next.chosen().state();
-                  Optional<StateVerdict> verdict = lane.judge(run, state, next.image());
-                  if (verdict.isPresent()) {
-                    listener.judged(next.chosen(), verdict.get(), lane);
+                  try {
+                    Optional<StateVerdict> verdict = lane.judge(run, state, next.image());
+                    if (verdict.isPresent()) {
+                      listener.judged(next.chosen(), verdict.get(), lane);
+                    }
+                  } catch (SmallDiskException e) {
+                    small.set(e); // other states may still show a loss
                   }
                 }
               }));
     }
     Tasks.results(working);
+    if (small.get() != null) {
+      throw small.get();
+    }
   }
 
   /** Estimates a lane's memory: the state, and as much as the run wrote, for its recovery. */

@@ -9,13 +9,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.ackmark.bench.crash.killed.SmallDiskException;
 import org.ackmark.bench.crash.killed.VictimRunner.LogFailedException;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.StateVerdict;
+import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.machine.device.PagedImage;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.text.Phrases;
+import org.ackmark.results.text.Shell;
+import org.ackmark.wal.Variant;
 
 /**
  * Saves reproducers for the first few crashes in which a log violated its guarantee. Each crash is
@@ -108,20 +112,29 @@ final class SmallestFailures {
 
   /** Records a log that failed without a crash, for which there is no state to store. */
   synchronized void add(TestedFileSystem testedFs, LogFailedException failure) {
+    kept.add(beforeAnyCrash(CrashClass.POWER, testedFs, failure));
+  }
+
+  static FailingState beforeAnyCrash(
+      CrashClass kind, TestedFileSystem testedFs, LogFailedException failure) {
     String log = failure.label();
     String fileSystem = testedFs.type().text();
-    kept.add(
-        new FailingState(
-            log,
-            CrashClass.POWER,
-            fileSystem,
-            failure.getMessage(),
-            null,
-            "before any crash",
-            null,
-            null,
-            "ackmark crash --class power --fs " + fileSystem + " --variant " + log,
-            null));
+    String size = Quantity.ofBytes(testedFs.empty().sizeBytes());
+    String option = Variant.labelled(log).isPresent() ? "--variant" : "--log";
+    String repeat =
+        "ackmark crash --class %s --fs %s --size %s %s %s"
+            .formatted(kind.label(), fileSystem, size, option, Shell.word(log));
+    return new FailingState(
+        log,
+        kind,
+        fileSystem,
+        failure.getMessage(),
+        null,
+        "before any crash",
+        null,
+        null,
+        repeat,
+        null);
   }
 
   private static CrashState shrunk(CrashableRun run, CrashState state, RecoveryLane lane)
@@ -138,8 +151,12 @@ final class SmallestFailures {
 
   private static Optional<StateVerdict> broken(
       CrashableRun run, CrashState state, RecoveryLane lane) throws IOException {
-    return lane.judge(run, state, image(run, state))
-        .filter(v -> v.breaks(run.log(), state.crashClass()));
+    try {
+      return lane.judge(run, state, image(run, state))
+          .filter(v -> v.breaks(run.log(), state.crashClass()));
+    } catch (SmallDiskException e) {
+      return Optional.empty();
+    }
   }
 
   private static PagedImage image(CrashableRun run, CrashState state) {

@@ -105,7 +105,7 @@ class KillLabIT {
             List.of(TestedLog.foreign("broken")),
             new Failures(folder.resolve("failed")),
             count -> true);
-    String refusal = kills.getFirst().refusal().orElseThrow();
+    String refusal = kills.getFirst().obstacle().orElseThrow().reason();
     assertTrue(refusal.contains("this log never opens"), refusal);
   }
 
