@@ -68,6 +68,7 @@ final class KilledLog implements VictimListener {
   private KillPoint.Trap trap; // null for none
   private CountDownLatch recovered; // also reaches 0 if this incarnation can't recover
   private CountDownLatch trapped;
+  private CountDownLatch writing; // reaches 0 with the first acknowledgement, or if none will come
   private volatile String failure; // why the log failed without a crash; null if it did not
 
   private record Crash(Contents contents, long atNs, String how) {}
@@ -126,6 +127,7 @@ final class KilledLog implements VictimListener {
   private VictimTask task(KillPoint.Trap where) {
     trap = where;
     recovered = new CountDownLatch(1);
+    writing = new CountDownLatch(script.numbered() ? 1 : 0);
     trapped = new CountDownLatch(where == null ? 0 : 1);
     int snapshotEvery = random.nextInt(MIN_BETWEEN_SNAPSHOTS, MAX_BETWEEN_SNAPSHOTS);
     return new VictimTask(folder.toString(), subject, script, writers(), snapshotEvery, trap, true);
@@ -188,6 +190,13 @@ final class KilledLog implements VictimListener {
     }
   }
 
+  /**
+   * Blocks until a bare log is being written, or until the given time. Its load is slow to start.
+   */
+  void awaitWriting(long untilNs) throws InterruptedException {
+    writing.await(untilNs - System.nanoTime(), TimeUnit.NANOSECONDS);
+  }
+
   /** Blocks until the log has stopped in its trap, or until the given time. */
   void awaitTrapped(long untilNs) throws InterruptedException {
     trapped.await(untilNs - System.nanoTime(), TimeUnit.NANOSECONDS);
@@ -217,6 +226,7 @@ final class KilledLog implements VictimListener {
       acks = new AcknowledgedRecords(script, found.lsn());
     } else {
       incarnations = 0; // a faulty log can't be tested further
+      writing.countDown();
     }
     recovered.countDown();
   }
@@ -239,6 +249,7 @@ final class KilledLog implements VictimListener {
   public void acknowledged(Commit commit) {
     acks.acknowledged(commit.lsn(), commit.ackedNs());
     covered.add(commit, script);
+    writing.countDown();
     lastAckNs = Math.max(lastAckNs, commit.ackedNs());
   }
 
@@ -251,6 +262,7 @@ final class KilledLog implements VictimListener {
   @Override
   public void failed(String why) {
     failure = why;
+    writing.countDown();
     recovered.countDown();
   }
 }
