@@ -1,5 +1,7 @@
 package org.ackmark.results;
 
+import java.util.Optional;
+
 /**
  * Recovers the facts that files before schema 1.6 hold only as English. No other code may decide by
  * reading one of Ackmark's sentences. The phrases are those of released builds, so they stay as
@@ -28,5 +30,13 @@ public final class OlderFiles {
    */
   public static String[] reasonAndRemedy(String text) {
     return text.split("(?s); (?!.*; )", 2);
+  }
+
+  /** Rewords the gate's pass of a guarantee if it had no power cut; empty for any other verdict. */
+  public static Optional<String> partialPass(String sentence) {
+    String tried = sentence.replaceFirst("; no power loss was tested$", "");
+    String counts = tried.startsWith("the kernel counted") ? "syncs counted, " : "";
+    return Optional.of(counts + "power loss not tested: " + tried)
+        .filter(_ -> !tried.equals(sentence));
   }
 }

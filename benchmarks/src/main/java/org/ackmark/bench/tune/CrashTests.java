@@ -2,13 +2,19 @@ package org.ackmark.bench.tune;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.bench.objective.CrashKind;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.ThreadKind;
 import org.ackmark.results.answer.CrashEvidence;
+import org.ackmark.results.crash.Coverage;
+import org.ackmark.results.crash.CoverageText;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.crash.Losses;
+import org.ackmark.results.crash.MeasuredLoad;
 import org.ackmark.results.crash.StoreLoss;
 import org.ackmark.results.crash.StoreLoss.Failure;
 import org.ackmark.results.verdict.Gap;
@@ -18,9 +24,12 @@ import org.ackmark.results.verdict.Gap;
  *
  * @param logs the tests of bare logs, which can refute the guarantee of a store but not confirm it
  * @param stores the tests of stores; null if bare logs are tuned
+ * @param loads how the load tests drive each log
  */
-record CrashTests(Losses logs, List<StoreLoss> stores) {
-  static final CrashTests NONE = new CrashTests(Losses.unknown(), null);
+record CrashTests(Losses logs, List<StoreLoss> stores, Function<LogSpec, MeasuredLoad> loads) {
+  static final CrashTests NONE =
+      new CrashTests(
+          Losses.unknown(), null, _ -> new MeasuredLoad(false, ThreadKind.CALLBACKS, 1, 0));
 
   /** Returns how a setting broke its guarantee; empty if no test shows that it does. */
   Optional<String> broken(Candidate candidate) {
@@ -40,12 +49,24 @@ record CrashTests(Losses logs, List<StoreLoss> stores) {
               ? "test it yourself with a driver for ackmark crash"
               : "increase --time");
     }
+    MeasuredLoad load = loads.apply(candidate.log());
+    Optional<Gap> uncovered =
+        logs.rows(candidate.log().name()).flatMap(row -> load.gap(row).stream()).findFirst();
     return Gap.unless(
-        CrashEvidence.exists(logs, candidate.log().name(), crash.crashClass()),
-        candidate.title() + " has had too few crash tests",
-        candidate.isForeign()
-            ? "test it with sudo ackmark crash on this type of file system, then tune again"
-            : "run ackmark crash --tuned with unverified.yaml, then tune again");
+            CrashEvidence.exists(logs.under(load), candidate.log().name(), crash.crashClass()),
+            candidate.title() + " has had too few crash tests",
+            candidate.isForeign()
+                ? "test it with sudo ackmark crash on this type of file system, then tune again"
+                : "run ackmark crash --tuned with unverified.yaml, then tune again")
+        .map(uncovered::orElse);
+  }
+
+  /** Returns a sentence on what the test of a bare log covered; empty if that is unknown. */
+  Optional<String> covered(Candidate candidate) {
+    List<MeasuredLoad> load = List.of(loads.apply(candidate.log()));
+    return Coverage.of(logs.rows(candidate.log().name()).toList())
+        .filter(_ -> stores == null)
+        .map(it -> candidate.title() + " was crashed with " + CoverageText.of(it, load) + ".");
   }
 
   /** Returns the evidence for a setting's losses. Too few crash states are no evidence. */
@@ -53,7 +74,8 @@ record CrashTests(Losses logs, List<StoreLoss> stores) {
     if (candidate.hasUnsyncedReplicas()) {
       return "promised by copies that are not synced";
     }
-    return logs.of(candidate.log().name())
+    return logs.under(loads.apply(candidate.log()))
+        .of(candidate.log().name())
         .filter(row -> row.broken() || (stores == null && isEvidence(row, crash)))
         .map(row -> where(row) + ": lost " + LossLabels.found(row))
         .or(() -> broken(candidate).map(how -> "simulated: " + how))

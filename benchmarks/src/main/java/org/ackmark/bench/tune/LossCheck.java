@@ -16,6 +16,7 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.LogInRun;
 import org.ackmark.results.crash.Losses;
+import org.ackmark.results.crash.MeasuredLoad;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.crash.StoreLoss;
 import org.ackmark.results.verdict.CountedSyncs;
@@ -30,12 +31,12 @@ final class LossCheck {
   static final long SIMULATED_NS = 4_000_000_000L;
 
   private final Recording recording;
-  private final boolean store;
+  private final TunePlan plan;
   private CrashTests known = CrashTests.NONE;
 
-  LossCheck(Recording recording, boolean store) {
+  LossCheck(Recording recording, TunePlan plan) {
     this.recording = recording;
-    this.store = store;
+    this.plan = plan;
   }
 
   /** Returns the tests of the checked settings. */
@@ -49,7 +50,7 @@ final class LossCheck {
     List<LogSpec> logs = candidates.stream().map(Candidate::log).toList();
     // A third-party log opens its files itself, so it can't be simulated.
     List<LogSpec> builtIn = logs.stream().filter(log -> log.provider().isEmpty()).toList();
-    known = store ? ofStores(logs, builtIn) : ofLogs(logs, builtIn, crash);
+    known = plan.store() ? ofStores(logs, builtIn) : ofLogs(logs, builtIn, crash);
     Map<Candidate, String> broken = new HashMap<>();
     candidates.forEach(each -> known.broken(each).ifPresent(how -> broken.put(each, how)));
     Map<String, String> unsynced = CountedSyncs.violations(recording.observed());
@@ -63,12 +64,12 @@ final class LossCheck {
     List<LogSpec> unknown =
         builtIn.stream()
             .filter(log -> earlier.broken(log.name()).isEmpty())
-            .filter(log -> !CrashEvidence.exists(earlier, log.name(), crash))
+            .filter(log -> !CrashEvidence.exists(earlier.under(load(log)), log.name(), crash))
             .toList();
     PowerCuts.simulate(unknown, new StateBudget(Long.MAX_VALUE, SIMULATED_NS), recording);
     Losses all = recorded(logs);
     CrashResult.write(recording.results(), all.results()); // so that the run can be read alone
-    return new CrashTests(all, null);
+    return new CrashTests(all, null, this::load);
   }
 
   private CrashTests ofStores(List<LogSpec> logs, List<LogSpec> builtIn)
@@ -76,7 +77,12 @@ final class LossCheck {
     recording.console().overwrite("simulating crashes of stores");
     List<StoreLoss> stores = new StoreCrashLab(recording.run().seed()).measure(builtIn);
     new ReplicaLosses(List.of(), stores).write(recording.results());
-    return new CrashTests(recorded(logs), stores);
+    return new CrashTests(recorded(logs), stores, this::load);
+  }
+
+  private MeasuredLoad load(LogSpec log) {
+    return new MeasuredLoad(
+        log.provider().isPresent(), plan.threads(), plan.writers(), plan.recordBytes());
   }
 
   private Losses recorded(List<LogSpec> logs) {

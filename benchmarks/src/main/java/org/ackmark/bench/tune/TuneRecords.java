@@ -109,6 +109,7 @@ final class TuneRecords {
   private List<String> notes(TuningResult tuning) {
     List<String> notes = new ArrayList<>(unboundedP99(tuning.best()));
     notes.addAll(new StallNotes(tuning.best()).notes());
+    losses.covered(tuning.best().candidate()).ifPresent(notes::add);
     tuning
         .unverifiedRate()
         .ifPresent(rate ->

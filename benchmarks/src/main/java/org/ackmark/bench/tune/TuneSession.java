@@ -92,7 +92,7 @@ final class TuneSession extends RateExperiment {
                 .formatted(candidates.ruledOut().getLast().reason()));
       }
       TimeBudget budget = plan.budget();
-      LossCheck losses = new LossCheck(recording, plan.store());
+      LossCheck losses = new LossCheck(recording, plan);
       TimedTrials trials =
           new TimedTrials(
               new LoadTrials(observer, budget, recording.results()), budget, TuneSession::uptimeNs);

@@ -107,7 +107,8 @@ class CrashCommandTest {
         result(CrashRow.of(kept.log(), CrashClass.KILL, "ext4", kept.outcome()), true);
     assertFalse(new CrashAnswer(killed, Set.of(), true).verdict().passed());
     assertEquals(
-        "group kept its guarantee in all 800 crash states (kill), after up to 500 writes",
+        "group kept its guarantee in all 800 crash states (kill), after up to 500 writes; power"
+            + " loss not tested",
         new CrashAnswer(killed, Set.of(CrashClass.KILL), true).verdict().sentence());
   }
 

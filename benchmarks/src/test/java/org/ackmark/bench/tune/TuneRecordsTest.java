@@ -21,6 +21,7 @@ import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Run;
+import org.ackmark.results.ThreadKind;
 import org.ackmark.results.crash.CrashArchive;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashOutcome;
@@ -29,6 +30,7 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.LogInRun;
 import org.ackmark.results.crash.Losses;
+import org.ackmark.results.crash.MeasuredLoad;
 import org.ackmark.results.crash.ReplicaLoss;
 import org.ackmark.results.crash.Spread;
 import org.ackmark.results.crash.StoreLoss;
@@ -84,7 +86,9 @@ class TuneRecordsTest {
     CrashArchive archive =
         new CrashArchive(losses(log, new Spread(0, 0, 0), states).results(), List.of());
     return new CrashTests(
-        new Losses(archive.of(List.of(new LogInRun(best.name(), log, "ext4")))), null);
+        new Losses(archive.of(List.of(new LogInRun(best.name(), log, "ext4")))),
+        null,
+        CrashTests.NONE.loads());
   }
 
   @Test
@@ -138,7 +142,9 @@ class TuneRecordsTest {
     ReplicaLoss.Log log = new ReplicaLoss.Log("group", 1, 1, "SYNCED");
     StoreLoss store = new StoreLoss(log, true, failure, false, 1, crashes, 0, violation);
     return outcome(
-        "20k/s", it -> new CrashTests(crashTested(it).logs(), List.of(store)), SyncDoubts.NONE);
+        "20k/s",
+        it -> new CrashTests(crashTested(it).logs(), List.of(store), CrashTests.NONE.loads()),
+        SyncDoubts.NONE);
   }
 
   private static Outcome outcome(
@@ -200,7 +206,7 @@ class TuneRecordsTest {
                 "20k/s,survive process",
                 trials,
                 Optional.empty(),
-                _ -> new CrashTests(losses, null),
+                _ -> new CrashTests(losses, null, CrashTests.NONE.loads()),
                 SyncDoubts.NONE)
             .best()
             .lossKnown();
@@ -210,7 +216,7 @@ class TuneRecordsTest {
                 "20k/s,lose 50ms",
                 trials,
                 Optional.empty(),
-                _ -> new CrashTests(losses, null),
+                _ -> new CrashTests(losses, null, CrashTests.NONE.loads()),
                 SyncDoubts.NONE)
             .best()
             .lossKnown();
@@ -366,5 +372,18 @@ class TuneRecordsTest {
     assertEquals(
         "group meets the requirement, with a p50 of 500 µs and a p99 of 1.00 ms",
         new TuneWords(result).headline());
+  }
+
+  @Test
+  void shouldNotRecommendCallbacksThatNoCrashTestHasTried() throws Exception {
+    for (ThreadKind threads : List.of(ThreadKind.PLATFORM, ThreadKind.CALLBACKS)) {
+      MeasuredLoad load = new MeasuredLoad(true, threads, 1, 256);
+      assertEquals(
+          threads.blocks() ? Outcome.MET : Outcome.INCONCLUSIVE,
+          outcome(
+              "20k/s",
+              it -> new CrashTests(crashTested(it).logs(), null, _ -> load),
+              SyncDoubts.NONE));
+    }
   }
 }

@@ -16,6 +16,9 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
+import org.ackmark.results.crash.Coverage;
+import org.ackmark.results.crash.CoverageText;
+import org.ackmark.results.crash.MeasuredLoad;
 import org.ackmark.results.stats.PairedRatio;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.HostBottleneck;
@@ -73,6 +76,7 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
     }
     List<Choice> choices = needs.stream().flatMap(need -> choice(need, main).stream()).toList();
     ties(choices).ifPresent(notes::add);
+    choices.stream().flatMap(it -> beyondTest(it.taken).stream()).findFirst().ifPresent(notes::add);
     if (main.rows().stream().allMatch(row -> row.observations().size() == 1)) {
       notes.add("Each log was measured only once, so small differences may be noise.");
     }
@@ -86,6 +90,21 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
                 "The JIT compiler slowed a measurement of %s; a longer observation.warmUp or observation.rehearsal may change this answer."
                     .formatted(names)));
     return new Answers(needs.stream().map(need -> answer(need, choices)).toList(), notes);
+  }
+
+  private static MeasuredLoad load(Tradeoff row) {
+    return MeasuredLoad.of(row.observations().getFirst());
+  }
+
+  private static Optional<Coverage> covered(Tradeoff row) {
+    return Optional.ofNullable(row.loses().powerLoss().coverage())
+        .or(() -> Optional.ofNullable(row.loses().processCrash().coverage()));
+  }
+
+  private static Optional<String> beyondTest(Tradeoff row) {
+    return covered(row)
+        .flatMap(it -> MeasuredLoad.beyond(it, List.of(load(row))))
+        .map(how -> row.name() + " " + how + ".");
   }
 
   private boolean counts(Tradeoff row) {
@@ -149,11 +168,16 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
             .flatMap(load -> choice(need, load).stream())
             .map(this::pick)
             .toList();
+    boolean thirdParty = load(taken).thirdParty();
     Optional<Gap> untested =
         Gap.unless(
                 need.cells(taken).stream().allMatch(it -> it.check() == RowLoss.Check.CONFIRMED),
-                "data loss is untested for these log versions and settings",
-                "add -p powerCuts=2s, or run ackmark crash")
+                thirdParty
+                    ? "no crash test covers " + taken.name() + " as it was measured"
+                    : "data loss is untested for these log versions and settings",
+                thirdParty
+                    ? "run sudo ackmark crash on it"
+                    : "add -p powerCuts=2s, or run ackmark crash")
             .or(() ->
                 Gap.unless(
                     need.power() == null
@@ -216,13 +240,14 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
   }
 
   private static String remark(Need need, Tradeoff taken) {
+    String with = covered(taken).map(it -> ", with " + CoverageText.of(it, List.of())).orElse("");
     long crashes = need.cells(taken).stream().mapToLong(RowLoss::crashes).min().orElseThrow();
     return Phrases.joined(
         " ",
         crashes == 0
             ? ""
-            : "%s kept that promise in %s."
-                .formatted(taken.name(), Quantities.count(crashes, "crash state")),
+            : "%s kept that promise in %s%s."
+                .formatted(taken.name(), Quantities.count(crashes, "crash state"), with),
         need.machine()
             ? "If the leader's machine fails, writes wait until you start another leader."
             : "",

@@ -35,7 +35,8 @@ record Need(String words, RowLoss power, boolean machine) {
         safestFirst.stream()
             .filter(row -> !synced.contains(row) && row.point().guarantee() != Guarantee.NOTHING)
             .toList();
-    RowLoss nothing = new RowLoss(RowLoss.Extent.NONE, null, null, RowLoss.Check.UNTESTED, 0, null);
+    RowLoss nothing =
+        new RowLoss(RowLoss.Extent.NONE, null, null, RowLoss.Check.UNTESTED, 0, null, null);
     if (!synced.isEmpty()) {
       needs.add(new Need("To survive a power loss", nothing, false));
     }

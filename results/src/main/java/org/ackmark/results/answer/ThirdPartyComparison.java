@@ -14,6 +14,7 @@ import org.ackmark.results.Parameters;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Run;
 import org.ackmark.results.answer.CandidateLog.LoadLevel;
+import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Throughput;
@@ -33,7 +34,7 @@ public final class ThirdPartyComparison {
   /** The names of the knobs in which a third-party log's provider describes it. */
   public static final String VERSION = "version";
 
-  public static final String RIVAL = "rival";
+  public static final String RIVAL = CrashedLog.RIVAL;
   public static final String SETTINGS = "settings";
   public static final String ADAPTER_WORK = "adapterWork";
 

@@ -19,7 +19,8 @@ public final class Annotations {
   public static String render(GateResult result) {
     StringBuilder lines = new StringBuilder();
     String name = result.outcome().toString().toLowerCase(Locale.ROOT);
-    lines.append(command(kind(result.outcome()), "Ackmark: " + name, result.sentence()));
+    lines.append(
+        command(kind(result.outcome()), "Ackmark: " + name, result.sentenceWithEvidence()));
     for (String kind : List.of("error", "warning")) {
       result.worstFirst().stream()
           .filter(judged -> kind(judged.outcome()).equals(kind))

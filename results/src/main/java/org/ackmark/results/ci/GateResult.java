@@ -105,6 +105,13 @@ public record GateResult(
         .collect(Collectors.joining("; "));
   }
 
+  /** Returns the sentence, and the evidence for a guarantee that has passed. */
+  String sentenceWithEvidence() {
+    return guarantee != null && guarantee.passed()
+        ? sentence() + "; " + StoredVerdict.of(guarantee).about("guarantee")
+        : sentence();
+  }
+
   /** Returns the changes to show. The speed of a log that loses data is not among them. */
   List<EvaluatedEffect> worstFirst() {
     return outcome() == Outcome.BROKEN ? List.of() : EvaluatedEffect.worstFirst(comparisons);

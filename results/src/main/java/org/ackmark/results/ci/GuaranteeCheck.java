@@ -11,9 +11,11 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.answer.ThirdPartyComparison;
+import org.ackmark.results.crash.Coverage;
+import org.ackmark.results.crash.CoverageText;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.MeasuredLoad;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.results.verdict.Evidence;
@@ -38,6 +40,7 @@ public record GuaranteeCheck(
 
   private enum Needed implements Evidence {
     CONCLUSIVE_CRASH_TESTS,
+    MEASURED_WAY_OF_ACKNOWLEDGING,
     SYNCS_OR_POWER_LOSS
   }
 
@@ -58,10 +61,28 @@ public record GuaranteeCheck(
     if (tried.isEmpty() && Stream.of(Needed.values()).allMatch(it -> gap(it).isEmpty())) {
       return Optional.empty();
     }
-    if (passedTests().noneMatch(GuaranteeCheck::cutsPower)) {
-      tried.add("no power loss was tested");
+    Verdict verdict = Verdict.passIf(Needed.class, this::gap, String.join("; ", tried));
+    return Optional.of(
+        verdict instanceof Verdict.Passed passed && !powerWasCut()
+            ? passed.only(lesserEvidence() + "power loss not tested")
+            : verdict);
+  }
+
+  /** Beside a third-party log, Ackmark's own logs are only a yardstick. */
+  private boolean powerWasCut() {
+    List<Observation> others = observations.stream().filter(GuaranteeCheck::ofThirdParty).toList();
+    List<Observation> judged = others.isEmpty() ? observations : others;
+    return judged.stream().anyMatch(this::survivedPowerLoss)
+        && judged.stream()
+            .filter(it -> it.point().guarantee() == Guarantee.POWER_LOSS)
+            .allMatch(this::survivedPowerLoss);
+  }
+
+  private String lesserEvidence() {
+    if (counted().anyMatch(it -> CountedSyncs.of(it, observations).passed())) {
+      return "syncs counted, ";
     }
-    return Optional.of(Verdict.passIf(Needed.class, this::gap, String.join("; ", tried)));
+    return passedTests().anyMatch(it -> it.crashClass() == CrashClass.KILL) ? "kills tested, " : "";
   }
 
   private List<String> violations() {
@@ -106,24 +127,41 @@ public record GuaranteeCheck(
               .flatMap(List::stream)
               .flatMap(row -> missing(row.log().variant(), row.judged()))
               .findFirst();
+      case MEASURED_WAY_OF_ACKNOWLEDGING -> uncovered(requested);
       // Ackmark's own logs have their crash tests in its build.
       case SYNCS_OR_POWER_LOSS ->
           counted()
               .filter(GuaranteeCheck::ofThirdParty)
-              .filter(it -> !survivedPowerLoss(it.point().variant()))
+              .filter(it -> !survivedPowerLoss(it))
               .flatMap(it -> missing(it.point().variant(), CountedSyncs.of(it, observations)))
               .findFirst();
     };
   }
 
+  /** Returns the gap of the first measurement whose log has passed, but only under other loads. */
+  private Optional<Gap> uncovered(List<CrashRow> tests) {
+    return observations.stream().flatMap(it -> uncovered(it, tests)).findFirst();
+  }
+
+  private static Stream<Gap> uncovered(Observation observation, List<CrashRow> tests) {
+    String log = observation.point().variant();
+    MeasuredLoad load = MeasuredLoad.of(observation);
+    List<CrashRow> rows =
+        decisive(tests.stream().filter(row -> row.log().variant().equals(log)).toList());
+    return rows.stream()
+        .filter(_ -> rows.stream().noneMatch(load::isVouchedBy))
+        .flatMap(row -> load.gap(row).stream())
+        .map(gap -> new Gap(log + ": " + gap.reason(), gap.remedy()));
+  }
+
   /** A test of power loss also shows kernel crashes, which neither replace nor spoil it. */
   private static List<CrashRow> decisive(List<CrashRow> rows) {
-    List<CrashRow> power = rows.stream().filter(GuaranteeCheck::cutsPower).toList();
+    List<CrashRow> power = rows.stream().filter(CrashRow::cutsPower).toList();
     return power.isEmpty() ? rows : power;
   }
 
   private static boolean ofThirdParty(Observation observation) {
-    return observation.knobs().value(ThirdPartyComparison.RIVAL).isPresent()
+    return MeasuredLoad.of(observation).thirdParty()
         || observation.metrics().containsKey(CountedSyncs.MAX_IN_FLIGHT);
   }
 
@@ -133,12 +171,10 @@ public record GuaranteeCheck(
         : Stream.empty();
   }
 
-  private boolean survivedPowerLoss(String log) {
-    return passedTests().anyMatch(row -> cutsPower(row) && row.log().variant().equals(log));
-  }
-
-  private static boolean cutsPower(CrashRow row) {
-    return row.crashClass() == CrashClass.POWER || row.crashClass() == CrashClass.SIMULATED;
+  private boolean survivedPowerLoss(Observation observation) {
+    return tests()
+        .filter(row -> row.cutsPower() && row.log().variant().equals(observation.point().variant()))
+        .anyMatch(MeasuredLoad.of(observation)::isVouchedBy);
   }
 
   private List<String> tried() {
@@ -154,8 +190,18 @@ public record GuaranteeCheck(
       tried.add("the kernel counted enough syncs for the commits of " + logs);
     }
     Groups.by(passedTests().toList(), row -> row.log().variant())
-        .forEach((log, rows) -> tried.add(log + " passed " + states(rows)));
+        .forEach((log, rows) -> tried.add(log + " passed " + states(rows) + covered(log, rows)));
+    uncovered(tests().toList()).ifPresent(gap -> tried.add(gap.text()));
     return tried;
+  }
+
+  private String covered(String log, List<CrashRow> rows) {
+    List<MeasuredLoad> loads =
+        observations.stream()
+            .filter(it -> it.point().variant().equals(log))
+            .map(MeasuredLoad::of)
+            .toList();
+    return Coverage.of(rows).map(it -> " with " + CoverageText.of(it, loads)).orElse("");
   }
 
   private static String states(List<CrashRow> rows) {

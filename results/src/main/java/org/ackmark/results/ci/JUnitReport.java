@@ -64,8 +64,9 @@ public final class JUnitReport {
     }
     Element verdict =
         error
-            ? problem("error", outcome.name().toLowerCase(Locale.ROOT), result.sentence())
-            : Element.of("system-out").text(outcome + ": " + result.sentence());
+            ? problem(
+                "error", outcome.name().toLowerCase(Locale.ROOT), result.sentenceWithEvidence())
+            : Element.of("system-out").text(outcome + ": " + result.sentenceWithEvidence());
     return suite.add(testCase(VERDICT, "gate", verdict));
   }
 

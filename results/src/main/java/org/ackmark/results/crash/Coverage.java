@@ -1,6 +1,8 @@
 package org.ackmark.results.crash;
 
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +23,21 @@ public record Coverage(
     Integer rolls,
     long maxLogBytes) {
   public static final Coverage NONE = new Coverage(0, 0, 0, 0, null, 0);
+
+  /**
+   * Returns the coverage of one log's rows. If the power was cut, only those rows count: kills
+   * can't show a missing sync, and kernel crashes come from the same runs.
+   */
+  public static Optional<Coverage> of(List<CrashRow> rows) {
+    return sum(rows.stream().filter(CrashRow::cutsPower)).or(() -> sum(rows.stream()));
+  }
+
+  private static Optional<Coverage> sum(Stream<CrashRow> rows) {
+    return rows.filter(CrashRow::hasVerdict)
+        .flatMap(row -> Stream.ofNullable(row.outcome().coverage()))
+        .filter(it -> it.blocking + it.callbacks > 0)
+        .reduce(Coverage::plus);
+  }
 
   /** Returns the coverage of both tests together. */
   public Coverage plus(Coverage other) {

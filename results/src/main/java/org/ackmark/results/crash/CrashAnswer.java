@@ -118,11 +118,13 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
     }
     long writes =
         outcomes().mapToLong(outcome -> outcome.acknowledgedRecords().max()).max().orElse(0);
-    return "%s kept its guarantee in all %s, after up to %s"
+    boolean uncut = result.rows().stream().noneMatch(row -> row.cutsPower() && row.hasVerdict());
+    return "%s kept its guarantee in all %s, after up to %s%s"
         .formatted(
             logs.size() == 1 ? logs.getFirst() : "every log",
             states,
-            Quantities.count(writes, "write"));
+            Quantities.count(writes, "write"),
+            uncut ? "; power loss not tested" : "");
   }
 
   private String failure() {

@@ -176,6 +176,10 @@ public record CrashRow(
     return verdict != CrashVerdict.NOT_JUDGED && verdict != CrashVerdict.SKIPPED;
   }
 
+  public boolean cutsPower() {
+    return crashClass == CrashClass.POWER || crashClass == CrashClass.SIMULATED;
+  }
+
   public boolean broken() {
     return verdict == CrashVerdict.BROKEN;
   }

@@ -31,6 +31,9 @@ public record CrashedLog(
   /** The knob in which an observation of a third-party log stores its {@link #codeVersion}. */
   public static final String CODE_VERSION = "codeVersion";
 
+  /** A knob of every third-party log, also in runs without {@link #CODE_VERSION}. */
+  public static final String RIVAL = "rival";
+
   public CrashedLog {
     Checks.text("variant", variant);
     Checks.present("guarantee", guarantee);

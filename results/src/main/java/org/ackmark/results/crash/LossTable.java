@@ -54,6 +54,7 @@ public final class LossTable {
     if (result.hasCheck()) {
       return text.table(CheckTable.of(result)).apart(controls());
     }
+    CoverageText.of(result.rows()).ifPresent(it -> text.paragraph("Covered: " + it + ".").space());
     text.heading("acknowledged writes lost in a crash · " + effort());
     text.add(new LossGrid(result).document()).apart(controls());
     addLegend();

@@ -3,6 +3,7 @@ package org.ackmark.results.crash;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ackmark.results.Finding;
 import org.ackmark.results.verdict.SyncDoubts;
@@ -30,6 +31,16 @@ public record Losses(List<CrashResult> results, boolean syncsDropped) {
     return new Losses(results, SyncDoubts.of(findings).dropped().isPresent());
   }
 
+  /** Returns a copy without the passes that say nothing about a load. */
+  public Losses under(MeasuredLoad load) {
+    Predicate<CrashRow> applies = row -> load.gap(row).isEmpty();
+    return new Losses(
+        results.stream()
+            .map(it -> it.withRows(it.rows().stream().filter(applies).toList()))
+            .toList(),
+        syncsDropped);
+  }
+
   public static Losses unknown() {
     return UNKNOWN;
   }
@@ -43,9 +54,7 @@ public record Losses(List<CrashResult> results, boolean syncsDropped) {
         .or(() ->
             rows(variant)
                 .filter(CrashRow::hasVerdict)
-                .filter(row ->
-                    row.crashClass() == CrashClass.POWER
-                        || row.crashClass() == CrashClass.SIMULATED)
+                .filter(CrashRow::cutsPower)
                 .min(
                     Comparator.comparing(CrashRow::crashClass)
                         .thenComparingLong(row -> -row.outcome().lostBytes().max())));

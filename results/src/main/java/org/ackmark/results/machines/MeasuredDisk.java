@@ -16,6 +16,7 @@ import org.ackmark.results.RunStatus;
 import org.ackmark.results.answer.CandidateLog;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.Losses;
+import org.ackmark.results.crash.MeasuredLoad;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.environment.Device;
 import org.ackmark.results.environment.Environment;
@@ -244,7 +245,11 @@ public record MeasuredDisk(
         .map(log ->
             new DurableLog(
                 log,
-                losses.alone().of(log.summary().point().variant()).orElse(null),
+                losses
+                    .alone()
+                    .under(MeasuredLoad.of(log.all().getFirst()))
+                    .of(log.summary().point().variant())
+                    .orElse(null),
                 !losses.replicated().storesOf(log.summary().point()).isEmpty()
                     && losses.of(log.all()).powerLoss().check() == RowLoss.Check.CONFIRMED))
         .orElse(null);

@@ -32,7 +32,8 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
       "the time limit is each replica's own; one that catches up can stretch it";
 
   /** No copy is left, which needs no test. */
-  private static final RowLoss ALL = new RowLoss(Extent.ALL, null, null, Check.CONFIRMED, 0, null);
+  private static final RowLoss ALL =
+      new RowLoss(Extent.ALL, null, null, Check.CONFIRMED, 0, null, null);
 
   /** Returns what the log of one point loses. Too few syncs in any block break its guarantee. */
   public Survival of(List<Observation> ofPoint) {
@@ -64,7 +65,8 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
             : tests.limit().map(it -> bounded(point, it)).orElse(claim(Extent.UNBOUNDED, null));
     RowLoss tested = tests.check(Failure.POWER, claim);
     return dropsSyncs(point) && tested.check() != Check.BROKEN
-        ? new RowLoss(Extent.UNBOUNDED, null, null, Check.CONFIRMED, 0, LossLabels.SYNCS_DROPPED)
+        ? new RowLoss(
+            Extent.UNBOUNDED, null, null, Check.CONFIRMED, 0, LossLabels.SYNCS_DROPPED, null)
         : tested;
   }
 
@@ -78,7 +80,8 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
         oneSize && limit.bytesOrNull() != null ? limit.bytes() / point.recordBytes() : null,
         Check.UNTESTED,
         0,
-        mayLag ? TIME_OF_EACH : null);
+        mayLag ? TIME_OF_EACH : null,
+        null);
   }
 
   private RowLoss machineLoss(Point point, RowTests tests) {
@@ -109,6 +112,6 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
   }
 
   private static RowLoss claim(Extent extent, String caveat) {
-    return new RowLoss(extent, null, null, Check.UNTESTED, 0, caveat);
+    return new RowLoss(extent, null, null, Check.UNTESTED, 0, caveat, null);
   }
 }

@@ -1,9 +1,11 @@
 package org.ackmark.results.tradeoff;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Comparator;
 import java.util.Objects;
 import org.ackmark.results.Labelled;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.text.Phrases;
 
@@ -16,9 +18,18 @@ import org.ackmark.results.text.Phrases;
  * @param check whether a test of this very log and quorum confirms the extent
  * @param crashes how many crashes that test tried
  * @param caveat a clause that qualifies the extent; null if there is none
+ * @param coverage what the log did in the test that confirms it; null if that is unknown
  */
+@RecordBuilder
 public record RowLoss(
-    Extent extent, Long maxNs, Long maxCommits, Check check, long crashes, String caveat) {
+    Extent extent,
+    Long maxNs,
+    Long maxCommits,
+    Check check,
+    long crashes,
+    String caveat,
+    Coverage coverage)
+    implements RowLossBuilder.With {
   /** The safest first. */
   public static final Comparator<RowLoss> ORDER =
       Comparator.comparing(RowLoss::extent)

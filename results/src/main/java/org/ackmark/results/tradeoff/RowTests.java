@@ -13,6 +13,7 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.crash.Losses;
+import org.ackmark.results.crash.MeasuredLoad;
 import org.ackmark.results.crash.ReplicaLoss;
 import org.ackmark.results.crash.ReplicaLoss.Fate;
 import org.ackmark.results.crash.ReplicaLosses;
@@ -21,6 +22,7 @@ import org.ackmark.results.crash.StoreLoss.Failure;
 import org.ackmark.results.tradeoff.RowLoss.Check;
 import org.ackmark.results.tradeoff.RowLoss.Extent;
 import org.ackmark.results.verdict.CountedSyncs;
+import org.ackmark.results.verdict.Gap;
 
 /** The crash tests of the very log, quorum and build that an observation measured. Immutable. */
 final class RowTests {
@@ -31,6 +33,7 @@ final class RowTests {
 
   private final Observation observation;
   private final Point point;
+  private final MeasuredLoad load;
   private final Optional<Replication> quorum;
   private final List<CrashRow> ofLog;
   private final List<ReplicaLoss> ofReplicas;
@@ -39,6 +42,7 @@ final class RowTests {
   RowTests(Observation observation, Losses alone, ReplicaLosses replicated) {
     this.observation = observation;
     this.point = observation.point();
+    this.load = MeasuredLoad.of(observation);
     this.quorum = Replication.of(point);
     boolean tested = observation.arm() == null && !isThirdPartyStore();
     this.ofLog = tested && quorum.isEmpty() ? alone.rows(point.variant()).toList() : List.of();
@@ -73,7 +77,16 @@ final class RowTests {
     return Stream.of(byStore(failure, claim), byLog(failure, claim), byReplicas(failure, claim))
         .flatMap(found -> found)
         .min(Comparator.comparing(found -> found.check() != Check.BROKEN))
-        .orElseGet(() -> with(claim, Check.UNTESTED, 0, remedy()));
+        .orElseGet(
+            () -> with(claim, Check.UNTESTED, 0, uncovered(failure).orElseGet(this::remedy)));
+  }
+
+  private Optional<String> uncovered(Failure failure) {
+    return ofLog.stream()
+        .filter(row -> decides(row, failure))
+        .flatMap(row -> load.gap(row).stream())
+        .map(Gap::text)
+        .findFirst();
   }
 
   private Stream<RowLoss> byStore(Failure failure, RowLoss claim) {
@@ -88,7 +101,7 @@ final class RowTests {
 
   private Stream<RowLoss> byLog(Failure failure, RowLoss claim) {
     return ofLog.stream()
-        .filter(row -> decides(row, failure))
+        .filter(row -> decides(row, failure) && load.gap(row).isEmpty())
         .filter(row -> row.broken() || !point.benchmark().startsWith("store")) // it can only refute
         .sorted(Comparator.comparing(CrashRow::crashClass))
         .map(row -> {
@@ -102,9 +115,8 @@ final class RowTests {
                     .formatted(row.crashClass().happened(), row.fileSystem(), row.reason()));
           }
           boolean untimed = claim.maxNs() != null && row.crashClass() == CrashClass.SIMULATED;
-          return untimed
-              ? with(claim, Check.CONFIRMED, states, TIME_UNTESTED)
-              : found(claim, false, states);
+          return with(claim, Check.CONFIRMED, states, untimed ? TIME_UNTESTED : claim.caveat())
+              .withCoverage(row.outcome().coverage());
         });
   }
 
@@ -177,6 +189,7 @@ final class RowTests {
   }
 
   private static RowLoss with(RowLoss claim, Check check, long crashes, String caveat) {
-    return new RowLoss(claim.extent(), claim.maxNs(), claim.maxCommits(), check, crashes, caveat);
+    return new RowLoss(
+        claim.extent(), claim.maxNs(), claim.maxCommits(), check, crashes, caveat, null);
   }
 }

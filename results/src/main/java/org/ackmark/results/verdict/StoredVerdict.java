@@ -2,9 +2,14 @@ package org.ackmark.results.verdict;
 
 import java.util.Locale;
 import org.ackmark.results.Checks;
+import org.ackmark.results.OlderFiles;
 
-/** A {@link Verdict} as it is stored in JSON and shown. It can't be turned back into one. */
-public record StoredVerdict(Kind verdict, String sentence) {
+/**
+ * A {@link Verdict} as it is stored in JSON and shown. It can't be turned back into one.
+ *
+ * @param partial true if a pass answers only a part of the question; otherwise absent. Since 1.6
+ */
+public record StoredVerdict(Kind verdict, String sentence, Boolean partial) {
   /** The three answers. */
   public enum Kind {
     PASSED,
@@ -24,7 +29,8 @@ public record StoredVerdict(Kind verdict, String sentence) {
           case Verdict.Failed _ -> Kind.FAILED;
           case Verdict.NotJudged _ -> Kind.NOT_JUDGED;
         };
-    return new StoredVerdict(kind, verdict.sentence());
+    boolean partial = verdict instanceof Verdict.Passed passed && passed.partial;
+    return new StoredVerdict(kind, verdict.sentence(), partial ? true : null);
   }
 
   /** Returns a whole sentence that begins with the answer. */
@@ -34,7 +40,8 @@ public record StoredVerdict(Kind verdict, String sentence) {
 
   /** Returns a clause that begins with what was judged, as in {@code guarantee passed: …}. */
   public String about(String subject) {
-    return subject + " " + answer().toLowerCase(Locale.ROOT) + ": " + sentence;
+    String whole = subject + " " + answer().toLowerCase(Locale.ROOT) + ": " + sentence;
+    return partial != null && partial ? sentence : OlderFiles.partialPass(sentence).orElse(whole);
   }
 
   private String answer() {

@@ -45,16 +45,23 @@ public sealed interface Verdict {
         return new NotJudged(missing.get());
       }
     }
-    return new Passed(tried);
+    return new Passed(tried, false);
   }
 
   /** Nothing failed, and all evidence is present. It is no record, to hide its constructor. */
   final class Passed implements Verdict {
     private final String tried;
+    final boolean partial;
 
-    private Passed(String tried) {
+    private Passed(String tried, boolean partial) {
       Checks.text("tried", tried);
       this.tried = tried;
+      this.partial = partial;
+    }
+
+    /** Returns a pass that answers only a part of the question, and says so in these words. */
+    public Verdict only(String words) {
+      return new Passed(words + ": " + tried, true);
     }
 
     @Override

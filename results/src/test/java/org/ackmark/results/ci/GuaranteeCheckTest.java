@@ -19,11 +19,13 @@ import org.ackmark.results.answer.ThirdPartyComparison;
 import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Effect;
 import org.ackmark.results.compare.Outcome;
+import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashSamples;
 import org.ackmark.results.verdict.CountedSyncs;
+import org.ackmark.results.verdict.StoredVerdict;
 import org.ackmark.results.verdict.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +35,7 @@ class GuaranteeCheckTest {
   private static final Effect FASTER =
       ComparisonSamples.effect("journal", 5163, ChangeKind.IMPROVED);
   private static final Observation UNCOUNTED = journal(Guarantee.POWER_LOSS, 64).ok();
+  private static final Coverage BOTH = new Coverage(9, 9, 64, 1024, 3, 1 << 20);
   private static final Observation SYNCED = counted(64, 0.5, 1);
 
   @ParameterizedTest
@@ -133,12 +136,92 @@ class GuaranteeCheckTest {
   @Test
   void shouldSayWhatWasNotTested() {
     assertEquals(
-        "the kernel counted enough syncs for the commits of journal; no power loss was tested",
+        "syncs counted, power loss not tested: the kernel counted enough syncs for the commits of"
+            + " journal",
         check(SYNCED).orElseThrow().sentence());
     assertEquals(
         "the kernel counted enough syncs for the commits of journal; journal passed 11,870 crash"
-            + " states (power)",
+            + " states (power) with blocking commits and callbacks, 64 in flight, records up to 1"
+            + " KiB, 3 rolls",
         check(SYNCED, row(CrashClass.POWER, CrashSamples.nothingLost(5))).orElseThrow().sentence());
+  }
+
+  @Test
+  void shouldNotSayPassedWithoutAPowerCut() {
+    CrashRow kills = row(CrashClass.KILL, CrashSamples.nothingLost(5));
+    for (GateResult result : List.of(gate(SYNCED), gate(SYNCED, kills))) {
+      assertEquals(Outcome.IMPROVED, result.outcome());
+      for (String text : outputs(result)) {
+        assertTrue(text.contains("syncs counted, power loss not tested"), text);
+        assertFalse(text.contains("guarantee passed"), text);
+      }
+    }
+    for (String text : outputs(gate(SYNCED, covering(BOTH)))) {
+      assertTrue(text.contains("guarantee passed") && text.contains("3 rolls"), text);
+    }
+    GuaranteeCheck killed =
+        new GuaranteeCheck(
+            List.of(journal(Guarantee.PROCESS_CRASH, 64).ok()),
+            List.of(),
+            List.of(kills),
+            List.of());
+    assertTrue(
+        killed
+            .verdict()
+            .orElseThrow()
+            .sentence()
+            .startsWith("kills tested, power loss not tested"));
+  }
+
+  @Test
+  void shouldNotSayPassedForTheCountsOfAReleasedGate() {
+    String counts = "the kernel counted enough syncs for the commits of journal";
+    StoredVerdict old =
+        new StoredVerdict(StoredVerdict.Kind.PASSED, counts + "; no power loss was tested", null);
+
+    assertEquals("syncs counted, power loss not tested: " + counts, old.about("guarantee"));
+  }
+
+  @Test
+  void shouldNotLetOneWayOfAcknowledgingVouchForTheOther() {
+    CrashRow blocking = covering(new Coverage(9, 0, 64, 1024, 3, 1));
+    CrashRow callbacks = covering(new Coverage(0, 9, 64, 1024, 3, 1));
+
+    assertEquals(Outcome.INCONCLUSIVE, gate(SYNCED, blocking).outcome());
+    assertEquals(Outcome.INCONCLUSIVE, gate(counted(1, 1, 1), callbacks).outcome());
+    assertEquals(Outcome.IMPROVED, gate(SYNCED, blocking, callbacks).outcome());
+  }
+
+  @Test
+  void shouldLetAReleasedTestVouchOnlyForOneBlockingWriter() {
+    CrashRow old = covering(null);
+    CrashRow lost = CrashRow.of(old.log(), CrashClass.POWER, "ext4", CrashSamples.lost(3, 1));
+    String unasked =
+        new GuaranteeCheck(List.of(SYNCED), List.of(), List.of(), List.of(old))
+            .verdict()
+            .orElseThrow()
+            .sentence();
+
+    assertEquals(Outcome.IMPROVED, gate(counted(1, 1, 1), old).outcome());
+    assertEquals(Outcome.INCONCLUSIVE, gate(SYNCED, old).outcome());
+    assertEquals(Outcome.BROKEN, gate(SYNCED, lost).outcome());
+    assertTrue(
+        unasked.matches("syncs counted, .*run sudo ackmark crash on this log again"), unasked);
+  }
+
+  @Test
+  void shouldNameAHeavierMeasurementWithoutFailingIt() {
+    Verdict verdict =
+        check(SYNCED, covering(new Coverage(9, 9, 8, 128, 0, 200 << 20))).orElseThrow();
+
+    assertTrue(verdict.passed());
+    assertTrue(
+        verdict
+            .sentence()
+            .endsWith(
+                "no roll to a new file was seen in 200 MiB; it was measured with up to 64 in flight"
+                    + " (crashed with 8) and records of 256 B (crashed with 128 B)"),
+        verdict::sentence);
   }
 
   @Test
@@ -159,7 +242,24 @@ class GuaranteeCheckTest {
   }
 
   private static CrashRow row(CrashClass crash, CrashOutcome outcome) {
-    return CrashRow.of(CrashSamples.log("journal", Guarantee.POWER_LOSS), crash, "ext4", outcome);
+    return CrashRow.of(
+        CrashSamples.log("journal", Guarantee.POWER_LOSS),
+        crash,
+        "ext4",
+        outcome.withCoverage(BOTH));
+  }
+
+  private static CrashRow covering(Coverage coverage) {
+    CrashRow row = row(CrashClass.POWER, CrashSamples.nothingLost(5));
+    return row.withOutcome(row.outcome().withCoverage(coverage));
+  }
+
+  private static List<String> outputs(GateResult result) {
+    return List.of(
+        StepSummary.render(result, StepSummary.MAX_BYTES),
+        JUnitReport.render(result),
+        Annotations.render(result),
+        result.comparisons().getFirst().guarantee().about("guarantee"));
   }
 
   private static Observation counted(int writers, double syncsPerCommit, double loneShare) {

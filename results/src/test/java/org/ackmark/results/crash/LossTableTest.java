@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Samples;
@@ -260,5 +261,23 @@ class LossTableTest {
         CrashRow.of(async, CrashClass.POWER, "ext4", CrashSamples.lost(900, 18)),
         CrashRow.of(BUFFERED, CrashClass.KILL, "ext4", CrashSamples.nothingLost(60)),
         CrashRow.of(BUFFERED, CrashClass.POWER, "ext4", CrashSamples.lost(9_000, 1_210)));
+  }
+
+  @Test
+  void shouldNotLendCoverageToAnotherLogOrCountARunTwice() {
+    CrashOutcome wide =
+        CrashSamples.nothingLost(5).withCoverage(new Coverage(9, 9, 256, 1024, 3, 1));
+    CrashOutcome narrow = wide.withCoverage(new Coverage(9, 0, 8, 1024, 0, 200 << 20));
+    CrashRow power =
+        CrashRow.of(CrashSamples.log("a", Guarantee.POWER_LOSS), CrashClass.POWER, "ext4", wide);
+
+    assertEquals(
+        Optional.of("blocking commits and callbacks, 256 in flight, records up to 1 KiB, 3 rolls"),
+        CoverageText.of(List.of(power, power.withCrashClass(CrashClass.KERNEL))));
+    assertEquals(
+        Optional.of(
+            "blocking commits, 8 in flight, records up to 1 KiB, but no roll to a new file was seen"
+                + " in 200 MiB of b"),
+        CoverageText.of(List.of(power, power.named("b").withOutcome(narrow))));
   }
 }

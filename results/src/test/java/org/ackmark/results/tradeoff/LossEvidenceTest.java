@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ import org.ackmark.results.ThreadKind;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashSamples;
+import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.ReplicaLoss;
@@ -157,5 +159,16 @@ class LossEvidenceTest {
     assertEquals("none, none, all", cells(droppedOn.apply("follower"), group));
     assertEquals(
         "none, BROKEN, all", cells(ALONE, group.metric(Metric.DEVICE_SYNCS_PER_COMMIT, 0)));
+  }
+
+  @Test
+  void shouldNotConfirmCallbacksOfAThirdPartyLogFromAReleasedTest() {
+    ObservationBuilder callbacks =
+        Samples.observation(Samples.group(), 0).cost(Samples.cost(1000, 1));
+    Parameters adapted = Parameters.of(Map.of(CrashedLog.RIVAL, true));
+
+    assertEquals("none, none, all", cells(ALONE, callbacks));
+    assertEquals("none, none, all", cells(ALONE, alone("group", POWER_LOSS).knobs(adapted)));
+    assertEquals("untested, untested, all", cells(ALONE, callbacks.knobs(adapted)));
   }
 }
