@@ -44,8 +44,9 @@ final class KilledLog implements VictimListener {
   private static final int BARE_WRITERS = 64;
   private static final long BARE_PACE_NS = 200_000;
 
-  /** Limits an incarnation of a bare log, and its next one: each kill copies all files. */
-  private static final long MAX_BARE_BYTES = 3 << 20;
+  // Each kill copies all files, so the records of an incarnation and the size of a log are limited.
+  private static final long MAX_BARE_BYTES = 2 << 20;
+  private static final long MAX_COPIED_BYTES = 200 << 20;
 
   private static final int MIN_BETWEEN_SNAPSHOTS = 8;
   private static final int MAX_BETWEEN_SNAPSHOTS = 64;
@@ -102,8 +103,11 @@ final class KilledLog implements VictimListener {
   }
 
   private boolean isLarge() {
-    return script.numbered()
-        && script.resumptions().stream().anyMatch(lsn -> lsn > script.recordsIn(MAX_BARE_BYTES));
+    if (!script.numbered() || crash == null || incarnations < 2) {
+      return false;
+    }
+    long bytes = crash.contents.files().values().stream().mapToLong(file -> file.length).sum();
+    return bytes > MAX_COPIED_BYTES || acks.ackedLsn() > script.recordsIn(3 * MAX_BARE_BYTES);
   }
 
   /**

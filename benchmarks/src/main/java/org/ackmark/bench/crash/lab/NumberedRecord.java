@@ -1,6 +1,7 @@
 package org.ackmark.bench.crash.lab;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
@@ -16,7 +17,20 @@ public record NumberedRecord(long number, long after) {
   public static final int HEADER_BYTES = 4 * Integer.BYTES;
   public static final int MIN_BYTES = 2 * HEADER_BYTES;
 
+  /**
+   * The last 16 bytes of a record are unique, and so are those at each multiple of this before
+   * them.
+   */
+  public static final int UNIQUE_EVERY_BYTES = 2048;
+
   private static final int MARK = 0xAC6B4D52;
+
+  /** The source of all other bytes: generating them would take longer than a recovery. */
+  private static final byte[] FILLING = new byte[1 << 20];
+
+  static {
+    new SplittableRandom(MARK).nextBytes(FILLING);
+  }
 
   /** Stretches the range of sizes, so that some records have exactly the largest. */
   private static final double STRETCH = 1.1;
@@ -37,13 +51,20 @@ public record NumberedRecord(long number, long after) {
 
   ByteBuffer encode(RecordScript script, int generation) {
     SplittableRandom random = script.random(number, generation);
-    byte[] bytes = new byte[sizeBytes(script, random)];
-    ByteBuffer record = ByteBuffer.wrap(bytes);
-    record.putInt(MARK).putInt(Math.toIntExact(number)).putInt((int) after).putInt(check());
-    while (record.remaining() > Long.BYTES) {
-      record.putLong(random.nextLong());
+    int sizeBytes = sizeBytes(script, random);
+    int from = random.nextInt(FILLING.length - sizeBytes + 1);
+    ByteBuffer record = ByteBuffer.wrap(Arrays.copyOfRange(FILLING, from, from + sizeBytes));
+    for (int end = sizeBytes; end >= MIN_BYTES; end -= UNIQUE_EVERY_BYTES) {
+      record
+          .putLong(end - Long.BYTES, random.nextLong())
+          .putLong(end - 2 * Long.BYTES, random.nextLong());
     }
-    return record.putLong(bytes.length - Long.BYTES, random.nextLong()).clear();
+    return record
+        .putInt(MARK)
+        .putInt(Math.toIntExact(number))
+        .putInt((int) after)
+        .putInt(check())
+        .clear();
   }
 
   static int sizeBytes(RecordScript script, SplittableRandom random) {

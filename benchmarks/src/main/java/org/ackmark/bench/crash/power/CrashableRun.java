@@ -29,9 +29,9 @@ interface CrashableRun {
     return Optional.empty();
   }
 
-  /** Returns how many states are worth checking besides the suspicious ones. */
-  default int maxSampledStates() {
-    return Integer.MAX_VALUE;
+  /** Returns whether its states take so long to recover that only a few are worth checking. */
+  default boolean isLarge() {
+    return false;
   }
 
   /** Returns whether the device was written to after the subject's first operation began. */

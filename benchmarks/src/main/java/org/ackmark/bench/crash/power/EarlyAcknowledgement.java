@@ -27,7 +27,7 @@ final class EarlyAcknowledgement {
   /**
    * Distance of the searched parts: at least one in each page of a record, and one near its end.
    */
-  private static final int BETWEEN_PARTS_BYTES = 2048;
+  private static final int BETWEEN_PARTS_BYTES = NumberedRecord.UNIQUE_EVERY_BYTES;
 
   private static final int MAX_STATES =
       5; // for parts that came late, and as many for those that never did

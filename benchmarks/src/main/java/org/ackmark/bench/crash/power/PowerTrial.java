@@ -32,6 +32,7 @@ final class PowerTrial {
   private static final int RUNS = 4; // the minimum, however few states are wanted
   private static final int MAX_OF_A_RUN = 500;
   private static final int MAX_OF_A_LOG_RUN = 100; // a log has more kinds of runs
+  private static final int MAX_OF_A_LARGE_RUN = 8;
   private static final int KERNEL_OF_A_RUN = CrashOutcome.MIN_STATES / CrashOutcome.MIN_RUNS;
 
   /** Each kind of run of a log gets a few states of each of these groups, whatever the budget. */
@@ -157,8 +158,7 @@ final class PowerTrial {
 
   /** Picks at random, because so few evenly spaced states would always miss the same moments. */
   private List<Chosen> someOfEachShape(CrashableRun run) {
-    int count =
-        Math.min(STATES_OF_A_GROUP, Math.ceilDiv(run.maxSampledStates(), SHAPES_OF_A_KIND.size()));
+    int count = run.isLarge() ? 1 : STATES_OF_A_GROUP;
     List<Chosen> chosen = new ArrayList<>();
     for (Set<Shape> shapes : SHAPES_OF_A_KIND) {
       List<Chosen> candidates = new ArrayList<>(ofShapes(run, CANDIDATES_OF_A_GROUP, shapes));
@@ -170,7 +170,7 @@ final class PowerTrial {
   }
 
   private List<Chosen> ofShapes(CrashableRun run, int wanted, Set<Shape> shapes) {
-    int count = Math.min(run.maxSampledStates(), wanted);
+    int count = run.isLarge() ? Math.min(MAX_OF_A_LARGE_RUN, wanted) : wanted;
     return count == 0
         ? List.of()
         : StateSelection.ofShapes(run.trace(), count, random.nextLong(), shapes);
@@ -235,7 +235,10 @@ final class PowerTrial {
     if (run.reachedTheDevice()) {
       tally.beginRun();
       run.coverage().ifPresent(tally::cover);
-      tally.check(run, StateSelection.these(run.trace(), run.suspicious()), () -> false);
+      tally.check(
+          run,
+          StateSelection.these(run.trace(), run.suspicious()),
+          () -> run.isLarge() && tally.isBroken(CrashClass.POWER));
       sample.on(run);
       failures.warnOf(run, harness.lanes().first());
     } else {

@@ -34,10 +34,8 @@ record RecordedRun(
     List<Long> rolls,
     List<Long> momentsNs)
     implements CrashableRun {
-  /** A log of this size takes so long to recover that only a few states are sampled. */
-  private static final long LARGE_BYTES = 32 << 20;
 
-  private static final int STATES_IF_LARGE = 8;
+  private static final long LARGE_BYTES = 32 << 20;
 
   RecordedRun(
       TestedLog subject, TestedFileSystem testedFs, AcknowledgementTimes acks, BlockTrace trace) {
@@ -65,11 +63,7 @@ record RecordedRun(
   }
 
   @Override
-  public int maxSampledStates() {
-    return isLarge() ? STATES_IF_LARGE : Integer.MAX_VALUE;
-  }
-
-  private boolean isLarge() {
+  public boolean isLarge() {
     return acks.script().numbered()
         && acks.ackedLsn(System.nanoTime()) > acks.script().recordsIn(LARGE_BYTES);
   }
@@ -111,6 +105,7 @@ record RecordedRun(
     if (subject.isOurs()) {
       return early;
     }
+    List<CrashState> after = StateSelection.afterAcknowledgements(trace, acks::ackedLsn);
     List<CrashState> atMoments =
         momentsNs.stream()
             .map(trace::firstAfter)
@@ -120,7 +115,7 @@ record RecordedRun(
             early,
             atMoments,
             aroundRolls(),
-            StateSelection.afterAcknowledgements(trace, acks::ackedLsn))
+            isLarge() ? after.subList(after.size() - 2, after.size()) : after)
         .flatMap(List::stream)
         .distinct()
         .sorted(Comparator.comparingInt(CrashState::cut))
