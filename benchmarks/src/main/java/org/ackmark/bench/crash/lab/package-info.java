@@ -4,7 +4,7 @@
  * the written and the acknowledged records.
  *
  * <pre>
- * RecordScript ── records ──▶ ScriptedLog (a built-in variant, or a third-party log) ── acks ──┐
+ * RecordScript ── records ──▶ ScriptedLog (a built-in variant, with its store) ──────── acks ──┐
  *                                │ crash                                                       │
  *                                ▼                                                             ▼
  *                             ScriptedLog.inspect ── RecoveryFinding ──▶ AcknowledgedRecords
@@ -12,6 +12,9 @@
  *                                                                           ▼
  *                                                            CrashTally ── row ──▶ CrashNotes
  * </pre>
+ *
+ * <p>A bare log, built-in or third-party, is written by {@code BenchmarkLoad} and read by {@code
+ * BareRecovery} instead.
  *
  * <p>The labs differ only in how they cause the crash. The {@code killed} package kills processes.
  * The {@code power} package records the writes to a block device with a volatile cache, and builds
