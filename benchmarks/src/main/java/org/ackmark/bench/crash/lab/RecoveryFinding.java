@@ -1,6 +1,7 @@
 package org.ackmark.bench.crash.lab;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import org.ackmark.results.Reason;
@@ -54,6 +55,12 @@ public record RecoveryFinding(
 
   public boolean holds(long number) {
     return number <= lsn && !absent.contains(number);
+  }
+
+  /** Returns a copy that names files without their directory, which exists only during the test. */
+  RecoveryFinding within(Path directory) {
+    return new RecoveryFinding(
+        lsn, fault, detail.replace(directory + "/", ""), recoveryNs, nextLsn, absent);
   }
 
   /** Returns a copy that reports a hole, described by {@code detail}. */

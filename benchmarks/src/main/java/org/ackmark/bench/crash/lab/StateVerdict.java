@@ -90,13 +90,13 @@ public record StateVerdict(
 
   /** Describes the fault or the loss. */
   public String text() {
-    return found.detail().isEmpty()
-        ? "%s acknowledged records are missing after lsn=%s"
-            .formatted(
-                loss.records,
-                found.absent().isEmpty() || oldestLost == null
-                    ? found.lsn()
-                    : Math.min(found.lsn(), Long.parseLong(oldestLost.id()) - 1))
-        : found.detail();
+    if (!found.detail().isEmpty()) {
+      return found.detail();
+    }
+    boolean overtaken = oldestLost != null && !found.absent().isEmpty();
+    long afterLsn =
+        overtaken ? Math.min(found.lsn(), Long.parseLong(oldestLost.id()) - 1) : found.lsn();
+    return "%s acknowledged %s missing after lsn=%s"
+        .formatted(loss.records, loss.records == 1 ? "record is" : "records are", afterLsn);
   }
 }

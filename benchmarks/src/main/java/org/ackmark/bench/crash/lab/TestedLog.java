@@ -105,9 +105,11 @@ public record TestedLog(WalOptions options, String foreignLog) implements Lab.Su
       return ScriptedLog.inspect(() -> open(new PosixDisk(directory)), script);
     }
     // Ackmark's logs are continued in the simulation, which is faster.
-    return isOurs() || !script.numbered() || guarantee().compareTo(Guarantee.PROCESS_CRASH) < 0
-        ? bare(directory, script).inspect(script)
-        : bare(directory, script).inspectAndContinue(script);
+    boolean continues =
+        !isOurs() && script.numbered() && guarantee().compareTo(Guarantee.PROCESS_CRASH) >= 0;
+    BareRecovery recovery = bare(directory, script);
+    return (continues ? recovery.inspectAndContinue(script) : recovery.inspect(script))
+        .within(directory);
   }
 
   /**
