@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,12 +26,14 @@ import org.ackmark.results.crash.Diagnosis;
  */
 public final class CauseAnalysis {
   private static final int MAX_PROVED = 3;
-  private static final int MAX_SUSPECTED = 2;
+  private static final int MAX_SUSPECTED = 3;
+  private static final int MAX_REPAIRED = 6; // each kind of file costs a recovery
 
   /** Findings whose scores are this close to the best explain the failure as well. */
   private static final double TIE = 0.5;
 
   private static final String UNMOUNTABLE = "the file system cannot be mounted after the crash";
+  private static final String UNDECIDED = "no test showed which lost change, if any, did the harm";
 
   private final Crash crash;
   private final StateVerdict verdict;
@@ -53,7 +56,13 @@ public final class CauseAnalysis {
     this.operations = operations;
     damage = new LostChanges(model, crash, snapshots.of(crash).orElseThrow(), snapshots);
     contrast = new CauseRanking(model, operations, snapshots);
-    lost = operations.oldestLost(verdict);
+    Optional<Ack> oldest = operations.oldestLost(verdict);
+    // A check that accepts the old files misses those, and not the result of the command.
+    lost =
+        oldest.filter(Ack::endsCommand).isPresent()
+                && crash.at(0).mount(crash::passes).orElse(false)
+            ? Optional.empty()
+            : oldest;
   }
 
   /**
@@ -98,23 +107,114 @@ public final class CauseAnalysis {
   }
 
   private Diagnosis diagnose(String gaps) throws IOException {
-    if (model.hasSeveralKindsOfFiles()) { // otherwise there is nothing to tell apart
-      contrast.learn(crash, damage);
-    }
-    List<Finding> best = best(findings());
+    contrast.learn(crash, damage);
+    Findings all = new Findings(model, operations, damage, lost, contrast::matters);
+    List<Finding> findings = findings(all);
+    List<Finding> likely = likely(findings);
     // A sync that the trace has lost would be reported as missing.
-    Stream<Cause> shown = best.stream().map(finding -> finding.cause(gaps.isEmpty()));
-    Stream<Cause> suspected = suspected(best).map(finding -> finding.cause(false));
+    List<Finding> proved = gaps.isEmpty() ? best(proved(all, findings, likely)) : List.of();
+    List<Finding> shown = proved.isEmpty() ? likely : proved;
+    Set<String> seen = new HashSet<>();
+    List<Cause> causes =
+        Stream.concat(shown.stream(), unsafe())
+            .filter(f -> seen.add(kind(f)))
+            .limit((long) proved.size() + MAX_SUSPECTED)
+            .map(f -> f.cause(proved.contains(f)))
+            .toList();
     return new Diagnosis(
-        Stream.concat(shown, suspected).toList(),
+        causes,
         dropped(crash),
-        new LastEvents(model, operations, crash, damage, lost, contrast::matters).around(best),
-        !gaps.isEmpty() ? gaps : best.isEmpty() ? unexplained() : null);
+        new LastEvents(model, operations, crash, damage, lost, contrast::matters)
+            .around(best(shown)),
+        !gaps.isEmpty()
+            ? gaps
+            : shown.isEmpty() ? unexplained() : proved.isEmpty() ? UNDECIDED : null);
   }
 
-  private List<Finding> findings() throws IOException {
-    List<Finding> findings =
-        new ArrayList<>(new Findings(model, operations, damage, lost, contrast::matters).all());
+  /** Returns the findings that a repair confirms, or that alone remain to explain the failure. */
+  private List<Finding> proved(Findings all, List<Finding> findings, List<Finding> likely)
+      throws IOException {
+    Repairs repairs = new Repairs(model, crash);
+    for (Change write :
+        model.changes().reversed().stream()
+            .filter(c -> lost.isEmpty() && damage.isTorn(c) && c.end() <= c.sizeBefore())
+            .limit(MAX_PROVED)
+            .toList()) {
+      if (repairs.passesWithout(write)) {
+        return all.torn(write).stream().toList();
+      }
+    }
+    List<Finding> left = Findings.narrowed(likely, f -> contrast.isMended(f.call().file()));
+    left = Findings.narrowed(left, f -> f.ofLost() || (lost.isPresent() && f.mistake().destroys()));
+    left = Findings.narrowed(left, f -> !contrast.isSurvived(f));
+    if (left.isEmpty() || (byKindOfFile(left).size() == 1 && isEvident(left.getFirst()))) {
+      return left;
+    }
+    List<List<Finding>> groups =
+        byKindOfFile(
+            Stream.concat(
+                    likely.stream(),
+                    findings.stream().filter(f -> contrast.matters(f.call().file())))
+                .distinct()
+                .toList());
+    for (Crash donor : donors(left.getFirst())) {
+      List<List<Finding>> needed = repairs.needed(groups, donor);
+      if (!needed.isEmpty()) {
+        return likely.stream()
+            .filter(f -> needed.stream().anyMatch(group -> group.contains(f)))
+            .toList();
+      }
+    }
+    return List.of();
+  }
+
+  /** Returns the states that may hold intact files. */
+  private List<Crash> donors(Finding finding) {
+    Crash old = crash.at(operations.beganBefore(finding.call().startNs()));
+    return !crash.dropped().isEmpty()
+        ? List.of(crash.whole())
+        : lost.isPresent() ? List.of(crash.at(Long.MAX_VALUE), old) : List.of(old);
+  }
+
+  private List<List<Finding>> byKindOfFile(List<Finding> findings) {
+    Map<String, List<Finding>> groups = new LinkedHashMap<>();
+    List<String> patterns = findings.stream().map(f -> model.patternOf(f.call().file())).toList();
+    for (Finding finding : findings) { // a lost directory takes its files with it
+      String own = model.patternOf(finding.call().file());
+      String top =
+          patterns.stream()
+              .filter(other -> own.startsWith(other + "/"))
+              .sorted()
+              .findFirst()
+              .orElse(own);
+      groups.computeIfAbsent(top, _ -> new ArrayList<>()).add(finding);
+    }
+    return groups.values().stream().limit(MAX_REPAIRED).toList();
+  }
+
+  /** Returns whether a finding without a rival needs no repair to confirm it. */
+  private boolean isEvident(Finding finding) {
+    if (contrast.isMended(finding.call().file()) || finding.mistake().destroys()) {
+      return true;
+    }
+    if (lost.isEmpty()) {
+      return finding.mistake() != Mistake.HALF_DONE || !model.hasSeveralKindsOfFiles();
+    }
+    // The lost write may be that of another operation, which rightly waited for its sync.
+    long laterNs = operations.begunAfter(finding.call()).map(Ack::ackedNs).orElse(Change.NEVER);
+    List<Change> during =
+        model.changesOf(finding.call().file()).stream()
+            .filter(c -> lost.get().spans(c.call()))
+            .toList();
+    return finding.ofLost()
+        && (!operations.overlap()
+            || during.stream().allMatch(damage::lacks)
+            || during.stream()
+                .anyMatch(c -> c.call().equals(finding.call()) && c.isUnsyncedAt(laterNs)));
+  }
+
+  private List<Finding> findings(Findings all) throws IOException {
+    List<Finding> findings = new ArrayList<>(all.all(contrast::isDropped));
     if (lost.isPresent()) {
       findings.addAll(new UnseenWrites(model, damage, lost.get(), contrast::matters).all());
     }
@@ -136,25 +236,36 @@ public final class CauseAnalysis {
     return findings;
   }
 
-  /** Returns the findings that explain the failure best, one for each kind of file and mistake. */
-  private List<Finding> best(List<Finding> findings) {
+  /** Returns the findings that may explain the failure, the likeliest first. */
+  private List<Finding> likely(List<Finding> findings) {
     Map<Finding, Double> scores = new HashMap<>();
     for (Finding finding : findings) {
       double score = contrast.score(finding, verdict.text());
       // Destroyed data may be of no more use in the states that pass.
-      if (score > 0 || (finding.mistake().destroys() && contrast.matters(finding.call().file()))) {
+      if (contrast.matters(finding.call().file())
+          ? score > 0 || finding.mistake().destroys()
+          : contrast.isMended(finding.call().file())) {
         scores.put(finding, score);
       }
     }
-    double top = scores.values().stream().mapToDouble(s -> s).max().orElse(0);
+
     long nearNs = lost.map(Ack::ackedNs).orElse(crash.cutNs());
-    Set<String> seen = new HashSet<>();
-    Set<FileCall> blamed = new HashSet<>();
     return findings.stream()
-        .filter(finding -> scores.containsKey(finding) && scores.get(finding) >= top - TIE)
+        .filter(scores::containsKey)
         .sorted(
             Comparator.comparingDouble((Finding finding) -> -scores.get(finding))
                 .thenComparingLong(finding -> Math.abs(finding.call().startNs() - nearNs)))
+        .toList();
+  }
+
+  /** Returns the first of such findings, one for each kind of file and mistake. */
+  private List<Finding> best(List<Finding> likely) {
+    Set<String> seen = new HashSet<>();
+    Set<FileCall> blamed = new HashSet<>();
+    return likely.stream()
+        .takeWhile(f ->
+            contrast.score(f, verdict.text())
+                >= contrast.score(likely.getFirst(), verdict.text()) - TIE)
         .filter(finding -> seen.add(kind(finding)) && blamed.add(finding.call()))
         .limit(MAX_PROVED)
         .toList();
@@ -164,12 +275,9 @@ public final class CauseAnalysis {
     return finding.mistake() + " " + model.patternOf(finding.call().file());
   }
 
-  private Stream<Finding> suspected(List<Finding> proved) {
+  private Stream<Finding> unsafe() {
     return new UnsafeCalls(model, operations, crash.cutNs())
-        .all().stream()
-            .filter(finding -> !contrast.isHarmless(finding))
-            .filter(finding -> proved.stream().noneMatch(f -> kind(f).equals(kind(finding))))
-            .limit(MAX_SUSPECTED);
+        .all().stream().filter(finding -> !contrast.isHarmless(finding));
   }
 
   private String unexplained() {

@@ -18,7 +18,7 @@ import org.ackmark.bench.machine.trace.FileCall;
  * same data, that loss is unlikely to be the cause. Not thread-safe.
  */
 final class CauseRanking {
-  private static final long MAX_NS = 2_000_000_000L; // no recovery begins after this time
+  private static final long MAX_NS = 2_000_000_000L; // no other crash is tried after this time
 
   // What each kind of evidence adds to the weight of a mistake.
   private static final double MENDED_BY_DROPPED_WRITES = 6;
@@ -37,6 +37,8 @@ final class CauseRanking {
   private final List<List<Finding>> passing = new ArrayList<>();
   private final Set<Long> mended = new HashSet<>();
 
+  private final Set<FileCall> dropped = new HashSet<>();
+
   private record Tried(Snapshot files, boolean passes) {}
 
   CauseRanking(CallModel model, Operations operations, Snapshots snapshots) {
@@ -54,21 +56,24 @@ final class CauseRanking {
       whole.ifPresent(passed::add);
       whole.ifPresent(other -> compare(damage, other));
     }
-    if (System.nanoTime() < deadline) {
-      // Empty files stand in for the missing ones, to see whether the recovery looks for them.
-      Set<String> names = new HashSet<>(model.namesAt(failing.cutNs()));
-      model.changes().stream()
-          .filter(change -> change.is(FileCall.Kind.MKDIR))
-          .forEach(change -> names.removeAll(model.namesOf(change.file())));
-      failing.mount(directory -> reads.passes(failing, directory, names));
+    if (!model.hasSeveralKindsOfFiles()) {
+      return; // there is nothing to tell apart
     }
+    // Empty files stand in for the missing ones, to see whether the recovery looks for them.
+    Set<String> names = new HashSet<>(model.namesAt(failing.cutNs()));
+    model.changes().stream()
+        .filter(change -> change.is(FileCall.Kind.MKDIR))
+        .forEach(change -> names.removeAll(model.namesOf(change.file())));
+    failing.mount(directory -> reads.passes(failing, directory, names));
     for (Crash other : failing.others()) {
       if (System.nanoTime() < deadline) {
         ifPassing(other).ifPresent(passed::add);
       }
     }
+    reads.tryFilled(failing, names);
     for (LostChanges each : passed) {
-      passing.add(new Findings(model, operations, each, Optional.empty(), this::matters).all());
+      passing.add(
+          new Findings(model, operations, each, Optional.empty(), this::matters).all(_ -> false));
     }
   }
 
@@ -93,8 +98,9 @@ final class CauseRanking {
       }
     }
     model.changes().stream()
-        .filter(change -> failing.lacks(change) && !whole.lacks(change))
-        .forEach(change -> mended.add(change.file()));
+        .filter(change -> failing.hasLessOf(change, whole))
+        .forEach(change -> dropped.add(change.call()));
+    dropped.forEach(call -> mended.add(call.file()));
   }
 
   /** Returns whether a recovery may read a file. */
@@ -105,6 +111,11 @@ final class CauseRanking {
   /** Returns whether the state passes if the device keeps its writes, which change this file. */
   boolean isMended(long file) {
     return mended.contains(file);
+  }
+
+  /** Returns whether those dropped writes hold a part of what a call changed. */
+  boolean isDropped(FileCall call) {
+    return dropped.contains(call);
   }
 
   /**
@@ -128,6 +139,11 @@ final class CauseRanking {
         + (same > 0
             ? SAME_IN_SOME_PASSING + same * SAME_IN_ALL_PASSING
             : unsynced * UNSYNCED_IN_ALL_PASSING);
+  }
+
+  /** Returns whether a state passes although it shows the same mistake. */
+  boolean isSurvived(Finding finding) {
+    return share(finding, other -> other.mistake() == finding.mistake()) > 0;
   }
 
   /** Returns whether a file of this purpose lacks acknowledged changes in a state that passes. */

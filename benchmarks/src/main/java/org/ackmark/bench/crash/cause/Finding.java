@@ -1,6 +1,7 @@
 package org.ackmark.bench.crash.cause;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.results.crash.Cause;
 
@@ -59,6 +60,12 @@ record Finding(
     boolean destroys() {
       return this == RENAMED_UNSYNCED || this == REWRITTEN || this == REMOVED_EARLY;
     }
+  }
+
+  /** Returns a call for each file that the mistake leaves in a wrong state. */
+  Stream<FileCall> damaged() {
+    boolean both = mistake == Mistake.REMOVED_EARLY || mistake == Mistake.HALF_DONE;
+    return Stream.concat(Stream.of(call), both ? related.stream() : Stream.empty());
   }
 
   Cause cause(boolean proved) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ackmark.bench.crash.cause.Finding.Mistake;
 import org.ackmark.bench.crash.cause.MissingSync.Words;
@@ -54,7 +55,10 @@ final class Findings {
     missingSync = new MissingSync(model, cutNs);
   }
 
-  List<Finding> all() {
+  /**
+   * Returns the findings. Of the lost changes of a file, those that were {@code dropped} go first.
+   */
+  List<Finding> all(Predicate<FileCall> dropped) {
     // The calls that would have completed the interrupted operation are missing, too.
     long endNs = operations.after(cutNs).map(Ack::ackedNs).orElse(Long.MAX_VALUE);
     Map<Long, List<Change>> byFile = new LinkedHashMap<>();
@@ -67,6 +71,7 @@ final class Findings {
     byFile.values().stream()
         .sorted(Comparator.comparingLong(this::distance))
         .limit(MAX_FILES)
+        .map(changes -> narrowed(changes, change -> dropped.test(change.call())))
         .forEach(changes -> {
           chosen(changes.stream().filter(c -> !c.isOfName()).toList(), Kind.WRITE)
               .flatMap(this::ofData)
@@ -90,10 +95,14 @@ final class Findings {
    * Returns the change that stands for all of one file: one of the lost operation, or the first.
    */
   private Optional<Change> chosen(List<Change> changes, Kind preferred) {
-    List<Change> ofLost = changes.stream().filter(c -> isOfLost(c.call())).toList();
-    List<Change> made = changes.stream().filter(c -> c.startNs() < cutNs).toList();
-    List<Change> best = !ofLost.isEmpty() ? ofLost : !made.isEmpty() ? made : changes;
-    return best.stream().filter(c -> c.is(preferred)).findFirst().or(best.stream()::findFirst);
+    List<Change> best =
+        narrowed(narrowed(changes, c -> isOfLost(c.call())), c -> c.startNs() < cutNs);
+    return narrowed(best, c -> c.is(preferred)).stream().findFirst();
+  }
+
+  /** Returns the items that pass a test, or all if none does. */
+  static <T> List<T> narrowed(List<T> items, Predicate<T> test) {
+    return items.stream().anyMatch(test) ? items.stream().filter(test).toList() : items;
   }
 
   private boolean isOfLost(FileCall call) {
@@ -264,7 +273,7 @@ final class Findings {
                     later.call())));
   }
 
-  private Optional<Finding> torn(Change write) {
+  Optional<Finding> torn(Change write) {
     boolean grown =
         write.is(Kind.WRITE)
             && write.startNs() < cutNs

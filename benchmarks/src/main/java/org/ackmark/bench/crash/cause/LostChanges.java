@@ -3,9 +3,11 @@ package org.ackmark.bench.crash.cause;
 import static org.ackmark.bench.crash.cause.Snapshot.SECTOR_BYTES;
 
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
@@ -25,7 +27,7 @@ final class LostChanges {
   private final Snapshots snapshots;
   private final KeptWrites medium;
   private final Set<Change> missing;
-  private final Set<Change> torn = new HashSet<>();
+  private final Map<Change, Long> torn = new HashMap<>(); // with the number of lost sectors
   private final Set<Long> uncreated = new HashSet<>();
   private final Map<Long, String> names;
 
@@ -50,7 +52,7 @@ final class LostChanges {
       if (change.isUnsyncedAt(crash.cutNs())) {
         examine(change, settled.contains(change.file()));
       }
-      if (!missing.contains(change) || torn.contains(change)) {
+      if (!missing.contains(change) || torn.containsKey(change)) {
         settled.add(change.file());
         if (change.shortens() && change.offset() == 0) {
           emptied.add(change.file());
@@ -80,7 +82,7 @@ final class LostChanges {
         missing.add(change);
       }
       if (lost > 0 && lost < sectors(change.offset(), change.end()).count()) {
-        torn.add(change);
+        torn.put(change, lost);
       }
     }
   }
@@ -136,8 +138,14 @@ final class LostChanges {
     return missing.contains(change) || change.startNs() >= cutNs();
   }
 
+  /** Returns whether another state of the same crash has more of a change. */
+  boolean hasLessOf(Change change, LostChanges other) {
+    return lacks(change)
+        && (!other.lacks(change) || !Objects.equals(torn.get(change), other.torn.get(change)));
+  }
+
   /** Returns whether the state has some sectors of a write, but not all. */
   boolean isTorn(Change change) {
-    return torn.contains(change);
+    return torn.containsKey(change);
   }
 }

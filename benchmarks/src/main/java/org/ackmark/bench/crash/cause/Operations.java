@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.ackmark.bench.crash.driver.OperationHistory.Line;
 import org.ackmark.bench.crash.lab.Acknowledgement;
 import org.ackmark.bench.crash.lab.StateVerdict;
@@ -42,6 +43,8 @@ final class Operations {
   private final List<Ack> acks = new ArrayList<>();
   private final List<Long> beginsNs = new ArrayList<>();
 
+  private final boolean overlap;
+
   Operations(List<Line> lines, List<FileCall> calls) {
     long[] printedNs = printed(lines, calls);
     Map<String, Long> open = new HashMap<>();
@@ -61,6 +64,12 @@ final class Operations {
         acks.add(new Ack(words[1], open.remove(words[1]), ackedNs, line.readNs()));
       }
     }
+    overlap = anyOverlap();
+  }
+
+  private boolean anyOverlap() {
+    return IntStream.range(1, acks.size())
+        .anyMatch(i -> acks.get(i).beganNs < acks.get(i - 1).ackedNs);
   }
 
   /** Returns when the end of each line was printed; 0 where the calls do not show it. */
@@ -103,7 +112,18 @@ final class Operations {
 
   /** Returns the first acknowledgement after a call, if it was read before the cut. */
   Optional<Ack> between(FileCall call, long cutNs) {
-    return after(call.endNs()).filter(ack -> ack.readNs <= cutNs);
+    // An operation that was already under way may have nothing to do with the call.
+    return (overlap ? begunAfter(call) : after(call.endNs())).filter(ack -> ack.readNs <= cutNs);
+  }
+
+  /** Returns the first acknowledgement of an operation that began after a call. */
+  Optional<Ack> begunAfter(FileCall call) {
+    return acks.stream().filter(ack -> ack.beganNs >= call.endNs()).findFirst();
+  }
+
+  /** Returns whether operations overlap, so that the time of a call does not tell whose it is. */
+  boolean overlap() {
+    return overlap;
   }
 
   /** Returns when the last operation before a time began; 0 if none had. */

@@ -5,11 +5,15 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -19,23 +23,31 @@ import java.util.Set;
  */
 final class ReadFiles {
   private static final FileTime LONG_AGO = FileTime.fromMillis(1000);
+  private static final int STAND_IN_BYTES = 4096;
 
   private final Set<String> offered = new HashSet<>();
   private final Set<String> read = new HashSet<>();
 
   /** Lets the program recover a mounted state with these files, and returns whether it passes. */
   boolean passes(Crash crash, Path directory, Collection<String> files) throws IOException {
-    Set<String> marked = new HashSet<>();
+    return passes(crash, directory, files, 0);
+  }
+
+  private boolean passes(Crash crash, Path directory, Collection<String> files, int addedBytes)
+      throws IOException {
+    Map<String, Long> marked = new HashMap<>();
     for (String name : files) {
-      if (staysInside(directory, name) && mark(directory.resolve(name))) {
-        marked.add(name);
+      if (staysInside(directory, name) && mark(directory.resolve(name), addedBytes)) {
+        marked.put(name, Files.size(directory.resolve(name)));
       }
     }
     boolean passes = crash.passes(directory);
-    for (String name : marked) {
+    for (String name : marked.keySet()) {
       boolean used = wasUsed(directory.resolve(name));
       for (String part = name; !part.equals(Names.TOP); part = Names.folder(part)) {
-        offered.add(Names.pattern(part));
+        if (marked.get(name) > 0) { // a recovery may skip an empty file that it needs
+          offered.add(Names.pattern(part));
+        }
         if (used) {
           read.add(Names.pattern(part));
         }
@@ -44,10 +56,22 @@ final class ReadFiles {
     return passes;
   }
 
+  /** Gives content to the files that were always empty and never read, and tries them again. */
+  void tryFilled(Crash crash, Collection<String> files) throws IOException {
+    List<String> unknown =
+        files.stream()
+            .filter(name ->
+                !offered.contains(Names.pattern(name)) && !read.contains(Names.pattern(name)))
+            .toList();
+    if (!unknown.isEmpty()) {
+      crash.mount(directory -> passes(crash, directory, unknown, STAND_IN_BYTES));
+    }
+  }
+
   /**
    * In a crash state, a directory of the program may still be a symbolic link to a host directory.
    */
-  private static boolean staysInside(Path directory, String name) {
+  static boolean staysInside(Path directory, String name) {
     for (String part = name; !part.equals(Names.TOP); part = Names.folder(part)) {
       if (Files.isSymbolicLink(directory.resolve(part))) {
         return false;
@@ -56,7 +80,7 @@ final class ReadFiles {
     return true;
   }
 
-  private static boolean mark(Path file) throws IOException {
+  private static boolean mark(Path file, int addedBytes) {
     try {
       if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
         Files.createDirectories(file.getParent());
@@ -65,9 +89,10 @@ final class ReadFiles {
       if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
         return false;
       }
+      Files.write(file, new byte[addedBytes], StandardOpenOption.APPEND);
       Files.getFileAttributeView(file, BasicFileAttributeView.class).setTimes(null, LONG_AGO, null);
       return true;
-    } catch (FileSystemException damagedOrFull) { // then nothing is learned about this file
+    } catch (IOException damagedOrFull) { // then nothing is learned about this file
       return false;
     }
   }

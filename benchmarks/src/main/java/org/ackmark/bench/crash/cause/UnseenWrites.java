@@ -33,7 +33,7 @@ record UnseenWrites(CallModel model, LostChanges damage, Ack lost, LongPredicate
     List<Finding> findings = new ArrayList<>();
     Set<Long> mapped = new HashSet<>();
     for (FileCall map : model.calls(0, lost.ackedNs()).toList().reversed()) {
-      if (map.kind() == Kind.MAP && !map.failed() && mapped.add(map.file())) {
+      if (map.mapsData() && !map.failed() && mapped.add(map.file())) {
         ofMapping(map).ifPresent(findings::add);
       }
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateVerdict;
@@ -163,7 +164,7 @@ public record Driver(
    * @throws UsageException if the driver fails
    */
   public RehearsedDriver rehearse(Copies copies) throws IOException, InterruptedException {
-    return new RehearsedDriver(this, protocol().rehearse(copies));
+    return new RehearsedDriver(this, protocol().rehearse(copies), new AtomicBoolean());
   }
 
   /**

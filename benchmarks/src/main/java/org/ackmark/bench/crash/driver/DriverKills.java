@@ -109,6 +109,7 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
         notes.add(loop.row(driver.log(), CrashClass.KILL, fileSystem, tally).lacking(gap));
       }
       failures.forEach(notes::add);
+      steps.limit().ifPresent(notes::warn);
     }
   }
 

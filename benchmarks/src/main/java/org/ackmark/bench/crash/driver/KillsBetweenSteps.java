@@ -25,6 +25,10 @@ final class KillsBetweenSteps {
     this.directory = directory;
   }
 
+  Optional<String> limit() {
+    return driver.limit();
+  }
+
   boolean hasNext() {
     return more;
   }

@@ -3,6 +3,7 @@ package org.ackmark.bench.crash.driver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.ackmark.bench.crash.step.StepSample;
 import org.ackmark.bench.crash.step.Stepper;
 import org.ackmark.bench.input.Quantity;
@@ -11,11 +12,12 @@ import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.results.verdict.Gap;
 
 /**
- * A driver that has run without a crash, and can now be run step by step. Immutable.
+ * A driver that has run without a crash, and can now be run step by step. Thread-safe.
  *
  * @param ends whether it is a command that ended by itself
+ * @param needsRing whether it has failed without io_uring, which later runs may therefore use
  */
-public record RehearsedDriver(Driver driver, boolean ends) {
+public record RehearsedDriver(Driver driver, boolean ends, AtomicBoolean needsRing) {
   /** How often a stepped run is tried: a signal may fail a paused call, but hardly in every run. */
   public static final int ATTEMPTS = 3;
 
@@ -55,6 +57,15 @@ public record RehearsedDriver(Driver driver, boolean ends) {
         "set --cut-after to more than it needs, or to the time to test if it never ends");
   }
 
+  /** Returns a warning if the runs so far had operations that could not be paused. */
+  public Optional<String> limit() {
+    return Optional.of(
+            driver.label()
+                + " needs io_uring, whose operations can't be paused, so faults fell between them"
+                + " only by chance")
+        .filter(_ -> needsRing.get());
+  }
+
   /** Returns how long a command may take to end; 0 if it is not expected to. */
   public long patienceNs() {
     return ends ? MAX_SLOWDOWN * driver.commands().cutAfterNs() : 0;
@@ -85,7 +96,7 @@ public record RehearsedDriver(Driver driver, boolean ends) {
   public Optional<Gap> run(Path directory, OperationHistory history, CallGate gate, Stepper stepper)
       throws IOException, InterruptedException {
     try (RunningDriver running =
-        new RunningDriver(driver, directory, history, stepper.addTo(gate))) {
+        new RunningDriver(driver, directory, history, stepper.addTo(gate, needsRing.get()))) {
       try {
         RunLength length = ends ? new RunLength(1, BACKGROUND_NS, 0, patienceNs()) : length();
         running.await(length, stepper::pausedNs, stepper::isHeld);
@@ -101,14 +112,11 @@ public record RehearsedDriver(Driver driver, boolean ends) {
     try {
       running.requireSuccess();
     } catch (UsageException e) {
+      needsRing.compareAndSet(false, stepper.refusedRing());
       return Optional.of(
-          stepper.refusedRing()
-              ? new Gap(
-                  "the program needs io_uring, whose operations can't be paused",
-                  "configure it to use plain system calls")
-              : new Gap(
-                  "when paused between its system calls, " + e.getMessage(),
-                  "raise its timeouts, and let it retry calls that fail with EINTR"));
+          new Gap(
+              "when paused between its system calls, " + e.getMessage(),
+              "raise its timeouts, and let it retry calls that fail with EINTR"));
     }
     if (ends && history.acknowledged() == 0) {
       return Optional.of(

@@ -54,6 +54,7 @@ public record DiskFaultLab(
     CrashTally tally = notes.tally(subject.log(), fault, spec.type().text());
     if (notes.isFirstRound()) {
       trial.planSteps();
+      trial.limit().ifPresent(notes::warn);
     }
     try {
       trial.run(

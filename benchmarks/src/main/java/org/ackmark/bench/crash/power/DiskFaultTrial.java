@@ -93,6 +93,10 @@ final class DiskFaultTrial {
     }
   }
 
+  Optional<String> limit() {
+    return runs.steppable().flatMap(program -> program.rehearsed().limit());
+  }
+
   /** Returns whether a planned fault is left that could change the verdict. */
   boolean hasPlanned() {
     return !planned.isEmpty();

@@ -107,12 +107,13 @@ record DriverRun(
         .or(() -> Optional.of(calls.gaps()).filter(gaps -> !gaps.isEmpty()));
   }
 
-  /** Leaves out SQLite's shared memory, which holds no data. */
   private Optional<String> unpaused() {
     return calls.list().stream()
-        .filter(call -> call.kind() == FileCall.Kind.MAP && !call.path().endsWith("-shm"))
-        .findFirst()
-        .map(call -> "no crash was placed between the stores to the mapped file " + call.path());
+        .filter(FileCall::mapsData)
+        .map(FileCall::path)
+        .distinct()
+        .reduce((some, next) -> some + ", " + next)
+        .map("no crash was placed between the memory-mapped writes to "::concat);
   }
 
   /** Stores the whole recording, so that every state of it can be examined. */

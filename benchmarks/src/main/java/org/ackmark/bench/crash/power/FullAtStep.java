@@ -102,7 +102,7 @@ final class FullAtStep implements DiskFault {
 
   @Override
   public CallGate addTo(CallGate gate) {
-    return stepper.addTo(gate);
+    return stepper.addTo(gate, driver.needsRing().get());
   }
 
   private synchronized boolean between(Step previous, Step next)

@@ -190,6 +190,7 @@ final class PowerTrial {
               ? Optional.of(StateBudget.OUT_OF_TIME)
               : new CrashesBetweenSteps(program.get(), tally, maxCommits, random.nextLong())
                   .run(overdue);
+      program.get().rehearsed().limit().ifPresent(notes::warn);
     }
   }
 

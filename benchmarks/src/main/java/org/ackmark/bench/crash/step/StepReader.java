@@ -21,15 +21,20 @@ import org.ackmark.bench.machine.pause.SystemCall;
  */
 record StepReader(String directory) {
   private static final int CREATES_OR_TRUNCATES = 0x40 | 0x200; // O_CREAT, O_TRUNC
+  private static final int WRITES = 1 | 2; // O_WRONLY, O_RDWR
   private static final int PROT_WRITE = 2;
   private static final int MAP_SHARED = 1;
   private static final Set<Integer> CLONES = Set.of(0x40049409, 0x4020940d); // FICLONE(RANGE)
   private static final int IOVEC_BYTES = 16;
   private static final int IOV_MAX = 1024;
 
-  /** Returns the step; empty if the call can't change anything in the directory. */
-  Optional<Step> read(PausedCall paused) {
-    if (!mayChange(paused)) {
+  /**
+   * Returns the step; empty if the call can't change anything in the directory.
+   *
+   * @param withRing whether writes may be unseen, so that an open for writing stands for them
+   */
+  Optional<Step> read(PausedCall paused, boolean withRing) {
+    if (!mayChange(paused, CREATES_OR_TRUNCATES | (withRing ? WRITES : 0))) {
       return Optional.empty();
     }
     try {
@@ -42,14 +47,14 @@ record StepReader(String directory) {
     }
   }
 
-  private static boolean mayChange(PausedCall paused) {
+  private static boolean mayChange(PausedCall paused, int openFlags) {
     List<Long> arguments = paused.arguments();
     return switch (paused.call()) {
-      case OPEN -> (arguments.get(1) & CREATES_OR_TRUNCATES) != 0;
-      case OPENAT -> (arguments.get(2) & CREATES_OR_TRUNCATES) != 0;
+      case OPEN -> (arguments.get(1) & openFlags) != 0;
+      case OPENAT -> (arguments.get(2) & openFlags) != 0;
       case OPENAT2 -> {
         ByteBuffer how = paused.memory(2, Long.BYTES);
-        yield how.limit() < Long.BYTES || (how.getLong() & CREATES_OR_TRUNCATES) != 0;
+        yield how.limit() < Long.BYTES || (how.getLong() & openFlags) != 0;
       }
       case MMAP -> (arguments.get(2) & PROT_WRITE) != 0 && (arguments.get(3) & MAP_SHARED) != 0;
       case IOCTL -> CLONES.contains(arguments.get(1).intValue());

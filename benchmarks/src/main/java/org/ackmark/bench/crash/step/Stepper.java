@@ -42,20 +42,21 @@ public final class Stepper implements AutoCloseable {
     this.action = action;
   }
 
-  /** Returns the gate through which to start the program. */
-  public CallGate addTo(CallGate gate) {
-    return gate.and(EnumSet.allOf(SystemCall.class), this::admits);
+  /** Returns the gate through which to start the program, with or without io_uring. */
+  public CallGate addTo(CallGate gate, boolean allowsRing) {
+    return gate.and(EnumSet.allOf(SystemCall.class), call -> admits(call, allowsRing));
   }
 
-  private synchronized boolean admits(PausedCall call) {
+  private synchronized boolean admits(PausedCall call, boolean allowsRing) {
     if (call.call() == SystemCall.IO_URING_SETUP) {
       // Its operations can't be paused. Most programs then use plain calls, as in a container.
-      refusedRing = true;
-      return false;
+      refusedRing = !allowsRing;
+      return allowsRing;
     }
     long startNs = System.nanoTime();
     try {
-      Optional<Step> next = closed || failure != null ? Optional.empty() : reader.read(call);
+      Optional<Step> next =
+          closed || failure != null ? Optional.empty() : reader.read(call, allowsRing);
       if (next.isPresent()) {
         take(next.get());
       }
@@ -95,7 +96,7 @@ public final class Stepper implements AutoCloseable {
     return sawChange;
   }
 
-  /** Returns whether the program has asked for io_uring. */
+  /** Returns whether the program was refused io_uring. */
   public synchronized boolean refusedRing() {
     return refusedRing;
   }

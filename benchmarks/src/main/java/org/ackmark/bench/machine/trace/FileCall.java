@@ -137,4 +137,9 @@ public record FileCall(
     int slash = last.lastIndexOf('/');
     return slash <= 0 ? "/" : last.substring(0, slash);
   }
+
+  /** Returns whether it maps a file, other than SQLite's shared memory, which holds no data. */
+  public boolean mapsData() {
+    return kind == Kind.MAP && !path.endsWith("-shm");
+  }
 }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CauseAnalysisTest {
   private static final Map<String, Integer> EMPTY = Map.of("wal", 0, "other", 0);
@@ -67,7 +68,52 @@ class CauseAnalysisTest {
 
     assertEquals(
         List.of("`ack 2` came before any sync of `wal`"), proved(compared.explain("2", left)));
-    assertEquals(2, alone.explain("2", left).proved().size());
+    Diagnosis undecided = alone.explain("2", left);
+    assertEquals(List.of(), undecided.proved());
+    assertEquals(2, undecided.suspected().size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"wal", "other"})
+  void shouldProveOnlyTheFileWhoseRepairMendsTheState(String needed) throws Exception {
+    Diagnosis found =
+        new Story(folder, Map.of("wal", 7, "other", 7))
+            .needing(needed)
+            .does("begin 1, truncate wal, write wal 9, truncate other, write other 9, cut")
+            .explain("", EMPTY);
+
+    assertEquals(List.of(needed), found.proved().stream().map(Cause::file).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "old, `old` was removed before `new` was synced",
+    "new, the end of the command came before any sync of `new`"
+  })
+  void shouldBlameARemovalOnlyIfTheCheckAcceptsTheOldFile(String needed, String cause)
+      throws Exception {
+    Diagnosis found =
+        new Story(folder, Map.of("old", 7))
+            .needing(needed)
+            .does("begin run, create new, write new 9, unlink old, ack run, cut")
+            .explain("run", Map.of("new", 0));
+
+    assertEquals(List.of(cause), proved(found));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'fsync wal, ', 9, 0", "'', 0, 1"})
+  void shouldNotTakeTheLostWriteOfAnotherOperationForProof(String sync, int left, int causes)
+      throws Exception {
+    Diagnosis found =
+        new Story(folder, EMPTY)
+            .does(
+                "begin 1, write wal 9, "
+                    + sync
+                    + "begin 2, write wal 9, ack 1, cut, fsync wal, ack 2")
+            .explain("1", Map.of("wal", left, "other", 0));
+
+    assertEquals(causes, found.proved().size(), found::toString);
   }
 
   private Story replacing(String steps) throws IOException {

@@ -19,6 +19,24 @@ class ReadFilesTest {
               Crash.class.getClassLoader(), new Class<?>[] {Crash.class}, (_, _, _) -> true);
 
   @Test
+  void shouldNotTakeAnEmptyFileThatIsSkippedForHarmless(@TempDir Path folder) throws IOException {
+    Path index = Files.writeString(folder.resolve("index"), "1");
+    Files.writeString(folder.resolve("notes"), "1");
+    Crash crash =
+        (Crash)
+            Proxy.newProxyInstance(
+                Crash.class.getClassLoader(),
+                new Class<?>[] {Crash.class},
+                (_, _, _) -> Files.deleteIfExists(index));
+    ReadFiles reads = new ReadFiles();
+
+    assertTrue(reads.passes(crash, folder, List.of("index", "notes", "messages")));
+
+    assertFalse(reads.ignores(List.of("messages")));
+    assertTrue(reads.ignores(List.of("notes")));
+  }
+
+  @Test
   void shouldNotCreateAFileOutsideTheTestedDirectory(@TempDir Path folder) throws IOException {
     Path outside = Files.createDirectory(folder.resolve("outside"));
     Path directory = Files.createDirectory(folder.resolve("tested"));

@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.ackmark.bench.crash.driver.OperationHistory.Line;
 import org.ackmark.bench.crash.lab.Acknowledgement;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
@@ -32,6 +34,7 @@ final class Story {
   private long nowNs = 1000;
   private long cutNs;
   private String gaps = "";
+  private String needed = "nothing";
 
   /** Begins with files of these sizes. */
   Story(Path folder, Map<String, Integer> sizes) throws IOException {
@@ -125,6 +128,12 @@ final class Story {
     return this;
   }
 
+  /** Lets the check pass whenever this file has content. */
+  Story needing(String file) {
+    needed = file;
+    return this;
+  }
+
   Story withGaps(String why) {
     gaps = why;
     return this;
@@ -202,12 +211,35 @@ final class Story {
 
     @Override
     public <T> Optional<T> mount(Visit<T> visit) throws IOException {
-      return Optional.of(visit.at(files));
+      Map<Path, byte[]> before = contents();
+      T result = visit.at(files);
+      Map<Path, byte[]> after = contents();
+      for (Path file : after.keySet()) {
+        if (!before.containsKey(file)) {
+          Files.delete(file);
+        }
+      }
+      for (Map.Entry<Path, byte[]> file : before.entrySet()) {
+        if (!Arrays.equals(file.getValue(), after.get(file.getKey()))) {
+          Files.write(file.getKey(), file.getValue());
+        }
+      }
+      return Optional.of(result);
+    }
+
+    private Map<Path, byte[]> contents() throws IOException {
+      Map<Path, byte[]> contents = new HashMap<>();
+      try (Stream<Path> all = Files.walk(files)) {
+        for (Path file : all.filter(Files::isRegularFile).toList()) {
+          contents.put(file, Files.readAllBytes(file));
+        }
+      }
+      return contents;
     }
 
     @Override
     public boolean passes(Path directory) {
-      return passes;
+      return passes || directory.resolve(needed).toFile().length() > 0;
     }
 
     @Override
