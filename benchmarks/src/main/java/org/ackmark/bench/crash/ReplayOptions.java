@@ -106,8 +106,12 @@ final class ReplayOptions {
       if (stored.isOfDriver() && !now.valid() && now.fault() != RecoveryFinding.ContentFault.LATE) {
         stored
             .explained(folder.resolve("state"))
-            .map(failure -> FailureText.causes(failure, terminal.style()))
+            .map(failure -> FailureText.causes(failure.diagnosis(), terminal.style()))
             .ifPresent(lines -> lines.forEach(terminal.out()::println));
+      }
+      if (!now.valid()) {
+        FailureText.causes(stored.note().diagnosis(), terminal.style())
+            .forEach(terminal.out()::println);
       }
       return code;
     }

@@ -9,8 +9,8 @@ import org.ackmark.results.Checks;
  * @param file the file or directory, relative to the tested directory
  * @param call the system call, such as {@code write} or {@code rename}
  * @param sentence a description of the problem, without a full stop and with names in backticks
- * @param proved true if the call's effect is missing from the disk after the crash; false if the
- *     calls only look unsafe
+ * @param proved true if the call's effect is missing after the crash, and there is evidence that
+ *     this did the harm
  */
 public record Cause(String file, String call, String sentence, boolean proved) {
   public Cause {

@@ -35,10 +35,8 @@ public final class FailureText {
   }
 
   /** Returns only why a state violated its guarantee, indented. */
-  public static List<String> causes(FailingState state, TableStyle style) {
-    Map<String, List<String>> facts = GuaranteeViolation.facts(state);
-    facts.remove("Found");
-    return listed(facts).lines(style);
+  public static List<String> causes(Diagnosis why, TableStyle style) {
+    return listed(GuaranteeViolation.facts(why)).lines(style);
   }
 
   /** Returns sentences beside their headings. */

@@ -70,7 +70,12 @@ public record GuaranteeViolation(String title, Optional<FailingState> state, boo
   public static Map<String, List<String>> facts(FailingState state) {
     Map<String, List<String>> facts = new LinkedHashMap<>();
     facts.put("Found", List.of(state.found()));
-    Diagnosis why = state.diagnosis();
+    facts.putAll(facts(state.diagnosis()));
+    return facts;
+  }
+
+  static Map<String, List<String>> facts(Diagnosis why) {
+    Map<String, List<String>> facts = new LinkedHashMap<>();
     if (why != null) {
       facts.put(
           "Cause",

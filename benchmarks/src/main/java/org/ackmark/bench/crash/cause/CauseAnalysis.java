@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 import org.ackmark.bench.crash.cause.Finding.Mistake;
 import org.ackmark.bench.crash.cause.Operations.Ack;
 import org.ackmark.bench.crash.driver.OperationHistory.Line;
+import org.ackmark.bench.crash.lab.Commit;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.RecordedCalls;
@@ -72,6 +74,12 @@ public final class CauseAnalysis {
    */
   public static Diagnosis of(
       Crash crash, StateVerdict verdict, RecordedCalls calls, List<Line> lines) throws IOException {
+    return of(crash, verdict, calls, new Operations(lines, calls.list()));
+  }
+
+  private static Diagnosis of(
+      Crash crash, StateVerdict verdict, RecordedCalls calls, Operations operations)
+      throws IOException {
     if (!calls.missing().isEmpty()) {
       return withoutCalls(crash, calls.missing());
     }
@@ -83,8 +91,18 @@ public final class CauseAnalysis {
       return withoutCalls(crash, UNMOUNTABLE);
     }
     CallModel model = new CallModel(calls.list(), prepared.get());
-    Operations operations = new Operations(lines, calls.list());
+
     return new CauseAnalysis(crash, verdict, model, operations, snapshots).diagnose(calls.gaps());
+  }
+
+  /** Explains the failure of a Java log. */
+  public static Diagnosis ofLog(
+      Crash crash, StateVerdict verdict, RecordedCalls calls, List<Commit> commits)
+      throws IOException {
+    // A recovery in this process can't be stopped, so one that hangs is not repeated.
+    return verdict.found().fault() == RecoveryFinding.ContentFault.LATE
+        ? withoutCalls(crash, "the recovery did not end in time")
+        : of(crash, verdict, calls, new Operations(commits));
   }
 
   /**
@@ -92,7 +110,7 @@ public final class CauseAnalysis {
    *
    * @param why why no calls can be examined, without a full stop
    */
-  public static Diagnosis withoutCalls(Crash crash, String why) throws IOException {
+  private static Diagnosis withoutCalls(Crash crash, String why) throws IOException {
     return new Diagnosis(List.of(), dropped(crash), null, why);
   }
 
@@ -173,7 +191,9 @@ public final class CauseAnalysis {
     Crash old = crash.at(operations.beganBefore(finding.call().startNs()));
     return !crash.dropped().isEmpty()
         ? List.of(crash.whole())
-        : lost.isPresent() ? List.of(crash.at(Long.MAX_VALUE), old) : List.of(old);
+        : lost.isPresent() || operations.overlap()
+            ? List.of(crash.at(Long.MAX_VALUE), old)
+            : List.of(old);
   }
 
   private List<List<Finding>> byKindOfFile(List<Finding> findings) {
@@ -194,11 +214,13 @@ public final class CauseAnalysis {
 
   /** Returns whether a finding without a rival needs no repair to confirm it. */
   private boolean isEvident(Finding finding) {
-    if (contrast.isMended(finding.call().file()) || finding.mistake().destroys()) {
+    if (contrast.isMended(finding.call().file())
+        || (finding.mistake().destroys() && !operations.overlap())) {
       return true;
     }
     if (lost.isEmpty()) {
-      return finding.mistake() != Mistake.HALF_DONE || !model.hasSeveralKindsOfFiles();
+      return !operations.overlap()
+          && (finding.mistake() != Mistake.HALF_DONE || !model.hasSeveralKindsOfFiles());
     }
     // The lost write may be that of another operation, which rightly waited for its sync.
     long laterNs = operations.begunAfter(finding.call()).map(Ack::ackedNs).orElse(Change.NEVER);

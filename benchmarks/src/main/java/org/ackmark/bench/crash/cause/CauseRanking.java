@@ -19,6 +19,7 @@ import org.ackmark.bench.machine.trace.FileCall;
  */
 final class CauseRanking {
   private static final long MAX_NS = 2_000_000_000L; // no other crash is tried after this time
+  private static final int MAX_UNREAD = 2; // each costs a recovery
 
   // What each kind of evidence adds to the weight of a mistake.
   private static final double MENDED_BY_DROPPED_WRITES = 6;
@@ -71,6 +72,18 @@ final class CauseRanking {
       }
     }
     reads.tryFilled(failing, names);
+    // A check may look only at the name or size of a file.
+    for (Change unread :
+        model.changes(0, failing.cutNs()).reversed().stream()
+            .filter(c -> c.is(FileCall.Kind.UNLINK) || c.shortens() || c.publishes())
+            .filter(c -> !damage.lacks(c) && !matters(c.file()))
+            .limit(MAX_UNREAD)
+            .toList()) {
+      if (new Repairs(model, failing)
+          .mends(unread.file(), failing.at(operations.beganBefore(unread.startNs())))) {
+        matters.put(unread.file(), true);
+      }
+    }
     for (LostChanges each : passed) {
       passing.add(
           new Findings(model, operations, each, Optional.empty(), this::matters).all(_ -> false));

@@ -136,7 +136,10 @@ record MissingSync(CallModel model, long cutNs) {
     }
     return calls.stream()
         .filter(call -> call.kind() == Kind.SYNC && call.file() != write.file())
-        .filter(call -> write.kind() == Kind.MAP || call.thread() == write.thread())
+        .filter(call ->
+            write.kind() == Kind.MAP
+                || call.thread() == write.thread()
+                || model.patternOf(call.file()).equals(model.patternOf(write.file())))
         .findFirst()
         .map(sync ->
             Words.of(

@@ -2,6 +2,7 @@ package org.ackmark.bench.crash.cause;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.ackmark.bench.crash.driver.OperationHistory.Line;
 import org.ackmark.bench.crash.lab.Acknowledgement;
+import org.ackmark.bench.crash.lab.Commit;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.results.stats.Bisection;
@@ -67,6 +69,16 @@ final class Operations {
     overlap = anyOverlap();
   }
 
+  /** Creates the operations of a Java log, whose writer takes the times itself. */
+  Operations(List<Commit> commits) {
+    commits.stream()
+        .sorted(Comparator.comparingLong(Commit::ackedNs))
+        .forEach(
+            c -> acks.add(new Ack(Long.toString(c.lsn()), c.begunNs(), c.ackedNs(), c.ackedNs())));
+    commits.stream().map(Commit::begunNs).sorted().forEach(beginsNs::add);
+    overlap = true; // those that were never acknowledged are unknown
+  }
+
   private boolean anyOverlap() {
     return IntStream.range(1, acks.size())
         .anyMatch(i -> acks.get(i).beganNs < acks.get(i - 1).ackedNs);
@@ -99,8 +111,11 @@ final class Operations {
 
   /** Returns the oldest acknowledgement that a crash has undone, if the verdict knows one. */
   Optional<Ack> oldestLost(StateVerdict verdict) {
+    Acknowledgement lost = verdict.oldestLost();
+    // In Ackmark's logs, the acknowledgement of a later record may have covered this one first.
     return acks.stream()
-        .filter(ack -> new Acknowledgement(ack.id, ack.readNs).equals(verdict.oldestLost()))
+        .filter(ack -> lost != null && ack.id.equals(lost.id()) && ack.readNs >= lost.atNs())
+        .map(ack -> new Ack(ack.id, ack.beganNs, Math.min(ack.ackedNs, lost.atNs()), lost.atNs()))
         .findFirst();
   }
 

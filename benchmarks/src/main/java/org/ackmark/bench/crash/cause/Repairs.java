@@ -54,6 +54,13 @@ record Repairs(CallModel model, Crash crash) {
     return needed;
   }
 
+  /** Returns whether the state passes with one file taken from {@code donor}. */
+  boolean mends(long file, Crash donor) throws IOException {
+    Set<String> names =
+        model.namesOf(file).stream().filter(Names::isInside).collect(Collectors.toSet());
+    return passesWith(names, read(donor, names));
+  }
+
   private Set<String> names(List<List<Finding>> groups) {
     return groups.stream()
         .flatMap(List::stream)

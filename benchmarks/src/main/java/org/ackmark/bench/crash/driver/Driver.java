@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateVerdict;
@@ -164,7 +163,7 @@ public record Driver(
    * @throws UsageException if the driver fails
    */
   public RehearsedDriver rehearse(Copies copies) throws IOException, InterruptedException {
-    return new RehearsedDriver(this, protocol().rehearse(copies), new AtomicBoolean());
+    return new RehearsedDriver(this, protocol().rehearse(copies));
   }
 
   /**

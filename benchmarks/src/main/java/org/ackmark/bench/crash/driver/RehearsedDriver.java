@@ -30,6 +30,10 @@ public record RehearsedDriver(Driver driver, boolean ends, AtomicBoolean needsRi
   private static final int REPETITIONS_OF_COMMAND = 16;
   private static final int REPETITIONS_IF_ENDLESS = 2;
 
+  public RehearsedDriver(Driver driver, boolean ends) {
+    this(driver, ends, new AtomicBoolean());
+  }
+
   /** Returns a new choice of steps. */
   public StepSample sample() {
     return new StepSample(ends ? REPETITIONS_OF_COMMAND : REPETITIONS_IF_ENDLESS);

@@ -2,6 +2,8 @@ package org.ackmark.bench.crash.killed;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.ackmark.bench.crash.lab.BenchmarkLoad;
@@ -58,6 +60,11 @@ public final class VictimRunner implements AutoCloseable {
    */
   public record Supervision(CallGate gate, boolean mayFail, BooleanSupplier enough) {
     public static final Supervision NONE = new Supervision(CallGate.OPEN, false, () -> false);
+
+    /** Returns a copy whose processes start within the run, so that a tracer sees them. */
+    public Supervision behind(CallGate tracer) {
+      return new Supervision(tracer.and(gate), mayFail, enough);
+    }
   }
 
   /**
@@ -109,9 +116,13 @@ public final class VictimRunner implements AutoCloseable {
     return VictimProcess.startPreferred(folder.resolve("victim-" + ++started + ".txt"), gate);
   }
 
-  private VictimProcess take() throws IOException {
+  /** A gate or a tracer knows only the processes that start after it. */
+  private VictimProcess take(CallGate gate) throws IOException {
+    if (!gate.equals(CallGate.OPEN)) {
+      return start(gate);
+    }
     VictimProcess ready = next;
-    next = start(CallGate.OPEN);
+    next = start(gate);
     return ready;
   }
 
@@ -132,9 +143,13 @@ public final class VictimRunner implements AutoCloseable {
       Task crash)
       throws IOException, InterruptedException {
     long crashNs = 0;
-    for (int incarnation = 1; incarnation <= load.incarnations(); incarnation++) {
-      try (VictimProcess victim =
-          supervision.gate.equals(CallGate.OPEN) ? take() : start(supervision.gate)) {
+    List<VictimProcess> victims = new ArrayList<>();
+    try {
+      while (victims.size() < load.incarnations()) { // a slow restart would lengthen a loss
+        victims.add(take(supervision.gate));
+      }
+      for (int incarnation = 1; incarnation <= load.incarnations(); incarnation++) {
+        VictimProcess victim = victims.get(incarnation - 1);
         victim.serve(task(log, directory, acks, load, load.records() + load.surplus()), acks);
         if (!awaitRecords(victim, acks, incarnation, load.records(), supervision.enough)
             && !(supervision.mayFail && acks.failure().isPresent())) {
@@ -155,14 +170,17 @@ public final class VictimRunner implements AutoCloseable {
         }
         victim.kill();
       }
+    } finally {
+      victims.forEach(VictimProcess::close);
     }
     return crashNs;
   }
 
   /** Starts one process that writes the load on a disk that may fail. Returns at once. */
-  public RunningLog begin(TestedLog log, Path directory, AcknowledgementTimes acks, Load load)
+  public RunningLog begin(
+      TestedLog log, Path directory, AcknowledgementTimes acks, Load load, CallGate gate)
       throws IOException {
-    VictimProcess victim = take();
+    VictimProcess victim = start(gate);
     try {
       victim.serve(task(log, directory, acks, load, Long.MAX_VALUE), acks);
     } catch (IOException e) {

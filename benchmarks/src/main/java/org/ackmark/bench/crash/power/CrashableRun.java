@@ -5,7 +5,6 @@ import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.bench.crash.cause.CauseAnalysis;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.results.Reason;
@@ -49,12 +48,7 @@ interface CrashableRun {
   List<CrashState> suspicious();
 
   /** Returns why a state broke the guarantee. {@code lane} must be free meanwhile. */
-  default Diagnosis diagnose(CrashState state, StateVerdict verdict, RecoveryLane lane)
-      throws IOException {
-    return CauseAnalysis.withoutCalls(
-        new LaneCrash(this, state, lane),
-        "system calls are traced only for programs tested with --exec or --run");
-  }
+  Diagnosis diagnose(CrashState state, StateVerdict verdict, RecoveryLane lane) throws IOException;
 
   /**
    * Like {@link #diagnose}, but a failure of the analysis becomes its result: the verdict stands.
@@ -82,5 +76,5 @@ interface CrashableRun {
    * @param file a new file
    * @return the command that repeats its recovery
    */
-  String keep(CrashState state, StateVerdict verdict, Path file) throws IOException;
+  String keep(CrashState state, StateVerdict verdict, Diagnosis why, Path file) throws IOException;
 }

@@ -55,7 +55,14 @@ record DeviceErrorTrials(PowerHarness harness, SmallestFailures failures, Splitt
     RecordedRun run =
         harness
             .recorder()
-            .record(KillLab.small(subject), on, script, 0, load, new Surroundings.Failing(defect));
+            .record(
+                KillLab.small(subject),
+                on,
+                script,
+                0,
+                load,
+                new Surroundings.Failing(defect),
+                null);
     List<StateSelection.Chosen> all =
         StateSelection.of(run.trace(), 10 * STATES, random.nextLong());
     AtomicInteger broken = new AtomicInteger();

@@ -118,7 +118,8 @@ record DriverRun(
 
   /** Stores the whole recording, so that every state of it can be examined. */
   @Override
-  public String keep(CrashState state, StateVerdict verdict, Path file) throws IOException {
+  public String keep(CrashState state, StateVerdict verdict, Diagnosis why, Path file)
+      throws IOException {
     if (trace.sizeBytes() > MAX_KEPT_BYTES) {
       String size = Quantity.ofBytes(testedFs.empty().sizeBytes());
       return "%s --fs %s --size %s"

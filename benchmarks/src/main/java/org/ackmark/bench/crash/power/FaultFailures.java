@@ -10,6 +10,7 @@ import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.Diagnosis;
 import org.ackmark.results.crash.FailingState;
 
 /**
@@ -50,9 +51,10 @@ final class FaultFailures implements DiskFaultTrial.Listener {
             new RecoveryFinding(found.lsn(), found.fault(), sentence, found.recoveryNs()),
             verdict.ackedLsn(),
             verdict.loss());
+    Diagnosis why = run.diagnoseOrSayWhyNot(judged.state(), verdict, lane);
     // The command for a run that is too large to keep names the class of its state.
     String replay =
-        run.keep(judged.state(), told, Files.createDirectories(folder).resolve(name))
+        run.keep(judged.state(), told, why, Files.createDirectories(folder).resolve(name))
             .replaceFirst("^ackmark crash --class \\w+", "ackmark crash --class " + fault.label());
     notes.add(
         new FailingState(
@@ -66,6 +68,6 @@ final class FaultFailures implements DiskFaultTrial.Listener {
                 null,
                 replay,
                 null)
-            .with(run.diagnoseOrSayWhyNot(judged.state(), verdict, lane)));
+            .with(why));
   }
 }

@@ -13,6 +13,7 @@ import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.machine.trace.DirectoryListing;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.wal.Guarantee;
@@ -181,7 +182,19 @@ final class LogRuns implements FaultedRuns {
       throws IOException, InterruptedException {
     return harness
         .recorder()
-        .record(subject, start.disk, start.script, start.heldLsn, load, surroundings);
+        .record(
+            subject,
+            start.disk,
+            start.script,
+            start.heldLsn,
+            load,
+            surroundings,
+            tracer(start.disk));
+  }
+
+  private Recorder.Tracer tracer(TestedFileSystem disk) throws IOException {
+    DirectoryListing files = harness.lanes().first().visit(disk.empty(), DirectoryListing::of);
+    return (directory, work) -> harness.tracer().record(directory, files, work);
   }
 
   @Override
@@ -198,7 +211,13 @@ final class LogRuns implements FaultedRuns {
     storeRuns += isTurnOfStore() ? 1 : 0;
     return harness
         .recorder()
-        .record(subject, harness.testedFs(), faultedScript(), faultedLoad(), course);
+        .record(
+            subject,
+            harness.testedFs(),
+            faultedScript(),
+            faultedLoad(),
+            course,
+            tracer(harness.testedFs()));
   }
 
   private RecordScript faultedScript() {

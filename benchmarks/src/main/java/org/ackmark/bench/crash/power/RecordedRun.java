@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.ackmark.bench.crash.cause.CauseAnalysis;
 import org.ackmark.bench.crash.killed.AcknowledgementTimes;
 import org.ackmark.bench.crash.lab.CoverageCounter;
 import org.ackmark.bench.crash.lab.RecordScript;
@@ -14,9 +15,11 @@ import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.ReplayCommand;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.machine.trace.RecordedCalls;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.crash.Diagnosis;
 import org.ackmark.wal.Guarantee;
 
 /**
@@ -32,14 +35,17 @@ record RecordedRun(
     AcknowledgementTimes acks,
     BlockTrace trace,
     List<Long> rolls,
-    List<Long> momentsNs)
+    List<Long> momentsNs,
+    RecordedCalls calls)
     implements CrashableRun {
+  static final RecordedCalls UNTRACED =
+      RecordedCalls.none("system calls are not traced in a control test");
 
   private static final long LARGE_BYTES = 32 << 20;
 
   RecordedRun(
       TestedLog subject, TestedFileSystem testedFs, AcknowledgementTimes acks, BlockTrace trace) {
-    this(subject, testedFs, acks, trace, null, List.of());
+    this(subject, testedFs, acks, trace, null, List.of(), UNTRACED);
   }
 
   /** Returns a copy that knows its rolls and these moments. {@code lane} must be free meanwhile. */
@@ -51,7 +57,7 @@ record RecordedRun(
             .flatMap(all -> all)
             .map(all -> all.stream().filter(number -> number > heldLsn).toList())
             .orElse(null);
-    return new RecordedRun(subject, testedFs, acks, trace, own, atNs);
+    return new RecordedRun(subject, testedFs, acks, trace, own, atNs, calls);
   }
 
   @Override
@@ -140,8 +146,15 @@ record RecordedRun(
   }
 
   @Override
-  public String keep(CrashState state, StateVerdict verdict, Path file) throws IOException {
-    Reproducer.of(this, state, verdict).save(file);
+  public Diagnosis diagnose(CrashState state, StateVerdict verdict, RecoveryLane lane)
+      throws IOException {
+    return CauseAnalysis.ofLog(new LaneCrash(this, state, lane), verdict, calls, acks.commits());
+  }
+
+  @Override
+  public String keep(CrashState state, StateVerdict verdict, Diagnosis why, Path file)
+      throws IOException {
+    Reproducer.of(this, state, verdict, why).save(file);
     return ReplayCommand.of(file);
   }
 

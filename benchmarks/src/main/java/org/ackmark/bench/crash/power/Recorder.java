@@ -2,6 +2,8 @@ package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.ackmark.bench.crash.killed.AcknowledgementTimes;
 import org.ackmark.bench.crash.killed.VictimRunner;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
@@ -10,6 +12,9 @@ import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.lab.WakeUpDelay;
 import org.ackmark.bench.machine.device.FuseBlockDevices;
 import org.ackmark.bench.machine.device.MountedFileSystem;
+import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.bench.machine.trace.RecordedCalls;
+import org.ackmark.bench.process.Tasks;
 
 /**
  * Records the writes and flushes that other processes send to an emulated block device, and then
@@ -42,19 +47,28 @@ final class Recorder implements AutoCloseable {
   RecordedRun record(
       TestedLog subject, TestedFileSystem testedFs, RecordScript script, long heldLsn, Load load)
       throws IOException, InterruptedException {
-    return record(subject, testedFs, script, heldLsn, load, Surroundings.QUIET);
+    return record(subject, testedFs, script, heldLsn, load, Surroundings.QUIET, null);
   }
 
-  /** Records a log while something else happens to its disk. */
+  /** Runs the processes of a log, and returns their calls on the files in a directory. */
+  @FunctionalInterface
+  interface Tracer {
+    RecordedCalls record(Path directory, Tasks.Action<CallGate> work)
+        throws IOException, InterruptedException;
+  }
+
+  /** Records a log while something else happens to its disk. The tracer may be null. */
   RecordedRun record(
       TestedLog subject,
       TestedFileSystem testedFs,
       RecordScript script,
       long heldLsn,
       Load load,
-      Surroundings surroundings)
+      Surroundings surroundings,
+      Tracer tracer)
       throws IOException, InterruptedException {
     AcknowledgementTimes acks = new AcknowledgementTimes(script, heldLsn, subject.isOurs());
+    AtomicReference<RecordedCalls> calls = new AtomicReference<>(RecordedRun.UNTRACED);
 
     BlockTrace trace =
         record(
@@ -65,22 +79,26 @@ final class Recorder implements AutoCloseable {
                     directory,
                     recording,
                     acks,
-                    (supervision, beforeCut) ->
-                        victims.run(
-                            subject,
-                            directory,
-                            acks,
-                            load,
-                            supervision,
-                            () -> {
-                              beforeCut.run();
-                              recording.cut();
-                              recording.mend(); // allows unmounting the file system
-                            }));
+                    (supervision, beforeCut) -> {
+                      Tasks.Task cut =
+                          () -> {
+                            beforeCut.run();
+                            recording.cut();
+                            recording.mend(); // allows unmounting the file system
+                          };
+                      Tasks.Action<VictimRunner.Supervision> run =
+                          under -> victims.run(subject, directory, acks, load, under, cut);
+                      if (tracer == null) {
+                        run.on(supervision);
+                      } else {
+                        calls.set(
+                            tracer.record(directory, gate -> run.on(supervision.behind(gate))));
+                      }
+                    });
                 acks.setDelays(late.delays());
               }
             });
-    return new RecordedRun(subject, testedFs, acks, trace);
+    return new RecordedRun(subject, testedFs, acks, trace, null, List.of(), calls.get());
   }
 
   /** Records a new log that is taken through a fault, until its file system is unmounted. */
@@ -89,23 +107,31 @@ final class Recorder implements AutoCloseable {
       TestedFileSystem testedFs,
       RecordScript script,
       Load load,
-      FaultInjection course)
+      FaultInjection course,
+      Tracer tracer)
       throws IOException, InterruptedException {
     AcknowledgementTimes acks = new AcknowledgementTimes(script, 0, subject.isOurs());
+    AtomicReference<RecordedCalls> calls = new AtomicReference<>();
     BlockTrace trace =
         record(
             testedFs,
             (directory, recording) -> {
               course.arm(directory, recording);
-              VictimRunner.RunningLog log = victims.begin(subject, directory, acks, load);
-              try (log;
-                  WakeUpDelay late = new WakeUpDelay()) {
-                course.accompany(log);
-                acks.setDelays(late.delays());
-              }
-              course.ended(log);
+              calls.set(
+                  tracer.record(
+                      directory,
+                      gate -> {
+                        VictimRunner.RunningLog log =
+                            victims.begin(subject, directory, acks, load, gate);
+                        try (log;
+                            WakeUpDelay late = new WakeUpDelay()) {
+                          course.accompany(log);
+                          acks.setDelays(late.delays());
+                        }
+                        course.ended(log);
+                      }));
             });
-    return new RecordedRun(subject, testedFs, acks, trace);
+    return new RecordedRun(subject, testedFs, acks, trace, null, List.of(), calls.get());
   }
 
   /** The work of other processes in a directory until the power is cut. */

@@ -26,6 +26,7 @@ import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.device.PagedImage;
+import org.ackmark.results.crash.Diagnosis;
 import org.ackmark.results.crash.FailingState;
 import org.apache.commons.io.function.IOConsumer;
 
@@ -49,6 +50,7 @@ public record Reproducer(Note note, BlockTrace trace) {
    * @param subject the log; null for a driver, as is {@code script}
    * @param neededLsn last record that must not be missing
    * @param printed the driver and its run; null for a log
+   * @param diagnosis that of a log, whose calls are not stored; may be null
    */
   public record Note(
       TestedLog subject,
@@ -58,19 +60,20 @@ public record Reproducer(Note note, BlockTrace trace) {
       long neededLsn,
       CrashState state,
       String found,
-      DriverRun.Printed printed) {
+      DriverRun.Printed printed,
+      Diagnosis diagnosis) {
     Note(
         FileSystemType type,
         String mountOptions,
         CrashState state,
         String found,
         DriverRun.Printed printed) {
-      this(null, type, mountOptions, null, 0, state, found, printed);
+      this(null, type, mountOptions, null, 0, state, found, printed, null);
     }
   }
 
   /** Returns a state of a run, with only those events of the device that it depends on. */
-  static Reproducer of(RecordedRun run, CrashState state, StateVerdict verdict) {
+  static Reproducer of(RecordedRun run, CrashState state, StateVerdict verdict, Diagnosis why) {
     return new Reproducer(
         new Note(
             run.subject(),
@@ -80,7 +83,8 @@ public record Reproducer(Note note, BlockTrace trace) {
             verdict.neededLsn(),
             state.after(state.from()),
             verdict.text(),
-            null),
+            null,
+            why),
         run.trace().part(state.from(), state.cut()));
   }
 

@@ -16,6 +16,7 @@ import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.machine.device.PagedImage;
 import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.Diagnosis;
 import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.Shell;
@@ -84,10 +85,10 @@ final class SmallestFailures {
                 kept.size() + 1);
     Files.createDirectories(folder);
     Path file = folder.resolve(name + ".gz");
-    String replay = run.keep(smallest, shown, file);
+    Diagnosis why = run.diagnoseOrSayWhyNot(smallest, shown, lane);
+    String replay = run.keep(smallest, shown, why, file);
     Files.writeString(folder.resolve(name + ".txt"), files(image(run, smallest), lane));
-    kept.add(
-        failing(run, smallest, shown, replay).with(run.diagnoseOrSayWhyNot(smallest, shown, lane)));
+    kept.add(failing(run, smallest, shown, replay).with(why));
   }
 
   private static String files(PagedImage state, RecoveryLane lane) throws IOException {

@@ -63,7 +63,8 @@ final class SyncsBetweenCalls implements Surroundings {
                   }
                   return true;
                 })) {
-      CallGate gate = CallGate.obstacle().isEmpty() ? stepper.addTo(CallGate.OPEN) : CallGate.OPEN;
+      CallGate gate =
+          CallGate.obstacle().isEmpty() ? stepper.addTo(CallGate.OPEN, true) : CallGate.OPEN;
       writing.run(new Supervision(gate, /* mayFail= */ true, enough), stepper::release);
     }
   }

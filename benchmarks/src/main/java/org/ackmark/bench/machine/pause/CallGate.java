@@ -54,6 +54,11 @@ public final class CallGate {
                 && (!calls.contains(paused.call()) || handler.admits(paused)));
   }
 
+  /** Returns a new gate that also does what another does, and does that first. */
+  public CallGate and(CallGate first) {
+    return and(first.calls, first.handler);
+  }
+
   /**
    * Starts a process whose calls, and those of its descendants, pass this gate.
    *

@@ -25,6 +25,7 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashVerdict;
 import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.crash.Diagnosis;
 import org.ackmark.results.verdict.Verdict;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
@@ -75,7 +76,12 @@ class PowerTrialIT {
     }
 
     @Override
-    public String keep(CrashState state, StateVerdict verdict, Path file) {
+    public Diagnosis diagnose(CrashState state, StateVerdict verdict, RecoveryLane lane) {
+      return new Diagnosis(List.of(), List.of(), null, "made up");
+    }
+
+    @Override
+    public String keep(CrashState state, StateVerdict verdict, Diagnosis why, Path file) {
       return "none";
     }
   }

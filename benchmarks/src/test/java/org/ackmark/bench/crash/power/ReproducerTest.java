@@ -17,6 +17,8 @@ import org.ackmark.bench.crash.power.CrashState.Shape;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.RecordedCalls;
+import org.ackmark.results.crash.Cause;
+import org.ackmark.results.crash.Diagnosis;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
@@ -45,7 +47,9 @@ class ReproducerTest {
             12,
             state.after(2),
             "a hole",
-            null);
+            null,
+            new Diagnosis(
+                List.of(new Cause("wal", "write", "no sync", true)), List.of(), null, null));
     Path file = folder.resolve("state.gz");
 
     new Reproducer(note, trace.part(2, 4)).save(file);
