@@ -28,7 +28,7 @@ import org.ackmark.results.crash.CrashResult;
  * @param fileSystems the file systems on which to test kernel crashes and power loss; empty for all
  *     available file systems
  * @param like a directory whose file system settings are copied to the test disk
- * @param diskBytes size of the test disk; empty for the minimum size that each file system allows
+ * @param diskBytes size of the test disk; empty for a size that suits the subjects
  * @param states number of crashes to test for each log and kind of crash; overrides the preset in
  *     {@code extent}
  * @param timeNs approximate duration of the whole run; overrides the preset in {@code extent}

@@ -76,6 +76,7 @@ public final class AcknowledgementTimes implements VictimListener {
   @Override
   public synchronized void failed(String why) {
     failure = why;
+    neverStarted = script.resumptions().size() == 1 && acknowledgedInLast() == 0;
   }
 
   public synchronized void setDelays(Delays delays) {
@@ -90,7 +91,7 @@ public final class AcknowledgementTimes implements VictimListener {
     return incarnations.getLast().acks().ackedLsn() - incarnations.getLast().foundLsn();
   }
 
-  /** Returns whether the log refused to open in an empty directory. */
+  /** Returns whether the log failed in a new directory before it had acknowledged anything. */
   synchronized boolean neverStarted() {
     return neverStarted;
   }

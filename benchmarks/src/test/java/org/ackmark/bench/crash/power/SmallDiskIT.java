@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A disk that is too small is no fault of the log. */
 @Timeout(300)
@@ -37,9 +39,10 @@ class SmallDiskIT {
     ClassPath.add(List.of());
   }
 
-  @Test
-  void shouldNotBlameALogThatCannotStart() throws Exception {
-    crash(OPEN, failing("true", "5 GiB wanted"));
+  @ParameterizedTest
+  @ValueSource(strings = {OPEN, APPEND})
+  void shouldNotBlameALogThatCannotStart(String place) throws Exception {
+    crash(place, failing("true", "5 GiB wanted"));
     assertNotJudged("can't start on the empty test disk of 64MiB: 5 GiB wanted");
   }
 
@@ -47,7 +50,8 @@ class SmallDiskIT {
   void shouldNotBlameALogThatFillsTheDiskAndHidesTheReason() throws Exception {
     crash(
         APPEND,
-        "try { file.write(new byte[64 << 20]); } catch (IOException e) {"
+        "try { if (file.length() > 300_000) file.write(new byte[64 << 20]); } catch (IOException e)"
+            + " {"
             + failing("true", "oh")
             + "}");
     assertNotJudged("ran out of space on the test disk of 64MiB");
@@ -67,7 +71,7 @@ class SmallDiskIT {
 
   @Test
   void shouldNotExcuseAnotherFailureOfAnAppend() throws Exception {
-    crash(APPEND, failing("true", "bad record"));
+    crash(APPEND, failing("file.length() > 300_000", "bad record"));
     assertTrue(notes.rows().getLast().broken());
     assertEquals(
         "ackmark crash --class power --fs ext4 --size 64MiB --log my-log",
