@@ -19,10 +19,10 @@ public enum FileSystemType {
   EXT4("e2fsprogs", 64, "", "-F -b 4096 -E nodiscard,lazy_itable_init=0,lazy_journal_init=0"),
 
   /**
-   * Leaves the journal's size to mkfs, whose minimum depends on its version. Needs {@code nouuid},
-   * because a copy of a mounted file system has the same UUID.
+   * Uses a small journal, which mounts faster. Needs {@code nouuid}, because a copy of a mounted
+   * file system has the same UUID.
    */
-  XFS("xfsprogs", 64, "nouuid", "-f -K"),
+  XFS("xfsprogs", 64, "nouuid", "-f -K -l size=8m"),
 
   /** btrfs stores metadata twice, which takes much space: 128 MiB are full after 20 MiB of data. */
   BTRFS("btrfs-progs", 256, "nodiscard", "-f -K");
@@ -33,6 +33,12 @@ public enum FileSystemType {
    */
   private static final Map<String, String> AS_TEST =
       Map.of("TEST_DIR", "/", "TEST_DEV", "/", "QA_CHECK_FS", "1");
+
+  /**
+   * For features that need a larger journal, as the defaults do since xfsprogs 6.5. The size that
+   * mkfs would choose can be below the kernel's minimum.
+   */
+  private static final String XFS_LARGER_JOURNAL = "-f -K -d agcount=2 -l size=20m";
 
   private final String tools;
   private final int smallMib;
@@ -66,8 +72,19 @@ public enum FileSystemType {
    * @param more further arguments for mkfs, usually none
    */
   public void make(Path device, List<String> more) throws IOException {
+    try {
+      make(device, makeOptions, more);
+    } catch (ToolException e) {
+      if (this != XFS || e.reason() != ToolException.Reason.EXIT_CODE) {
+        throw e;
+      }
+      make(device, XFS_LARGER_JOURNAL, more);
+    }
+  }
+
+  private void make(Path device, String options, List<String> more) throws IOException {
     List<String> command = new ArrayList<>(List.of(program(), "-q"));
-    command.addAll(List.of(makeOptions.split(" ")));
+    command.addAll(List.of(options.split(" ")));
     command.addAll(more);
     command.add(device.toString());
     AdminTools.run(command, AS_TEST);
