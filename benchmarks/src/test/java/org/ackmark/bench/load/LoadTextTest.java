@@ -144,6 +144,9 @@ class LoadTextTest {
     assertEquals(Status.OK, sound.observation().status());
     OptionalLong found = OptionalLong.of(sound.ratePerSecond());
     assertTrue(render(found, sound).contains("group survives"));
+    further.put(Metric.OWN_SYNCS, 0);
+    RateTrial beside = new RateTrial(withAcknowledged(100_000), false);
+    assertTrue(render(found, beside).contains("group promises to survive"));
     further.put(Metric.LONE_SYNCED_SHARE, 0.1);
     RateTrial unsynced = new RateTrial(withAcknowledged(100_000), false);
     assertEquals(Status.FAILED, unsynced.observation().status());

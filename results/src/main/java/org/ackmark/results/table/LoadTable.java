@@ -80,8 +80,9 @@ public record LoadTable(List<Observation> trials) {
         && CountedSyncs.applyTo(point)
         && trials.stream()
             .allMatch(it ->
-                Metric.DEVICE_SYNCS_PER_COMMIT.of(it).isEmpty()
-                    && Metric.LONE_SYNCED_SHARE.of(it).isEmpty())) {
+                it.metrics().getOrDefault(Metric.OWN_SYNCS.label(), 1.0) == 0
+                    || (Metric.DEVICE_SYNCS_PER_COMMIT.of(it).isEmpty()
+                        && Metric.LONE_SYNCED_SHARE.of(it).isEmpty()))) {
       return "promises to survive "
           + point.guarantee().label()
           + " (the disk's syncs were not counted)";
