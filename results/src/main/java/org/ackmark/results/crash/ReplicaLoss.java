@@ -18,6 +18,7 @@ import org.ackmark.results.Labelled;
  *     and a record counts as lost if none of the remaining replicas has it
  * @param promised whether the log guarantees that this failure loses nothing. If not, a result
  *     without loss is due to chance
+ * @param coverage what the log did before the cuts; absent before schema 1.6
  */
 public record ReplicaLoss(
     Log log,
@@ -27,7 +28,8 @@ public record ReplicaLoss(
     int cutsLosing,
     Spread lostRecords,
     boolean leaderStarts,
-    boolean promised) {
+    boolean promised,
+    Coverage coverage) {
 
   /**
    * A replicated log, wherever its replicas are.

@@ -14,6 +14,7 @@ import org.ackmark.results.Labelled;
  * @param crashes how often the store was reopened and read
  * @param crashesLosing how many of them lost an acknowledged put
  * @param violation how the store broke its guarantee; absent if it did not
+ * @param coverage what the store did in these runs, with the sizes of its values; may be absent
  */
 public record StoreLoss(
     ReplicaLoss.Log log,
@@ -23,7 +24,8 @@ public record StoreLoss(
     int runs,
     int crashes,
     int crashesLosing,
-    String violation) {
+    String violation,
+    Coverage coverage) {
 
   /**
    * The crashes that confirm a guarantee. Fewer suffice than for random crash states, because each

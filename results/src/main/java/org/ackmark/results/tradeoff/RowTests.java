@@ -96,7 +96,7 @@ final class RowTests {
         .map(it ->
             it.broken()
                 ? with(claim, Check.BROKEN, it.crashes(), it.violation())
-                : found(claim, false, it.crashes()));
+                : found(claim, false, it.crashes()).withCoverage(it.coverage()));
   }
 
   private Stream<RowLoss> byLog(Failure failure, RowLoss claim) {
@@ -137,7 +137,7 @@ final class RowTests {
     return ofReplicas.stream()
         .filter(row -> failure == (row.fate() == Fate.AWAY ? Failure.MACHINE : Failure.POWER))
         .filter(row -> row.broken() || confirms(row, claim.extent()))
-        .map(row -> found(claim, row.broken(), row.cuts()));
+        .map(row -> found(claim, row.broken(), row.cuts()).withCoverage(row.coverage()));
   }
 
   private static boolean confirms(ReplicaLoss row, Extent extent) {

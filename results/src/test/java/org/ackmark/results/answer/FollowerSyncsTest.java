@@ -108,6 +108,6 @@ class FollowerSyncsTest {
 
   private static ReplicaLoss kept(List<Integer> failing, Fate fate) {
     ReplicaLoss.Log log = new ReplicaLoss.Log("group", 3, 2, "SYNCED");
-    return new ReplicaLoss(log, failing, fate, 40, 0, new Spread(0, 0, 0), true, true);
+    return new ReplicaLoss(log, failing, fate, 40, 0, new Spread(0, 0, 0), true, true, null);
   }
 }

@@ -60,7 +60,8 @@ class LossEvidenceTest {
     ReplicaLoss.Log log = new ReplicaLoss.Log("async", 3, w, "WRITTEN");
     List<StoreLoss> stores =
         Stream.of(Failure.values())
-            .map(it -> new StoreLoss(log, false, it, it == Failure.POWER, 2, crashes, 0, violation))
+            .map(it ->
+                new StoreLoss(log, false, it, it == Failure.POWER, 2, crashes, 0, violation, null))
             .toList();
     return new LossEvidence(LOCAL, new ReplicaLosses(List.of(), stores), List.of());
   }
@@ -103,7 +104,7 @@ class LossEvidenceTest {
         new ReplicaLosses(
             List.of(
                 new ReplicaLoss(
-                    log, List.of(0), ReplicaLoss.Fate.AWAY, 40, 0, Spread.ZERO, true, true),
+                    log, List.of(0), ReplicaLoss.Fate.AWAY, 40, 0, Spread.ZERO, true, true, null),
                 new ReplicaLoss(
                     log,
                     List.of(0, 1, 2),
@@ -112,7 +113,8 @@ class LossEvidenceTest {
                     9,
                     new Spread(0, 9, 9),
                     true,
-                    false)));
+                    false,
+                    null)));
 
     assertEquals(
         "untested, untested, none",

@@ -69,7 +69,8 @@ public final class StoreRun {
         4,
         40,
         loses ? 9 : 0,
-        violation);
+        violation,
+        null);
   }
 
   public static ObservationBuilder window(Point point, int block, long rate) {

@@ -31,6 +31,15 @@ public record BareRecovery(IOSupplier<Wal> opening) {
     return inspect(script, (_, _) -> {});
   }
 
+  /** Compares a log that is open already, and leaves it open. */
+  public static RecoveryFinding held(Wal log, RecordScript script) throws IOException {
+    try {
+      return read(log, script, 0);
+    } catch (FaultException e) {
+      return e.finding(0);
+    }
+  }
+
   private static RecoveryFinding read(Wal log, RecordScript script, long recoveryNs)
       throws IOException {
     if (!script.numbered()) { // a state that an earlier release saved

@@ -3,12 +3,14 @@ package org.ackmark.bench.crash.simulated;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
+import org.ackmark.bench.crash.lab.BareRecovery;
 import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.wal.Variant;
@@ -26,7 +28,7 @@ final class ReplicaCut {
   private final Quorum quorum;
   private final WalOptions options;
   private final RecordScript script;
-  private final long ackedLsn;
+  private final BitSet acknowledged;
   private final List<SimDisk> synced;
   private final List<SimDisk> whole;
   private final Map<SimDisk, Long> kept = new HashMap<>();
@@ -34,7 +36,7 @@ final class ReplicaCut {
   /**
    * Creates the state.
    *
-   * @param ackedLsn the last record that was acknowledged before the cut
+   * @param acknowledged the numbers of the records that were acknowledged before the cut
    * @param synced what each replica holds if it loses power
    * @param whole what each replica holds if it does not: all that it had received
    */
@@ -42,13 +44,13 @@ final class ReplicaCut {
       Quorum quorum,
       WalOptions options,
       RecordScript script,
-      long ackedLsn,
+      BitSet acknowledged,
       List<SimDisk> synced,
       List<SimDisk> whole) {
     this.quorum = quorum;
     this.options = TestedLog.of(options).recoveredAs(Variant.GROUP).options();
     this.script = script;
-    this.ackedLsn = ackedLsn;
+    this.acknowledged = acknowledged;
     this.synced = synced;
     this.whole = whole;
   }
@@ -67,7 +69,7 @@ final class ReplicaCut {
       mostKept = Math.max(mostKept, keptOn(disk));
     }
     if (!failure.leaderStarts()) {
-      return ackedLsn - mostKept;
+      return acknowledged.cardinality() - mostKept;
     }
     List<Integer> worstFirst = new ArrayList<>(failure.available());
     worstFirst.sort(
@@ -78,7 +80,7 @@ final class ReplicaCut {
       for (int number : worstFirst.subList(0, failure.neededForStart())) {
         replicas.open(number, copy(disks.get(number)));
       }
-      return ackedLsn - keptIn(replicas.lead(worstFirst.getFirst()));
+      return acknowledged.cardinality() - keptIn(replicas.lead(worstFirst.getFirst()));
     }
   }
 
@@ -93,15 +95,8 @@ final class ReplicaCut {
 
   /** Returns how many acknowledged records the log holds with the right content. */
   private long keptIn(Wal log) throws IOException {
-    AtomicLong intact = new AtomicLong();
-    log.replay(
-        log.firstLsn(),
-        (lsn, record) -> {
-          if (lsn <= ackedLsn && record.equals(script.record(lsn))) {
-            intact.incrementAndGet();
-          }
-        });
-    return intact.get();
+    RecoveryFinding found = BareRecovery.held(log, script);
+    return acknowledged.stream().filter(found::holds).count();
   }
 
   private static SimDisk copy(SimDisk disk) {

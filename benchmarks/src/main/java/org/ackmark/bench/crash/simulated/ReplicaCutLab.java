@@ -14,6 +14,7 @@ import org.ackmark.bench.process.Tasks.Task;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.quorum.Quorum;
+import org.ackmark.results.ThreadKind;
 import org.ackmark.results.crash.ReplicaLoss;
 import org.ackmark.results.crash.ReplicaLoss.Fate;
 import org.ackmark.results.crash.ReplicaLosses;
@@ -78,7 +79,7 @@ public record ReplicaCutLab(long seed, long timeNs) {
     WalOptions options = WalOptions.of(Variant.GROUP).withPreallocation(Preallocation.APPEND, 0);
     ReplicaTally tally = new ReplicaTally("control", Quorum.majority(3), options);
     tally.add(Set.of(0, 1, 2), Fate.BACK);
-    tally.cut(seed, false, true);
+    tally.cut(seed, ThreadKind.CALLBACKS, false, true);
     return new ReplicaLosses(tally.rows());
   }
 
@@ -90,11 +91,12 @@ public record ReplicaCutLab(long seed, long timeNs) {
     for (int round = 0; round < MAX_CUTS; round++) {
       boolean required = round < MIN_CUTS;
       boolean lagging = round % 2 == 0;
+      ThreadKind threads = round / 2 % 2 == 0 ? ThreadKind.CALLBACKS : ThreadKind.VIRTUAL;
       long ofRound = seeds.nextLong();
       for (ReplicaTally tally : tallies) {
         cuts.add(() -> {
           if (required || System.nanoTime() - endNs < 0) {
-            tally.cut(ofRound, lagging, false);
+            tally.cut(ofRound, threads, lagging, false);
           }
         });
       }

@@ -3,14 +3,21 @@ package org.ackmark.bench.crash.simulated;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.ackmark.bench.crash.lab.BenchmarkLoad;
+import org.ackmark.bench.crash.lab.Commit;
+import org.ackmark.bench.crash.lab.CoverageCounter;
+import org.ackmark.bench.crash.lab.NumberedRecord;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.process.Tasks;
 import org.ackmark.quorum.Quorum;
+import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.sim.CrashClass;
@@ -28,7 +35,7 @@ import org.ackmark.wal.sim.SimDisk;
 final class ReplicaLoad {
   private static final int IN_FLIGHT = 64;
   private static final int MAX_RECORDS = 4 * IN_FLIGHT;
-  private static final int VALUE_BYTES = 32;
+  private static final int MAX_RECORD_BYTES = 1 << 10;
 
   // The ranges overlap, so that a sync ends before a message arrives in some cuts and after it in
   // others.
@@ -40,20 +47,27 @@ final class ReplicaLoad {
   private final WalOptions options;
   private final SplittableRandom random;
   private final RecordScript script;
-  private final long cutLsn;
-  private final long lagLsn;
+  private final long cutAfter; // acknowledgements
+  private final long lagAfter;
   private final List<Integer> laggards;
   private final List<SimDisk> disks = new ArrayList<>();
   private final SimulatedReplicas replicas;
   private final CompletableFuture<List<SimDisk>> powerless = new CompletableFuture<>();
+  private final CoverageCounter covered;
+  private final BitSet acknowledged = new BitSet(); // guarded by this, as is all below
+  private long lagSinceNs;
+  private boolean ended;
 
-  ReplicaLoad(Quorum quorum, WalOptions options, long seed, boolean lagging) {
+  ReplicaLoad(
+      Quorum quorum, WalOptions options, long seed, boolean lagging, CoverageCounter covered) {
+    this.covered = covered;
     this.quorum = quorum;
     this.options = options;
     this.random = new SplittableRandom(seed);
-    this.script = new RecordScript(seed, VALUE_BYTES);
-    this.cutLsn = random.nextLong(IN_FLIGHT + 1, MAX_RECORDS);
-    this.lagLsn = cutLsn - random.nextInt(IN_FLIGHT);
+    this.script =
+        RecordScript.ofNumbered(seed, NumberedRecord.MIN_BYTES, MAX_RECORD_BYTES).resumedAfter(1);
+    this.lagAfter = random.nextLong(2, IN_FLIGHT);
+    this.cutAfter = lagAfter + IN_FLIGHT + random.nextInt(IN_FLIGHT);
     List<Integer> followers = new ArrayList<>(IntStream.range(1, quorum.n()).boxed().toList());
     Collections.shuffle(followers, random);
     this.laggards = followers.subList(0, lagging ? quorum.n() - quorum.w() : 0);
@@ -65,7 +79,7 @@ final class ReplicaLoad {
    *
    * @param lying whether the disks report the syncs of records without doing them
    */
-  ReplicaCut cut(boolean lying) throws IOException, InterruptedException {
+  ReplicaCut cut(ThreadKind threads, boolean lying) throws IOException, InterruptedException {
     List<SimDisk> synced;
     try (replicas) {
       Wal log = start();
@@ -73,13 +87,10 @@ final class ReplicaLoad {
         disk.syncDelay(delayUpTo(MAX_SYNC_NS));
         disk.faults().syncsLie(lying);
       }
-      for (int i = 0; i < IN_FLIGHT; i++) {
-        append(log);
-      }
-      synced = awaitCut();
+      synced = awaitCut(log, threads);
     }
     List<SimDisk> whole = disks.stream().map(disk -> disk.crash(CrashClass.PROCESS, 0)).toList();
-    return new ReplicaCut(quorum, options, script, cutLsn, synced, whole);
+    return new ReplicaCut(quorum, options, script, acknowledged, synced, whole);
   }
 
   /** Waits until all replicas follow: one that is still joining would exaggerate the loss. */
@@ -90,7 +101,7 @@ final class ReplicaLoad {
     }
     Wal log = replicas.lead(0, _ -> delayUpTo(MAX_LINK_NS));
     long lsn = log.append(script.record(1));
-    log.await(lsn, log.level(), this::failIfRefused);
+    log.await(lsn, log.level(), (_, _) -> {}); // the load reports a failure
     replicas.awaitAll(lsn);
     return log;
   }
@@ -99,40 +110,44 @@ final class ReplicaLoad {
     return Duration.ofNanos(random.nextLong(MIN_DELAY_NS, maxNs));
   }
 
-  private synchronized void append(Wal log) throws IOException {
+  private void acknowledged(Commit commit) {
+    if (isLast(commit)) {
+      replicas.disconnect();
+      powerless.complete(
+          disks.stream().map(disk -> disk.crashLosingAll(CrashClass.POWER)).toList());
+    }
+  }
+
+  /** Counts a commit. The last one must have begun too late to reach the laggards. */
+  private synchronized boolean isLast(Commit commit) {
+    if (ended) {
+      return false;
+    }
+    covered.add(commit, script);
+    acknowledged.set(Math.toIntExact(commit.lsn()));
+    if (acknowledged.cardinality() == lagAfter) {
+      laggards.forEach(replicas::disconnect);
+      lagSinceNs = System.nanoTime();
+    }
+    ended = acknowledged.cardinality() >= cutAfter && commit.begunNs() - lagSinceNs > 0;
+    return ended;
+  }
+
+  /** The records in flight fail after the cut, when the replicas are closed. */
+  private List<SimDisk> awaitCut(Wal log, ThreadKind threads)
+      throws IOException, InterruptedException {
+    BenchmarkLoad.Writers writers = new BenchmarkLoad.Writers(threads, IN_FLIGHT, 0, MAX_RECORDS);
+    Future<Void> load =
+        Tasks.start("load", new BenchmarkLoad(log, script, writers, this::acknowledged)::write);
+    replicas.await(
+        () -> powerless.isDone() || (load.isDone() && !hasEnded()), "the planned power loss");
     if (!powerless.isDone()) {
-      long lsn = log.appendedLsn() + 1;
-      if (lsn == lagLsn) {
-        laggards.forEach(replicas::disconnect);
-      }
-      log.append(script.record(lsn));
-      log.await(lsn, log.level(), (acked, failure) -> acknowledged(log, acked, failure));
+      Tasks.result(load, "the log failed before the simulated power loss");
     }
+    return powerless.resultNow();
   }
 
-  private void acknowledged(Wal log, long lsn, IOException failure) {
-    failIfRefused(lsn, failure);
-    try {
-      if (failure == null && lsn == cutLsn) {
-        replicas.disconnect();
-        powerless.complete(
-            disks.stream().map(disk -> disk.crashLosingAll(CrashClass.POWER)).toList());
-      }
-      append(log);
-    } catch (IOException | RuntimeException e) {
-      powerless.completeExceptionally(e);
-    }
-  }
-
-  /** Has no effect after the cut, when the records in flight must fail. */
-  private void failIfRefused(long lsn, IOException failure) {
-    if (failure != null && !powerless.isDone()) {
-      powerless.completeExceptionally(new IOException("lsn=" + lsn + ": " + failure, failure));
-    }
-  }
-
-  private List<SimDisk> awaitCut() throws IOException, InterruptedException {
-    replicas.await(powerless::isDone, "lsn=" + cutLsn + ", at which the power loss was planned");
-    return Tasks.result(powerless, "the log failed before the simulated power loss");
+  private synchronized boolean hasEnded() {
+    return ended;
   }
 }

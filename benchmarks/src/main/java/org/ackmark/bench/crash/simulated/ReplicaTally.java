@@ -7,7 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import org.ackmark.bench.crash.lab.CoverageCounter;
 import org.ackmark.quorum.Quorum;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.ReplicaLoss;
 import org.ackmark.results.crash.ReplicaLoss.Fate;
 import org.ackmark.results.crash.Spread;
@@ -18,13 +22,14 @@ import org.ackmark.wal.WalOptions;
  * Power cuts may be simulated concurrently.
  */
 final class ReplicaTally {
-  /** Holds all records of a cut, unless each is padded to a block. */
+  /** Holds about all records of a cut, unless each is padded to a block. */
   private static final int SMALL_BYTES = 64 << 10;
 
   private final ReplicaLoss.Log log;
   private final Quorum quorum;
   private final WalOptions options;
   private final Map<ReplicaFailure, List<Long>> lost = new LinkedHashMap<>();
+  private final AtomicReference<Coverage> coverage = new AtomicReference<>(Coverage.NONE);
 
   ReplicaTally(String variant, Quorum quorum, WalOptions options) {
     this.log = new ReplicaLoss.Log(variant, quorum.n(), quorum.w(), quorum.level().name());
@@ -42,9 +47,12 @@ final class ReplicaTally {
         new ReplicaFailure(quorum, failing, fate), Collections.synchronizedList(new ArrayList<>()));
   }
 
-  void cut(long seed, boolean lagging, boolean lying) throws IOException, InterruptedException {
+  void cut(long seed, ThreadKind threads, boolean lagging, boolean lying)
+      throws IOException, InterruptedException {
     try {
-      ReplicaCut cut = new ReplicaLoad(quorum, options, seed, lagging).cut(lying);
+      CoverageCounter covered = new CoverageCounter();
+      ReplicaCut cut = new ReplicaLoad(quorum, options, seed, lagging, covered).cut(threads, lying);
+      coverage.accumulateAndGet(covered.coverage(), Coverage::plus);
       for (var each : lost.entrySet()) {
         each.getValue().add(cut.lostRecords(each.getKey()));
       }
@@ -69,6 +77,7 @@ final class ReplicaTally {
         (int) records.stream().filter(count -> count > 0).count(),
         Spread.of(records.stream().mapToLong(Long::longValue).toArray()),
         failure.leaderStarts(),
-        failure.promised());
+        failure.promised(),
+        coverage.get());
   }
 }

@@ -28,6 +28,7 @@ import org.apache.commons.io.function.Uncheck;
  */
 final class SegmentEntries {
   private final Set<Long> records = new HashSet<>();
+  private final Set<String> used = new HashSet<>();
   private long durableLsn;
 
   /** Reads a disk that does not change. */
@@ -70,6 +71,7 @@ final class SegmentEntries {
         durableLsn = Math.max(durableLsn, Math.min(cursor.durableLsn(), keptLsn));
         if (cursor.type() == EntryType.RECORD && cursor.lsn() <= keptLsn) {
           records.add(cursor.lsn());
+          used.add(name);
         }
       }
     } catch (IOException e) {
@@ -80,6 +82,10 @@ final class SegmentEntries {
   /** Returns the highest LSN that an entry reports as durable; 0 if none does. */
   long durableLsn() {
     return durableLsn;
+  }
+
+  int rolls() {
+    return Math.max(0, used.size() - 1);
   }
 
   boolean hold(long lsn, long lastLsn) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.bench.crash.killed.KillLab;
@@ -16,12 +17,15 @@ import org.ackmark.bench.crash.lab.Parallelism;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.process.Tasks;
+import org.ackmark.results.ThreadKind;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashControl;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.sim.SimDisk;
+import org.ackmark.wal.sim.Strictness;
 
 /**
  * Crash-tests logs on simulated disks, using two threads per CPU.
@@ -40,6 +44,11 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
   /** The CPUs that the threads keep busy: a test waits for syncs about half of its time. */
   private static final int PROCESSORS = Math.ceilDiv(THREADS, 2);
 
+  /** Each thread begins with one of these, so the first two have both ways of acknowledging. */
+  private static final List<ThreadKind> LOADS =
+      List.of(ThreadKind.CALLBACKS, ThreadKind.VIRTUAL, ThreadKind.EVENT_LOOP, ThreadKind.PLATFORM);
+
+  private static final int LOADED_IN = 4; // such a load precedes one in this many lifetimes
   private static final long CONTROL_STATES = 100;
 
   private static final long SEGMENT_BYTES = 8 << 10; // about thirty records, so that it rolls often
@@ -163,11 +172,21 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
     Function<SplittableRandom, RecordSizes> scales = each -> RecordSizes.any(subject, each);
     SplittableRandom random = new SplittableRandom(seed);
     ComputingTime time = new ComputingTime();
+    AtomicInteger loads = new AtomicInteger();
     Tasks.forEach(
         THREADS,
         Stream.generate(random::split).limit(THREADS).toList(),
         seeds -> {
+          int lifetimes = 0;
           do {
+            if (!lying && lifetimes++ % LOADED_IN == 0) {
+              ThreadKind threads = LOADS.get(loads.getAndIncrement() % LOADS.size());
+              long own = seeds.nextLong();
+              SimDisk disk =
+                  new SimDisk("seed=" + own, Strictness.POSIX_WORST, SimDisk.SECTOR_BYTES);
+              tally.addRun();
+              tally.cover(new OverlappingRun(subject, disk, own).run(threads, checker));
+            }
             tally.addRun();
             new LogLifetime(subject, scales, places, checker, seeds.nextLong(), lying).run();
             afterEach.run();

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ackmark.bench.crash.lab.AcknowledgedRecords;
+import org.ackmark.bench.crash.lab.BareRecovery;
 import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.Failures;
 import org.ackmark.bench.crash.lab.RecordScript;
@@ -20,6 +21,7 @@ import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Variant;
+import org.ackmark.wal.Wal;
 import org.ackmark.wal.format.EntryHeader;
 import org.ackmark.wal.sim.CrashClass;
 import org.apache.commons.io.function.Uncheck;
@@ -70,6 +72,26 @@ final class StateChecker {
     }
   }
 
+  /** Checks a bare log whose appends overlapped, so that each acknowledgement stands for itself. */
+  void checkNumbered(CrashedDisk state) {
+    Contents contents = contents(state);
+    RecoveryFinding found =
+        new BareRecovery(() -> Wal.open(state.disk(), recovering.options()))
+            .inspect(state.script());
+    StateVerdict compared = state.acks().verdict(found, state.ackedLsn(), System.nanoTime());
+    LostRecords loss = state.died() == CrashClass.POWER ? compared.loss() : LostRecords.NONE;
+    boolean broken = compared.loss().records() > 0 && survives(guarantee, state.died());
+    found =
+        broken && loss.records() == 0
+            ? found.withHole(compared.text())
+            : judged(state, found, loss);
+    StateVerdict verdict = new StateVerdict(found, state.ackedLsn(), loss, compared.oldestLost());
+    tally.add(contents.hash(), verdict);
+    if (broken || !found.valid()) {
+      keep(state, contents, verdict, compared.neededLsn());
+    }
+  }
+
   /**
    * Records a log that failed on a disk without faults, which is as bad as one that does not open.
    */
@@ -114,14 +136,16 @@ final class StateChecker {
   }
 
   private void keep(CrashedDisk state, Contents contents, StateVerdict verdict) {
-    RecoveryFinding found = verdict.found();
-    long neededLsn = found.valid() ? state.ackedLsn() : state.safeLsn();
+    keep(state, contents, verdict, verdict.found().valid() ? state.ackedLsn() : state.safeLsn());
+  }
+
+  private void keep(CrashedDisk state, Contents contents, StateVerdict verdict, long neededLsn) {
     failures.add(
         new SavedState(subject, state.script(), neededLsn, verdict.text()),
         contents,
         org.ackmark.results.crash.CrashClass.SIMULATED,
         SimulatedLab.FILE_SYSTEM,
-        found,
+        verdict.found(),
         state.disk().toString());
   }
 

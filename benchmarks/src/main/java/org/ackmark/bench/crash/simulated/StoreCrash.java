@@ -22,18 +22,24 @@ import org.ackmark.wal.store.StoreOptions;
 /**
  * The disks that a failure has left of a store. Single use.
  *
- * @param acknowledged the number of puts that were acknowledged before
+ * @param acknowledged the puts that were acknowledged before
  * @param disks by replica, in the order in which the replicas are asked to start the next leader
  */
-record StoreCrash(Failure failure, int acknowledged, Map<Integer, SimDisk> disks) {
+record StoreCrash(Failure failure, BitSet acknowledged, Map<Integer, SimDisk> disks) {
   static final int VALUE_BYTES = 256;
+  private static final int LARGE_BYTES = 1 << 10;
+  private static final int LARGE_IN = 16;
+
+  static int valueBytes(int put) {
+    return put % LARGE_IN == 1 ? LARGE_BYTES : VALUE_BYTES;
+  }
 
   static Bytes key(int put) {
     return Bytes.utf8("key-" + put);
   }
 
   static Bytes value(int put) {
-    byte[] value = new byte[VALUE_BYTES];
+    byte[] value = new byte[valueBytes(put)];
     new SplittableRandom(put).nextBytes(value);
     return Bytes.of(value);
   }
@@ -46,7 +52,7 @@ record StoreCrash(Failure failure, int acknowledged, Map<Integer, SimDisk> disks
     WalOptions options = TestedLog.of(written).recoveredAs(Variant.GROUP).options();
     disks.values().forEach(disk -> disk.syncDelay(Duration.ZERO));
     BitSet lost = new BitSet();
-    lost.set(0, acknowledged);
+    lost.or(acknowledged);
     int needed = new ReplicaFailure(tested.quorum(), Set.of(0), Fate.BACK).neededForStart();
     if (tested.alone() || disks.size() < needed) {
       for (SimDisk disk : disks.values()) {
@@ -67,7 +73,7 @@ record StoreCrash(Failure failure, int acknowledged, Map<Integer, SimDisk> disks
 
   private void clearKept(BitSet lost, SimDisk disk, LogOpener log) throws IOException {
     try (LogStore store = LogStore.open(disk, log, StoreOptions.DEFAULTS)) {
-      for (int put = 0; put < acknowledged; put++) {
+      for (int put = 0; put < acknowledged.length(); put++) {
         if (store.get(key(put)).equals(Optional.of(value(put)))) {
           lost.clear(put);
         }

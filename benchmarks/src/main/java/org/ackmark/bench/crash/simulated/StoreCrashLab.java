@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.ackmark.bench.crash.lab.Parallelism;
 import org.ackmark.bench.process.Tasks;
 import org.ackmark.bench.process.Tasks.Task;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.quorum.Quorum;
+import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.StoreLoss;
 import org.ackmark.results.crash.StoreLoss.Failure;
 import org.ackmark.wal.Level;
@@ -96,7 +98,7 @@ public record StoreCrashLab(long seed) {
       throws IOException, InterruptedException {
     Set<Failure> missed = EnumSet.copyOf(failures);
     for (int run = 0; run < MAX_CONTROL_RUNS && !missed.isEmpty(); run++) {
-      run(store, trial, seed + run).stream()
+      run(store, trial, seed + run, false, _ -> {}).stream()
           .filter(it -> it.lost() && it.violation() != null)
           .forEach(it -> missed.remove(it.failure()));
     }
@@ -109,17 +111,23 @@ public record StoreCrashLab(long seed) {
 
   List<StoreLoss> crash(TestedStore store) throws IOException, InterruptedException {
     List<Outcome> outcomes = new CopyOnWriteArrayList<>();
+    List<Coverage> covered = new CopyOnWriteArrayList<>();
     List<Task> runs = new ArrayList<>();
     for (int run = 0; run < RUNS; run++) {
       Trial trial = Trial.values()[run % Trial.values().length];
       long ofRun = seed + run;
-      runs.add(() -> outcomes.addAll(run(store, trial, ofRun)));
+      boolean blocking = run >= RUNS / 2;
+      runs.add(() -> outcomes.addAll(run(store, trial, ofRun, blocking, covered::add)));
     }
     Tasks.forEach(Parallelism.simulated(), runs, Task::run);
-    return store.failures().stream().map(failure -> row(store, failure, outcomes)).toList();
+    Coverage coverage = covered.stream().reduce(Coverage.NONE, Coverage::plus);
+    return store.failures().stream()
+        .map(failure -> row(store, failure, outcomes, coverage))
+        .toList();
   }
 
-  private static StoreLoss row(TestedStore store, Failure failure, List<Outcome> all) {
+  private static StoreLoss row(
+      TestedStore store, Failure failure, List<Outcome> all, Coverage coverage) {
     List<Outcome> own = all.stream().filter(it -> it.failure() == failure).toList();
     return new StoreLoss(
         store.log(),
@@ -129,10 +137,12 @@ public record StoreCrashLab(long seed) {
         RUNS,
         own.size(),
         (int) own.stream().filter(Outcome::lost).count(),
-        own.stream().map(Outcome::violation).filter(Objects::nonNull).findFirst().orElse(null));
+        own.stream().map(Outcome::violation).filter(Objects::nonNull).findFirst().orElse(null),
+        coverage);
   }
 
-  private static List<Outcome> run(TestedStore store, Trial trial, long seed)
+  private static List<Outcome> run(
+      TestedStore store, Trial trial, long seed, boolean blocking, Consumer<Coverage> covered)
       throws IOException, InterruptedException {
     boolean timed = trial == Trial.TIME;
     WalOptions small =
@@ -144,9 +154,12 @@ public record StoreCrashLab(long seed) {
                 store.options().preallocation(), Math.min(1, store.options().spareSegments()))
             .withInterval(
                 LAG_NS / 2, timed ? LAG_NS : NEVER_NS, timed ? Integer.MAX_VALUE : LAG_BYTES);
-    StoreLoad load = new StoreLoad(store, small, seed, trial != Trial.BYTES_WITHOUT_LAGGARDS);
+    StoreLoad load =
+        new StoreLoad(store, small, seed, trial != Trial.BYTES_WITHOUT_LAGGARDS, blocking);
     try {
-      return load.run().stream().map(crash -> judge(store, small, load, crash)).toList();
+      List<StoreCrash> crashes = load.run();
+      covered.accept(load.coverage());
+      return crashes.stream().map(crash -> judge(store, small, load, crash)).toList();
     } catch (IOException e) {
       throw new IOException(
           "crash simulation failed for %s seed=%s: %s".formatted(store.log(), seed, e.getMessage()),
@@ -167,15 +180,15 @@ public record StoreCrashLab(long seed) {
       return new Outcome(failure, false, null);
     }
     boolean bounded = store.bounded() && failure == Failure.POWER;
-    int oldest = lost.nextSetBit(0);
+    int newestKept = crash.acknowledged().stream().filter(put -> !lost.get(put)).max().orElse(0);
     String violation = null;
     if (store.survives().contains(failure)) {
       violation = "it lost acknowledged puts";
-    } else if (lost.nextClearBit(oldest) < crash.acknowledged()) {
+    } else if (lost.stream().anyMatch(put -> load.precedes(put, newestKept))) {
       violation = "it lost a put, but kept a later one";
-    } else if (bounded && lost.cardinality() > small.lagBytes() / StoreCrash.VALUE_BYTES) {
+    } else if (bounded && lost.stream().map(StoreCrash::valueBytes).sum() > small.lagBytes()) {
       violation = "it lost more than its limit in bytes";
-    } else if (bounded && load.betweenNs(oldest, lost.length() - 1) > small.lagNs()) {
+    } else if (bounded && load.spanNs(lost) > small.lagNs()) {
       violation = "it lost more than its limit in time";
     }
     return new Outcome(failure, true, violation);

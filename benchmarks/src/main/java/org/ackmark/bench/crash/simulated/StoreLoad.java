@@ -3,6 +3,7 @@ package org.ackmark.bench.crash.simulated;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,17 +11,22 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
+import org.ackmark.bench.crash.lab.CoverageCounter;
+import org.ackmark.bench.process.Tasks;
 import org.ackmark.quorum.Quorum;
+import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.StoreLoss.Failure;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
+import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 
@@ -52,10 +58,13 @@ final class StoreLoad {
   private final int crashingPut;
   private final SimulatedReplicas replicas;
   private final List<SimDisk> disks = new ArrayList<>();
-  private final List<CompletableFuture<Void>> puts = new ArrayList<>();
+  private final List<Future<Void>> puts = new ArrayList<>();
   private final List<StoreCrash> crashes = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Void> stall = new CompletableFuture<>();
-  private final AtomicInteger acknowledged = new AtomicInteger();
+  private final boolean blocking;
+  private final AtomicInteger inFlight = new AtomicInteger();
+  private final CoverageCounter covered = new CoverageCounter();
+  private final BitSet acknowledged = new BitSet(); // guarded by this
   private final AtomicLongArray acknowledgedNs = new AtomicLongArray(PUTS);
   private final long[] submittedNs = new long[PUTS];
 
@@ -63,8 +72,10 @@ final class StoreLoad {
    * Plans the load.
    *
    * @param lagging whether only W replicas get more than the first put; the others lead next
+   * @param blocking whether each put has a thread that waits for it, so that puts overlap
    */
-  StoreLoad(TestedStore tested, WalOptions options, long seed, boolean lagging) {
+  StoreLoad(TestedStore tested, WalOptions options, long seed, boolean lagging, boolean blocking) {
+    this.blocking = blocking;
     this.tested = tested;
     this.random = new SplittableRandom(seed);
     Quorum quorum = tested.quorum();
@@ -98,12 +109,25 @@ final class StoreLoad {
   }
 
   /**
-   * Returns the time from the acknowledgement of one put to the submission of a later one. A pause
+   * Returns the time from the first acknowledgement of these puts to their last submission. A pause
    * of the machine can't make that longer than the time between the log's two decisions.
    */
-  long betweenNs(int earlier, int later) {
+  long spanNs(BitSet some) {
     // Laggards may have acknowledged the first put, before the replicas that got the others.
-    return later <= 1 ? 0 : submittedNs[later] - acknowledgedNs.get(Math.max(1, earlier));
+    return some.stream()
+        .filter(put -> put > 0)
+        .mapToLong(put -> submittedNs[some.length() - 1] - acknowledgedNs.get(put))
+        .max()
+        .orElse(0);
+  }
+
+  /** Returns whether a put is certain to be before another in the log. */
+  boolean precedes(int put, int other) {
+    return blocking ? submittedNs[other] - acknowledgedNs.get(put) > 0 : put < other;
+  }
+
+  Coverage coverage() {
+    return covered.coverage();
   }
 
   /** The store has no threads, and its log is closed with the replicas. */
@@ -141,45 +165,63 @@ final class StoreLoad {
       put(store);
     }
     Thread.sleep(patienceMs);
-    int count = acknowledged.get();
-    crashAll(count);
+    BitSet needed = acknowledged();
+    crashAll(needed);
     disks.forEach(disk -> disk.syncDelay(Duration.ZERO));
     stall.complete(null);
-    loseLeader(count);
+    loseLeader(needed);
   }
 
   private void put(LogStore store) {
     int put = puts.size();
     submittedNs[put] = System.nanoTime();
-    puts.add(
-        store
-            .putAsync(StoreCrash.key(put), StoreCrash.value(put))
-            .thenRun(() -> acknowledge(put))
-            .toCompletableFuture());
+    Bytes key = StoreCrash.key(put);
+    Bytes value = StoreCrash.value(put);
+    if (blocking) {
+      puts.add(
+          Tasks.start(
+              Thread::startVirtualThread,
+              () -> {
+                inFlight.incrementAndGet();
+                store.put(key, value);
+                acknowledge(put);
+              }));
+    } else {
+      inFlight.incrementAndGet();
+      puts.add(store.putAsync(key, value).thenRun(() -> acknowledge(put)).toCompletableFuture());
+    }
   }
 
   private void acknowledge(int put) {
     acknowledgedNs.set(put, System.nanoTime());
-    acknowledged.accumulateAndGet(put + 1, Math::max);
+    covered.add(!blocking, inFlight.getAndDecrement(), StoreCrash.valueBytes(put));
+    synchronized (this) {
+      acknowledged.set(put);
+    }
     if (put == crashingPut) {
-      crashAll(put + 1);
-      loseLeader(put + 1);
+      BitSet needed = acknowledged();
+      crashAll(needed);
+      loseLeader(needed);
     }
   }
 
-  private void crashAll(int count) {
-    crashes.add(new StoreCrash(Failure.POWER, count, copies(CrashClass.POWER)));
-    crashes.add(new StoreCrash(Failure.PROCESS, count, copies(CrashClass.PROCESS)));
+  private synchronized BitSet acknowledged() {
+    return acknowledged.get(0, PUTS);
   }
 
-  private void loseLeader(int count) {
+  private void crashAll(BitSet needed) {
+    crashes.add(new StoreCrash(Failure.POWER, needed, copies(CrashClass.POWER)));
+    crashes.add(new StoreCrash(Failure.PROCESS, needed, copies(CrashClass.PROCESS)));
+  }
+
+  private void loseLeader(BitSet needed) {
     if (tested.failures().contains(Failure.MACHINE)) {
       if (tested.quorum().level() == Level.RECEIVED) {
         replicas.writeReceived(); // the followers live on, with their memory
       }
       Map<Integer, SimDisk> left = copies(CrashClass.PROCESS);
       left.remove(0);
-      crashes.add(new StoreCrash(Failure.MACHINE, count, left));
+      crashes.add(new StoreCrash(Failure.MACHINE, needed, left));
     }
   }
 
@@ -190,9 +232,9 @@ final class StoreLoad {
   }
 
   private void await(int put) throws IOException, InterruptedException {
-    CompletableFuture<Void> stage = puts.get(put);
+    Future<Void> stage = puts.get(put);
     replicas.await(stage::isDone, "the acknowledgement of put " + put);
-    if (stage.isCompletedExceptionally()) {
+    if (stage.state() == Future.State.FAILED) {
       throw new IOException(
           "put " + put + " failed: " + stage.exceptionNow(), stage.exceptionNow());
     }

@@ -12,7 +12,7 @@
  * <p>Half of the tests inject an I/O error while other threads are writing. {@code FailureSites}
  * chooses where the error occurs, so that every call site that modifies the disk fails in turn.
  * Other tests truncate the log, or write a few huge records or hundreds of tiny records ({@code
- * RecordSizes}).
+ * RecordSizes}). An {@code OverlappingRun} drives a bare log as the benchmarks do.
  *
  * <p>The tests also flip bits in the files of a cleanly closed log. The log may then refuse to
  * open, but must not mistake the corruption for a torn final write. {@code SnapshotReplica} checks

@@ -32,6 +32,7 @@ class ReplicaCutLabTest {
 
   private static String outcome(ReplicaLoss row) {
     assertEquals(row.promised(), !row.lost(), row::toString);
+    assertTrue(row.coverage().blocking() > 0 && row.coverage().callbacks() > 0, row::toString);
     return (row.lost() ? "loses" : "keeps") + (row.leaderStarts() ? "" : ", stops");
   }
 

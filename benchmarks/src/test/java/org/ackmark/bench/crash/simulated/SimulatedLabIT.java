@@ -69,6 +69,7 @@ class SimulatedLabIT {
     assertEquals(List.of(), failures.kept());
     assertEquals(0, outcome.damaged(), outcome.toString());
     assertTrue(outcome.statesDistinct() >= STATES, outcome.toString());
+    assertTrue(outcome.coverage().blocking() > 0 && outcome.coverage().callbacks() > 0);
     if (variant.guarantee() == Guarantee.POWER_LOSS) {
       assertTrue(outcome.lostNothing(), outcome.toString());
     }

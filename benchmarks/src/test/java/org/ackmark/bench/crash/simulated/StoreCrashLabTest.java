@@ -35,6 +35,11 @@ class StoreCrashLabTest {
                 log(Variant.ASYNC, "2-1-2-received")));
 
     assertEquals(List.of(), broken(rows), rows::toString);
+    assertTrue(
+        rows.stream()
+            .map(StoreLoss::coverage)
+            .allMatch(
+                it -> it.blocking() > 0 && it.callbacks() > 0 && it.maxRecordBytes() == 1024));
     assertEquals(2, rows.stream().filter(StoreLoss::bounded).count());
     assertTrue(rows.stream().allMatch(it -> it.crashes() >= StoreLoss.MIN_CRASHES));
   }
