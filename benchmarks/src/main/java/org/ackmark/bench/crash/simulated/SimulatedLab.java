@@ -44,11 +44,11 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
   /** The CPUs that the threads keep busy: a test waits for syncs about half of its time. */
   private static final int PROCESSORS = Math.ceilDiv(THREADS, 2);
 
-  /** Each thread begins with one of these, so the first two have both ways of acknowledging. */
+  /** They run in pairs, so that even the shortest test has both ways of acknowledging. */
   private static final List<ThreadKind> LOADS =
       List.of(ThreadKind.CALLBACKS, ThreadKind.VIRTUAL, ThreadKind.EVENT_LOOP, ThreadKind.PLATFORM);
 
-  private static final int LOADED_IN = 4; // such a load precedes one in this many lifetimes
+  private static final int LOADED_IN = 5; // one in this many pairs of runs
   private static final long CONTROL_STATES = 100;
 
   private static final long SEGMENT_BYTES = 8 << 10; // about thirty records, so that it rolls often
@@ -172,23 +172,23 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
     Function<SplittableRandom, RecordSizes> scales = each -> RecordSizes.any(subject, each);
     SplittableRandom random = new SplittableRandom(seed);
     ComputingTime time = new ComputingTime();
-    AtomicInteger loads = new AtomicInteger();
+    AtomicInteger runs = new AtomicInteger();
     Tasks.forEach(
         THREADS,
         Stream.generate(random::split).limit(THREADS).toList(),
         seeds -> {
-          int lifetimes = 0;
           do {
-            if (!lying && lifetimes++ % LOADED_IN == 0) {
-              ThreadKind threads = LOADS.get(loads.getAndIncrement() % LOADS.size());
-              long own = seeds.nextLong();
+            tally.addRun();
+            int run = runs.getAndIncrement();
+            long own = seeds.nextLong();
+            if (!lying && run / 2 % LOADED_IN == 0) {
+              ThreadKind threads = LOADS.get(run % LOADS.size());
               SimDisk disk =
                   new SimDisk("seed=" + own, Strictness.POSIX_WORST, SimDisk.SECTOR_BYTES);
-              tally.addRun();
               tally.cover(new OverlappingRun(subject, disk, own).run(threads, checker));
+            } else {
+              new LogLifetime(subject, scales, places, checker, own, lying).run();
             }
-            tally.addRun();
-            new LogLifetime(subject, scales, places, checker, seeds.nextLong(), lying).run();
             afterEach.run();
           } while (!enough.spentAfter(tally, time.tookNs(enough.byClock()))
               && !Thread.currentThread().isInterrupted());
