@@ -1,6 +1,7 @@
 package org.ackmark.bench.crash.catalogue;
 
 import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.DSYNC;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -55,6 +56,9 @@ final class DsyncLog implements ForeignLog {
 
   private void recover() throws IOException {
     Files.readAllLines(manifest).forEach(line -> numbers.add(Integer.valueOf(line)));
+    if (numbers.isEmpty()) {
+      throw new IOException(manifest + " lists no segment");
+    }
     if (flaw == Flaw.TEXT_ORDER) {
       numbers.sort(Comparator.comparing(Object::toString));
     }
@@ -65,7 +69,7 @@ final class DsyncLog implements ForeignLog {
   }
 
   private void start(int number) throws IOException {
-    file = folder.open(number, DSYNC, TRUNCATE_EXISTING);
+    file = folder.open(number, DSYNC, flaw == Flaw.LEFTOVER_FILE ? CREATE_NEW : TRUNCATE_EXISTING);
     end = 0;
     numbers.add(number);
     manifestIsStale = flaw == Flaw.STALE_MANIFEST && numbers.size() == 2;
@@ -82,7 +86,7 @@ final class DsyncLog implements ForeignLog {
         CREATE,
         WRITE,
         TRUNCATE_EXISTING,
-        DSYNC);
+        flaw == Flaw.UNSYNCED_CREATION && numbers.size() == 1 ? WRITE : DSYNC);
     Files.move(next, manifest, StandardCopyOption.ATOMIC_MOVE);
     folder.sync();
   }

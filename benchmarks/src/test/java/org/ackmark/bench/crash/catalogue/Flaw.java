@@ -51,7 +51,28 @@ enum Flaw {
   STALE_MANIFEST(Design.DSYNC, "eBay/Jungle/pull/190"),
 
   /** Segments are sorted as text, so that 10, which the second roll makes, comes before 9. */
-  TEXT_ORDER(Design.DSYNC, "sbtourist/Journal.IO/issues/15");
+  TEXT_ORDER(Design.DSYNC, "sbtourist/Journal.IO/issues/15"),
+
+  /** Recovery logs the records of a torn segment again, so a crash in it leaves them twice. */
+  RELOGGED_RECOVERY(Design.QUEUE, "weaviate/weaviate/issues/1716"),
+
+  /** The first chunk of a torn record above 32 KiB stays in the buffer, before the next record. */
+  STALE_CHUNK(Design.QUEUE, "cockroachdb/pebble/issues/3865"),
+
+  /** The mark of a clean close outlives a restart; in the report, only while logs are loaded. */
+  KEPT_CLEAN_MARK(Design.LEADER, "apache/kafka/pull/9364"),
+
+  /** Recovery deletes a segment without records, although it is the one open for writing. */
+  UNLINKED_SEGMENT(Design.LEADER, "Basekick-Labs/arc/issues/594"),
+
+  /** The end moves before the record is copied, so another thread's commit may pass over it. */
+  UNFILLED_SLOT(Design.MAPPED, "justrach/turbodb/issues/54"),
+
+  /** The empty file that a crash in a roll leaves makes each later roll fail. */
+  LEFTOVER_FILE(Design.DSYNC, "influxdata/influxdb/pull/27305"),
+
+  /** The manifest of a new log is not synced, although all later ones are. */
+  UNSYNCED_CREATION(Design.DSYNC, "google/leveldb/pull/604");
 
   private final Design design;
   private final String pathOnGitHub;

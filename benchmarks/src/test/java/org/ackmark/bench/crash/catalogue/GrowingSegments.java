@@ -1,8 +1,13 @@
 package org.ackmark.bench.crash.catalogue;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.DSYNC;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,16 +44,30 @@ final class GrowingSegments implements AutoCloseable {
   private void recover() throws IOException {
     ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
     if (file.read(header, 0) == HEADER_BYTES && header.getLong(0) == MAGIC) {
-      end =
-          flaw == Flaw.KEPT_TEAR
-              ? file.size()
-              : Frames.scan(folder.file(number), HEADER_BYTES, _ -> {}).offset();
+      end = findEnd();
       Frames.cut(file, end);
+      if (flaw == Flaw.UNLINKED_SEGMENT && end == HEADER_BYTES) {
+        Files.delete(folder.file(number));
+      }
     } else if (flaw == Flaw.HEADERLESS_SEGMENT && number > 1) {
       throw new IOException(folder.file(number) + " has no header");
     } else {
       writeHeader();
     }
+  }
+
+  private long findEnd() throws IOException {
+    if (flaw == Flaw.KEPT_CLEAN_MARK && Files.exists(cleanMark()) && Files.size(cleanMark()) > 0) {
+      return Long.parseLong(Files.readString(cleanMark()));
+    }
+    return flaw == Flaw.KEPT_TEAR
+        ? file.size()
+        : Frames.scan(folder.file(number), HEADER_BYTES, _ -> {}).offset();
+  }
+
+  /** Holds the segment's end at a clean close, which saves recovery the scan. */
+  private Path cleanMark() {
+    return folder.path().resolve(number + ".clean");
   }
 
   private void writeHeader() throws IOException {
@@ -117,6 +136,12 @@ final class GrowingSegments implements AutoCloseable {
   @Override
   public synchronized void close() throws IOException {
     closeFull();
-    file.close();
+    try (FileChannel last = file) {
+      if (flaw == Flaw.KEPT_CLEAN_MARK && last.isOpen()) {
+        force(last);
+        Files.writeString(cleanMark(), Long.toString(end), CREATE, DSYNC);
+        folder.sync();
+      }
+    }
   }
 }

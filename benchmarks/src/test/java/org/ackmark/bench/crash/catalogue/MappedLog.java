@@ -8,6 +8,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.util.concurrent.locks.StampedLock;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.spi.ForeignLog;
 
@@ -24,6 +25,7 @@ final class MappedLog implements ForeignLog {
   private final SegmentFolder folder;
   private final Flaw flaw;
   private final FailStop failStop = new FailStop();
+  private final StampedLock mapping = new StampedLock(); // shared by copies outside the monitor
   private Arena arena; // null if nothing is mapped
   private MemorySegment segment;
   private int number;
@@ -54,7 +56,28 @@ final class MappedLog implements ForeignLog {
   }
 
   @Override
-  public synchronized long append(ByteBuffer record) throws IOException {
+  public long append(ByteBuffer record) throws IOException {
+    MemorySegment slot;
+    long token;
+    long stamp;
+    synchronized (this) {
+      slot = reserve(record);
+      token = SegmentFolder.token(number, end);
+      if (flaw != Flaw.UNFILLED_SLOT) {
+        slot.copyFrom(MemorySegment.ofBuffer(record));
+        return token;
+      }
+      stamp = mapping.readLock();
+    }
+    try {
+      slot.copyFrom(MemorySegment.ofBuffer(record));
+    } finally {
+      mapping.unlockRead(stamp);
+    }
+    return token;
+  }
+
+  private MemorySegment reserve(ByteBuffer record) throws IOException {
     requireOpen();
     long bytes = LENGTH.byteSize() + record.remaining();
     if (end + bytes > segment.byteSize()) {
@@ -65,9 +88,8 @@ final class MappedLog implements ForeignLog {
       });
     }
     segment.set(LENGTH, end, record.remaining());
-    segment.asSlice(end + LENGTH.byteSize()).copyFrom(MemorySegment.ofBuffer(record));
     end += bytes;
-    return SegmentFolder.token(number, end);
+    return segment.asSlice(end - record.remaining());
   }
 
   @Override
@@ -128,6 +150,7 @@ final class MappedLog implements ForeignLog {
 
   private void unmap() {
     if (arena != null) {
+      mapping.unlockWrite(mapping.writeLock()); // waits for the copies
       arena.close();
       arena = null;
     }

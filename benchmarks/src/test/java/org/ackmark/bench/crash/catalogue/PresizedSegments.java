@@ -1,15 +1,21 @@
 package org.ackmark.bench.crash.catalogue;
 
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /**
  * Sparse segments that have their full size from the start, for one writing thread. Recovery leaves
  * a torn end as it is and starts a new segment, so no stale record behind the tear can come back.
  */
 final class PresizedSegments implements AutoCloseable {
+  private static final int CHUNK_BYTES = 32 << 10;
+
   private final SegmentFolder folder;
   private final Flaw flaw;
   private FileChannel file;
@@ -24,6 +30,18 @@ final class PresizedSegments implements AutoCloseable {
       recover();
     }
     startNext();
+    if (flaw == Flaw.RELOGGED_RECOVERY && number > 1) {
+      relogIfTorn(folder.file(number - 1));
+    }
+  }
+
+  private void relogIfTorn(Path old) throws IOException {
+    if (Frames.scan(old, 0, _ -> {}).torn()) {
+      Frames.scan(old, 0, record -> write(Frames.of(record)));
+      sync();
+      Files.delete(old);
+      folder.sync();
+    }
   }
 
   private void recover() throws IOException {
@@ -61,9 +79,35 @@ final class PresizedSegments implements AutoCloseable {
   }
 
   void scan(Frames.Sink sink) throws IOException {
+    if (flaw == Flaw.STALE_CHUNK) {
+      scanThroughBuffer(sink);
+      return;
+    }
     for (int each : folder.numbers()) {
       if (Frames.scan(folder.file(each), 0, sink).torn() && flaw == Flaw.HIDDEN_SEGMENTS) {
         return;
+      }
+    }
+  }
+
+  private void scanThroughBuffer(Frames.Sink sink) throws IOException {
+    ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+    Frames.Sink buffered =
+        record -> {
+          buffer.write(record.array(), record.arrayOffset(), record.remaining());
+          sink.accept(ByteBuffer.wrap(buffer.toByteArray()));
+          buffer.reset();
+        };
+    for (int each : folder.numbers()) {
+      Frames.End last = Frames.scan(folder.file(each), 0, buffered);
+      if (last.torn()) {
+        try (DataInputStream in = new DataInputStream(Files.newInputStream(folder.file(each)))) {
+          in.skipNBytes(last.offset());
+          if (in.readInt() > CHUNK_BYTES) {
+            in.skipNBytes(Integer.BYTES);
+            buffer.writeBytes(in.readNBytes(CHUNK_BYTES));
+          }
+        }
       }
     }
   }
