@@ -24,6 +24,12 @@ public final class CoverageText {
     Map<String, Coverage> logs = new LinkedHashMap<>();
     Groups.by(rows, row -> row.log().variant())
         .forEach((log, own) -> Coverage.of(own).ifPresent(it -> logs.put(log, it)));
+    // The test of a log that fails ends early, and would understate that of the others.
+    List<String> failed =
+        rows.stream().filter(CrashRow::broken).map(row -> row.log().variant()).toList();
+    if (!failed.containsAll(logs.keySet())) {
+      failed.forEach(logs::remove);
+    }
     return logs.isEmpty() ? Optional.empty() : Optional.of(ofEach(logs));
   }
 

@@ -61,12 +61,19 @@ public final class RocksProvider implements LogProvider {
 
   @Override
   public ForeignLog open(Path directory) throws IOException {
-    return open(directory, /* synced= */ true);
+    return open(directory, RocksStore.MEMTABLE_BYTES);
   }
 
-  private static ForeignLog open(Path directory, boolean synced) throws IOException {
+  /** RocksDB begins a new log file with each memtable. */
+  @Override
+  public ForeignLog open(Path directory, long segmentBytes) throws IOException {
+    return open(directory, /* synced= */ true, segmentBytes);
+  }
+
+  private static ForeignLog open(Path directory, boolean synced, long memtableBytes)
+      throws IOException {
     try {
-      return new GroupedLog(new RocksStore(directory, synced));
+      return new GroupedLog(new RocksStore(directory, synced, memtableBytes));
     } catch (RocksDBException e) {
       throw new IOException("RocksDB can't open " + directory + ": " + e.getMessage(), e);
     }
@@ -77,6 +84,9 @@ public final class RocksProvider implements LogProvider {
   public List<LogProvider> otherSettings() {
     return List.of(
         AlternativeConfiguration.weaker(
-            this, "unsynced", MEMTABLE, directory -> open(directory, /* synced= */ false)));
+            this,
+            "unsynced",
+            MEMTABLE,
+            directory -> open(directory, /* synced= */ false, RocksStore.MEMTABLE_BYTES)));
   }
 }

@@ -17,7 +17,7 @@ import org.rocksdb.WriteOptions;
 
 /** Stores log records in RocksDB, keyed by record number starting at 1. */
 final class RocksStore implements GroupedLog.Store {
-  private static final long MEMTABLE_BYTES = 1L << 30;
+  static final long MEMTABLE_BYTES = 1L << 30;
 
   /**
    * RocksDB reserves a memtable's size for each log file, which would fill the crash lab's disks.
@@ -34,10 +34,10 @@ final class RocksStore implements GroupedLog.Store {
   private final long recordsBefore;
   private long last;
 
-  RocksStore(Path directory, boolean synced) throws RocksDBException {
+  RocksStore(Path directory, boolean synced, long memtableBytes) throws RocksDBException {
     long diskBytes = directory.toFile().getTotalSpace();
     options.setWriteBufferSize(
-        Math.max(Preallocation.bytes(), Math.min(MEMTABLE_BYTES, diskBytes / MEMTABLES_ON_A_DISK)));
+        Math.max(Preallocation.bytes(), Math.min(memtableBytes, diskBytes / MEMTABLES_ON_A_DISK)));
     options.setRecycleLogFileNum(synced ? 1 : 0);
     writes.setSync(synced);
     database = RocksDB.open(options, directory.toString());

@@ -20,6 +20,8 @@ import org.ackmark.bench.crash.lab.StateVerdict;
 public final class AcknowledgementTimes implements VictimListener {
   private record Incarnation(long fromNs, long foundLsn, AcknowledgedRecords acks) {}
 
+  private static final long LIVELY_NS = 100_000_000;
+
   private final boolean keepsShown;
   private final List<Incarnation> incarnations =
       new ArrayList<>(); // guarded by this, as is all below
@@ -94,6 +96,11 @@ public final class AcknowledgementTimes implements VictimListener {
   /** Returns whether the log failed in a new directory before it had acknowledged anything. */
   synchronized boolean neverStarted() {
     return neverStarted;
+  }
+
+  /** Returns whether the last process has just acknowledged a record, so that it does not hang. */
+  public synchronized boolean isLively() {
+    return acknowledgedInLast() > 0 && System.nanoTime() - commits.getLast().ackedNs() < LIVELY_NS;
   }
 
   /** Returns why a process failed without being killed. */

@@ -52,8 +52,6 @@ public record KillLab(
    */
   private static final int COPIES = 2;
 
-  private static final int MIN_LOGS_OF_A_PROCESS = 4;
-
   private static final int MAX_KILLS_FOR_A_VERDICT = 8 * CrashOutcome.MIN_STATES;
   private static final long SEGMENT_BYTES = 16 << 10;
   private static final int BUFFER_BYTES = 1 << 16;
@@ -154,14 +152,10 @@ public record KillLab(
     }
   }
 
-  private static int copies(List<KillResults> kills) {
-    return Math.max(COPIES, MIN_LOGS_OF_A_PROCESS / kills.size());
-  }
-
   private KilledLogs group(
       int number, List<KillResults> kills, Failures failures, List<String> flags) {
     List<KilledLog> logs = new ArrayList<>();
-    for (int copy = 0; copy < copies(kills); copy++) {
+    for (int copy = 0; copy < COPIES; copy++) {
       for (KillResults each : kills) {
         Path place = folder.resolve("%s-%s".formatted(number, logs.size()));
         logs.add(new KilledLog(each, place, fileSystem, failures, random.split()));
@@ -180,7 +174,7 @@ public record KillLab(
           do {
             group.runAndKill();
             kills.forEach(each -> each.tally().addRun()); // logs in one process count once
-          } while (!enough.test(crashes.addAndGet(copies(kills))));
+          } while (!enough.test(crashes.addAndGet(COPIES)));
           group.recoverLastCrashes();
         });
   }

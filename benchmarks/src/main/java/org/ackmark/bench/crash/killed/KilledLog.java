@@ -19,6 +19,7 @@ import org.ackmark.bench.crash.lab.SavedState;
 import org.ackmark.bench.crash.lab.SavedState.Contents;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.crash.lab.TooSlowException;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.ThreadKind;
@@ -41,6 +42,7 @@ final class KilledLog implements VictimListener {
   private static final int OUTSTANDING = 8;
   private static final int BARE_IN = 4; // of Ackmark's logs; the others have a store
   private static final int BARE_BYTES = 1 << 10;
+  private static final int SLOW_RECORDS = 1000; // about 3 s
   private static final int BARE_WRITERS = 64;
   private static final long BARE_PACE_NS = 200_000;
 
@@ -146,7 +148,8 @@ final class KilledLog implements VictimListener {
         incarnations % 2 == 1 ? null : kinds[random.nextInt(kinds.length)],
         BARE_WRITERS,
         random.nextBoolean() ? BARE_PACE_NS : 0,
-        script.recordsIn(MAX_BARE_BYTES));
+        script.recordsIn(MAX_BARE_BYTES) + SLOW_RECORDS,
+        SLOW_RECORDS);
   }
 
   private void begin() throws IOException {
@@ -194,11 +197,16 @@ final class KilledLog implements VictimListener {
     }
   }
 
-  /**
-   * Blocks until a bare log is being written, or until the given time. Its load is slow to start.
-   */
-  void awaitWriting(long untilNs) throws InterruptedException {
-    writing.await(untilNs - System.nanoTime(), TimeUnit.NANOSECONDS);
+  /** Blocks until a bare log has something to lose. Its load is slow to start. */
+  void awaitWriting(HangTimer timer) throws TooSlowException, InterruptedException {
+    while (!writing.await(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
+      if (timer.isOver(_ -> 0)) {
+        throw new TooSlowException(
+            "%s acknowledged nothing for %s"
+                .formatted(subject.label(), Quantity.ofNs(HangTimer.LIMIT_NS)),
+            "look for a deadlock in the log");
+      }
+    }
   }
 
   /** Blocks until the log has stopped in its trap, or until the given time. */

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  */
 record KilledLogs(List<KilledLog> logs, Path errors, List<String> flags, SplittableRandom random) {
   private static final long MIN_UPTIME_NS = 5_000_000; // until the kill, after the recovery
-  private static final long MAX_START_NS = 10_000_000_000L;
+
   private static final long MAX_UPTIME_NS = 500_000_000;
   private static final int TIMED_KILLS_IN =
       4; // one in this many; in the others each log has a trap
@@ -33,9 +33,9 @@ record KilledLogs(List<KilledLog> logs, Path errors, List<String> flags, Splitta
             victim.hangTimer()); // one after another, so that recovery times are meaningful
       }
       victim.release();
-      long untilNs = System.nanoTime() + MAX_START_NS;
+
       for (KilledLog log : logs) {
-        log.awaitWriting(untilNs);
+        log.awaitWriting(victim.hangTimer());
       }
       if (trapped) {
         awaitTrapped();

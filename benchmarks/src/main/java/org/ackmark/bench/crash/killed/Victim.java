@@ -121,12 +121,11 @@ final class Victim {
     private void continueBare(Wal log, RecoveryFinding found) {
       resume(
           found,
-          script -> {
-            new BenchmarkLoad(
-                    log, script, task.writers(), commit -> pipe.acknowledged(index, commit))
-                .write();
-            parkForEver(); // closing would sync
-          });
+          script ->
+              new BenchmarkLoad(
+                      log, script, task.writers(), commit -> pipe.acknowledged(index, commit))
+                  .write());
+      parkForEver(); // closing would sync, and after a failure other writers may still use the log
     }
 
     private void resume(RecoveryFinding found, Tasks.Action<RecordScript> writing) {

@@ -2,12 +2,7 @@ package org.ackmark.bench.crash.lab;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.util.concurrent.FutureTask;
-import org.ackmark.bench.process.AwakeClock;
-import org.ackmark.bench.process.Tasks;
 import org.ackmark.wal.Wal;
-import org.ackmark.wal.io.Uninterrupted;
 import org.apache.commons.io.function.IOBiConsumer;
 import org.apache.commons.io.function.IOSupplier;
 
@@ -74,18 +69,11 @@ public record BareRecovery(IOSupplier<Wal> opening) {
   }
 
   private static void commit(Wal log, ByteBuffer record) throws IOException {
-    FutureTask<Void> commit = Tasks.future(() -> log.commit(log.append(record)));
-    Thread thread = Thread.ofPlatform().daemon().name("next-commit").start(commit);
-    Uninterrupted.run(() -> {
-      AwakeClock clock = new AwakeClock();
-      while (!thread.join(Duration.ofNanos(StallTimer.POLL_INTERVAL_NS))) {
-        if (clock.elapsedNs() > HangTimer.LIMIT_NS) {
-          thread.interrupt();
-          throw new FaultException(
-              RecoveryFinding.ContentFault.LATE, "the first commit after the recovery hangs");
-        }
-      }
-      Tasks.result(commit);
-    });
+    try {
+      log.commit(log.append(record));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("the first commit after the recovery was interrupted", e);
+    }
   }
 }

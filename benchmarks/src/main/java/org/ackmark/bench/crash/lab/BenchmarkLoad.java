@@ -40,8 +40,15 @@ public final class BenchmarkLoad implements CommitTarget {
    *     and all writers pause now and then
    * @param paceNs shortest average time between two appends; 0 for none
    * @param records they stop after about this many
+   * @param slowRecords so many of the last ones are written slowly, so that a late crash still
+   *     finds the log at work
    */
-  public record Writers(ThreadKind threads, int count, long paceNs, long records) {
+  public record Writers(
+      ThreadKind threads, int count, long paceNs, long records, long slowRecords) {
+    public Writers(ThreadKind threads, int count, long paceNs, long records) {
+      this(threads, count, paceNs, records, 0);
+    }
+
     public Writers {
       if (count < 1 || paceNs < 0 || records < 1) {
         throw new IllegalArgumentException(
@@ -123,10 +130,14 @@ public final class BenchmarkLoad implements CommitTarget {
   }
 
   private void keepPace() {
-    long stepNs = onceIn(PAUSE_IN) ? PAUSE_NS : writers.paceNs;
+    long stepNs = onceIn(PAUSE_IN) || isNearItsEnd() ? PAUSE_NS : writers.paceNs;
     long untilNs =
         dueNs.updateAndGet(last -> Math.max(last, System.nanoTime() - MAX_BEHIND_NS) + stepNs);
     LockSupport.parkNanos(untilNs - System.nanoTime()); // returns at once if the time has passed
+  }
+
+  private synchronized boolean isNearItsEnd() {
+    return writers.slowRecords > Math.max(0, writers.records - begun);
   }
 
   private long appendNext() throws IOException {

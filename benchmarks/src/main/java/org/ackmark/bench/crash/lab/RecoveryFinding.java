@@ -21,6 +21,8 @@ import org.apache.commons.io.function.IOFunction;
  */
 public record RecoveryFinding(
     long lsn, ContentFault fault, String detail, long recoveryNs, Long nextLsn, List<Long> absent) {
+  private static final String OUT_OF_MEMORY = "the recovery ran out of memory: ";
+
   public RecoveryFinding {
     absent = List.copyOf(absent);
   }
@@ -43,6 +45,9 @@ public record RecoveryFinding(
       return recovery.apply(startNs);
     } catch (FaultException e) {
       return e.finding(System.nanoTime() - startNs);
+    } catch (OutOfMemoryError e) {
+      return new RecoveryFinding(
+          0, ContentFault.REFUSED, OUT_OF_MEMORY + e.getMessage(), System.nanoTime() - startNs);
     } catch (IOException | RuntimeException | Error e) {
       return new RecoveryFinding(
           0, ContentFault.REFUSED, Reason.of(e), System.nanoTime() - startNs);
@@ -51,6 +56,10 @@ public record RecoveryFinding(
 
   public boolean valid() {
     return fault == ContentFault.NONE;
+  }
+
+  public boolean ranOutOfMemory() {
+    return detail.contains(OUT_OF_MEMORY);
   }
 
   public boolean holds(long number) {

@@ -32,6 +32,7 @@ final class LogRuns implements FaultedRuns {
   private static final int MAX_OUTSTANDING = 512; // more than the buffer holds
   private static final long SNAPSHOT_EVERY = 250;
   private static final long PACE_NS = 250_000; // a log that doesn't wait then takes 150 ms
+  private static final long DISK_FOR_LONG_RUN_BYTES = 512 << 20;
   private static final int ENOUGH_ROLLS = 3; // in one run
 
   /** The simulation stalls Ackmark's logs and crashes them between their calls, and is faster. */
@@ -72,7 +73,9 @@ final class LogRuns implements FaultedRuns {
 
   @Override
   public boolean hasUntriedKind() {
-    return subject.isOurs() ? last == null : rounds == 0 || (rounds == 1 && !untried.isEmpty());
+    return subject.isOurs()
+        ? rounds == 0 || (rounds == 1 && untried.contains(RunKind.CALLBACKS))
+        : rounds == 0 || (rounds == 1 && !untried.isEmpty());
   }
 
   @Override
@@ -89,8 +92,9 @@ final class LogRuns implements FaultedRuns {
   private RunKind nextKind() {
     if (untried.isEmpty()) {
       untried.addAll(subject.isOurs() ? OF_OURS : List.of(RunKind.values()));
-      if (Integer.bitCount(++rounds + 1)
-          > 1) { // it is slow, so only rounds 1, 3, 7 and so on have it
+      // The long run is slow, so only rounds 1, 3, 7 and so on have it.
+      if (Integer.bitCount(++rounds + 1) > 1
+          || harness.testedFs().empty().sizeBytes() < DISK_FOR_LONG_RUN_BYTES) {
         skipLongRun();
       }
       if (!waitsForDevice()) {
@@ -117,14 +121,7 @@ final class LogRuns implements FaultedRuns {
   private RecordedRun bare(RunKind kind) throws IOException, InterruptedException {
     Start start = fresh(kind.script(random.nextLong()));
     if (kind.continues()) {
-      List<FlushEpoch> epochs = FlushEpoch.of(last.trace());
-      start =
-          after(
-                  last,
-                  kind == RunKind.AFTER_ROLL && rolls() > 0
-                      ? Rolls.around(epochs, last, last.rolls().getFirst())
-                      : epochs.subList(epochs.size() / 2, epochs.size()))
-              .orElse(start);
+      start = after(last, last.chosen().getLast()).orElse(start);
     }
     Surroundings surroundings = kind.surroundings(harness.testedFs().type());
     last =
@@ -143,7 +140,9 @@ final class LogRuns implements FaultedRuns {
   private RecordedRun underStore() throws IOException, InterruptedException {
     Start start = fresh(storeScript());
     if (storeRuns % 2 == 1) {
-      start = after(lastOfStore, List.of()).orElse(start);
+      BlockTrace trace = lastOfStore.trace();
+      FlushEpoch end = new FlushEpoch(trace, trace.events().size() - 1);
+      start = after(lastOfStore, end.states(random.nextLong()).getFirst()).orElse(start);
     }
     lastOfStore = record(start, storeLoad(), Surroundings.QUIET);
     storeRuns++;
@@ -157,20 +156,10 @@ final class LogRuns implements FaultedRuns {
     return new Start(harness.testedFs(), script, 0);
   }
 
-  /**
-   * Returns what a power loss leaves at one of these flushes, or else at the end; empty if the log
-   * is damaged.
-   */
-  private Optional<Start> after(RecordedRun before, List<FlushEpoch> epochs) throws IOException {
-    BlockTrace trace = before.trace();
-    FlushEpoch epoch =
-        epochs.isEmpty()
-            ? new FlushEpoch(trace, trace.events().size() - 1)
-            : epochs.get(random.nextInt(epochs.size()));
+  /** Returns what a crash leaves; empty if the log is damaged. */
+  private Optional<Start> after(RecordedRun before, CrashState state) throws IOException {
     TestedFileSystem left =
-        harness
-            .testedFs()
-            .holding(new TracePlayer(trace).image(epoch.states(random.nextLong()).getFirst()));
+        harness.testedFs().holding(new TracePlayer(before.trace()).image(state));
     RecordScript script = before.acks().script();
     RecoveryFinding found = harness.lanes().first().inspect(left.empty(), subject, script);
     return found.valid()

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.ackmark.bench.crash.killed.VictimRunner.LogFailedException;
 import org.ackmark.bench.crash.lab.CrashLoop;
 import org.ackmark.bench.crash.lab.CrashTally;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.CrashClass;
@@ -30,6 +31,7 @@ final class PowerTally {
   private final Set<CrashClass> broken = ConcurrentHashMap.newKeySet();
   private final CrashLoop loop = new CrashLoop();
   private volatile long maxCounted = Long.MAX_VALUE;
+  private volatile boolean lostInPowerLoss;
   private long salt; // equal hashes of different runs are different states
 
   PowerTally(
@@ -46,6 +48,11 @@ final class PowerTally {
 
   CrashTally of(CrashClass crashClass) {
     return crashClass == CrashClass.KERNEL ? kernel : power;
+  }
+
+  /** Returns whether a power loss did worse than tear the records after the acknowledged ones. */
+  boolean hasLostInPowerLoss() {
+    return lostInPowerLoss;
   }
 
   boolean isBroken(CrashClass crashClass) {
@@ -158,6 +165,10 @@ final class PowerTally {
     loop.note(verdict, run.log(), state.crashClass());
     if (verdict.breaks(run.log(), state.crashClass())) {
       broken.add(state.crashClass());
+      if (state.crashClass() == CrashClass.POWER
+          && verdict.found().fault() != RecoveryFinding.ContentFault.TORN_TAIL) {
+        lostInPowerLoss = true;
+      }
       failures.add(run, state, verdict, lane);
     }
   }

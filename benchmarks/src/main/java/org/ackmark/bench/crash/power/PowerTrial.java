@@ -146,7 +146,7 @@ final class PowerTrial {
     tally
         .loop()
         .run(
-            () -> runs.hasUntriedKind() && !tally.isBroken(CrashClass.POWER) && !budget.isTimeUp(),
+            () -> runs.hasUntriedKind() && !tally.hasLostInPowerLoss() && !budget.isTimeUp(),
             () ->
                 judgeNext(runs, run -> tally.check(run, someOfEachShape(run), () -> false), notes));
     boolean leftOut = runs.hasUntriedKind() || tally.loop().isOver();
@@ -239,7 +239,7 @@ final class PowerTrial {
       tally.check(
           run,
           StateSelection.these(run.trace(), run.suspicious()),
-          () -> run.isLarge() && tally.isBroken(CrashClass.POWER));
+          () -> run.isLarge() && tally.hasLostInPowerLoss());
       sample.on(run);
       failures.warnOf(run, harness.lanes().first());
     } else {
@@ -280,7 +280,7 @@ final class PowerTrial {
     } finally { // an interrupted run keeps its findings
       classes.forEach(each -> notes.add(tally.row(runs.log(), each).lacking(gap)));
       failures.kept().forEach(notes::add);
-      failures.warning().ifPresent(notes::warn);
+      failures.warnings().forEach(notes::warn);
     }
   }
 }

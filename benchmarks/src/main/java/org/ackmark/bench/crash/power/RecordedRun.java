@@ -6,15 +6,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.ackmark.bench.crash.cause.CauseAnalysis;
 import org.ackmark.bench.crash.killed.AcknowledgementTimes;
 import org.ackmark.bench.crash.lab.CoverageCounter;
+import org.ackmark.bench.crash.lab.HangTimer;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.ReplayCommand;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.crash.lab.TooSlowException;
 import org.ackmark.bench.machine.trace.RecordedCalls;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.Coverage;
@@ -27,7 +28,7 @@ import org.ackmark.wal.Guarantee;
  *
  * @param testedFs the file system before the run
  * @param rolls the first record after each roll; null if they are unknown
- * @param momentsNs further times at which a crash is worth testing
+ * @param chosen further crashes to test; the next run may continue from the last of them
  */
 record RecordedRun(
     TestedLog subject,
@@ -35,7 +36,7 @@ record RecordedRun(
     AcknowledgementTimes acks,
     BlockTrace trace,
     List<Long> rolls,
-    List<Long> momentsNs,
+    List<CrashState> chosen,
     RecordedCalls calls)
     implements CrashableRun {
   static final RecordedCalls UNTRACED =
@@ -48,7 +49,10 @@ record RecordedRun(
     this(subject, testedFs, acks, trace, null, List.of(), UNTRACED);
   }
 
-  /** Returns a copy that knows its rolls and these moments. {@code lane} must be free meanwhile. */
+  /**
+   * Returns a copy that knows its rolls, and crashes at these times and at one flush to continue
+   * from. {@code lane} must be free meanwhile.
+   */
   RecordedRun examined(List<Long> atNs, RecoveryLane lane) throws IOException {
     long heldLsn = acks.servedLsn(trace.atNs(0));
     List<Long> own =
@@ -57,7 +61,21 @@ record RecordedRun(
             .flatMap(all -> all)
             .map(all -> all.stream().filter(number -> number > heldLsn).toList())
             .orElse(null);
-    return new RecordedRun(subject, testedFs, acks, trace, own, atNs, calls);
+    List<CrashState> states = new ArrayList<>();
+    atNs.stream()
+        .map(trace::firstAfter)
+        .forEach(cut ->
+            states.add(
+                new CrashState(CrashState.Shape.PREFIX, trace.durable(cut), cut, List.of())));
+    List<FlushEpoch> all = new ArrayList<>(FlushEpoch.of(trace));
+    all.add(new FlushEpoch(trace, trace.events().size() - 1));
+    List<FlushEpoch> near =
+        own == null || own.isEmpty()
+            ? all.subList(all.size() / 2, all.size())
+            : Rolls.around(all, this, own.getFirst());
+    long seed = acks.script().seed();
+    states.add(near.get(Math.floorMod(seed, near.size())).states(seed).getFirst());
+    return new RecordedRun(subject, testedFs, acks, trace, own, states, calls);
   }
 
   @Override
@@ -88,15 +106,24 @@ record RecordedRun(
   }
 
   @Override
-  public StateVerdict judge(CrashState state, Path directory) {
+  public StateVerdict judge(CrashState state, Path directory) throws IOException {
     RecordScript script = acks.script();
+    if (subject.isOurs()) {
+      return verdict(state, RecoveryLane.recover(directory, subject, script));
+    }
     // A log that has reached a limit of its own can't be asked for another commit.
-    boolean mayBeFull = !subject.isOurs() && acks.failure().isPresent();
-    return verdict(
-        state,
-        mayBeFull
-            ? subject.bare(directory, script).inspect(script)
-            : RecoveryLane.recover(directory, subject, script));
+    boolean mayBeFull = !chosen.isEmpty() && acks.failure().isPresent();
+    RecoveryFinding found =
+        WatchedRecovery.of(
+            () ->
+                mayBeFull
+                    ? subject.bare(directory, script).inspect(script)
+                    : subject.inspect(directory, script),
+            (isLarge() ? 5 : 1) * HangTimer.LIMIT_NS);
+    if (found.ranOutOfMemory() && isLarge()) {
+      throw new TooSlowException(found.detail(), "set a larger -Xmx in JDK_JAVA_OPTIONS");
+    }
+    return verdict(state, found);
   }
 
   @Override
@@ -108,24 +135,14 @@ record RecordedRun(
   public List<CrashState> suspicious() {
     List<CrashState> early =
         subject.guarantee() == Guarantee.POWER_LOSS ? EarlyAcknowledgement.states(this) : List.of();
-    if (subject.isOurs()) {
-      return early;
+    List<CrashState> states = new ArrayList<>(early);
+    states.addAll(chosen);
+    if (!subject.isOurs()) {
+      List<CrashState> after = StateSelection.afterAcknowledgements(trace, acks::ackedLsn);
+      states.addAll(isLarge() ? after.subList(after.size() - 2, after.size()) : after);
+      states.addAll(aroundRolls());
     }
-    List<CrashState> after = StateSelection.afterAcknowledgements(trace, acks::ackedLsn);
-    List<CrashState> atMoments =
-        momentsNs.stream()
-            .map(trace::firstAfter)
-            .map(cut -> new CrashState(CrashState.Shape.PREFIX, trace.durable(cut), cut, List.of()))
-            .toList();
-    return Stream.of(
-            early,
-            atMoments,
-            aroundRolls(),
-            isLarge() ? after.subList(after.size() - 2, after.size()) : after)
-        .flatMap(List::stream)
-        .distinct()
-        .sorted(Comparator.comparingInt(CrashState::cut))
-        .toList();
+    return states.stream().distinct().sorted(Comparator.comparingInt(CrashState::cut)).toList();
   }
 
   /**

@@ -64,7 +64,10 @@ final class RecoveryLanes implements AutoCloseable {
     Supplier<Built> queue = inOrder(new TracePlayer(run.trace()), states.iterator());
     AtomicReference<SmallDiskException> small = new AtomicReference<>();
     List<Future<Void>> working = new ArrayList<>();
-    int fitting = Parallelism.withDisks(neededBytes(run.trace()));
+    long laneBytes = neededBytes(run.trace());
+    // A log is recovered in this JVM, and may read all its files into the heap.
+    long inHeap = run.isLarge() ? Runtime.getRuntime().maxMemory() / 2 / laneBytes : Long.MAX_VALUE;
+    int fitting = Math.clamp(inHeap, 1, Parallelism.withDisks(laneBytes));
     for (RecoveryLane lane : lanes.subList(0, Math.min(fitting, lanes.size()))) {
       working.add(
           Tasks.start(

@@ -20,12 +20,16 @@ enum RunKind {
   /** A few threads, whose process is killed and restarted before the power fails. */
   RESTARTED(ThreadKind.PLATFORM, 8, NumberedRecord.MIN_BYTES, KillLab.LARGE_BYTES, 200),
 
+  CALLBACKS_OF_ALL_SIZES(ThreadKind.CALLBACKS, 16, 150),
   MANY_THREADS(ThreadKind.VIRTUAL, 256, 128, 128, 1500),
   EVENT_LOOP(ThreadKind.EVENT_LOOP, 256, 1500),
   LONE_WRITER(ThreadKind.PLATFORM, 1, 1 << 10, 1 << 10, 350),
 
-  /** Also the largest records of any shipped profile, which a log may refuse. */
-  BETWEEN_CALLS(null, 8, 16 << 10, 256 << 10, 40),
+  /**
+   * Also the largest records of any shipped profile, which a log may refuse. No later record is in
+   * flight then.
+   */
+  BETWEEN_CALLS(ThreadKind.PLATFORM, 1, 16 << 10, 256 << 10, 40),
 
   SLOW_FLUSH(null, 8, 1 << 10, 1 << 10, 60),
 

@@ -33,6 +33,7 @@ final class SmallestFailures {
    */
   private static final int MAX_STATES = 2;
 
+  private static final int MAX_WARNINGS = 3;
   private static final int SHOWN_PARTS = 3;
 
   private static final int TRIALS = 100; // a second or two for a log
@@ -42,7 +43,7 @@ final class SmallestFailures {
   private final Path folder;
   private final int max;
   private final List<FailingState> kept = new ArrayList<>(); // guarded by this
-  private String warning; // null if there is none; guarded by this
+  private final List<String> warnings = new ArrayList<>(); // guarded by this
   private final Map<ContentFault, Integer> seen = new ConcurrentHashMap<>();
 
   /** Stores states in {@code folder}, which need not exist. */
@@ -99,16 +100,20 @@ final class SmallestFailures {
     }
   }
 
-  /** Looks for a warning about a run, unless an earlier run had one or a state has failed. */
+  /** Looks for a warning about a run, unless there are enough or a state has failed. */
   synchronized void warnOf(CrashableRun run, RecoveryLane lane) throws IOException {
-    if (warning == null && max > 0 && seen.isEmpty()) {
+    // The search is slow only for a program.
+    if ((warnings.isEmpty() || run instanceof RecordedRun)
+        && warnings.size() < MAX_WARNINGS
+        && max > 0
+        && seen.isEmpty()) {
       String where = "%s on %s: ".formatted(run.log().variant(), run.testedFs().type().text());
-      warning = run.warning(lane).map(where::concat).orElse(null);
+      run.warning(lane).map(where::concat).ifPresent(warnings::add);
     }
   }
 
-  synchronized Optional<String> warning() {
-    return Optional.ofNullable(warning);
+  synchronized List<String> warnings() {
+    return List.copyOf(warnings);
   }
 
   /** Records a log that failed without a crash, for which there is no state to store. */

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.ackmark.bench.crash.killed.AcknowledgementTimes;
 import org.ackmark.bench.crash.killed.VictimRunner.Supervision;
 import org.ackmark.bench.machine.pause.CallGate;
@@ -12,7 +13,16 @@ import org.ackmark.bench.process.Tasks.Task;
 
 /** What happens to the disk of a log while one run is recorded. */
 interface Surroundings {
-  Surroundings QUIET = (_, _, _, writing) -> writing.run(Supervision.NONE, () -> {});
+  /** A log that syncs by a slow timer would take minutes for the records of a lone writer. */
+  long MAX_QUIET_NS = 20_000_000_000L;
+
+  Surroundings QUIET =
+      (_, _, acks, writing) -> {
+        long startNs = System.nanoTime();
+        BooleanSupplier enough =
+            () -> System.nanoTime() - startNs > MAX_QUIET_NS && acks.isLively();
+        writing.run(new Supervision(CallGate.OPEN, /* mayFail= */ false, enough), () -> {});
+      };
 
   /** Lets the log write its load, and then cuts the power. */
   interface Writing {

@@ -48,7 +48,7 @@ final class SyncsBetweenCalls implements Surroundings {
     long startNs = System.nanoTime();
     BooleanSupplier enough =
         () ->
-            acks.acknowledgedInLast() > 0
+            acks.isLively()
                 && (device.heldBytes() > maxBytes || System.nanoTime() - startNs > MAX_NS);
     try (SyncProcess syncs = new SyncProcess(directory, type);
         Stepper stepper =
