@@ -216,6 +216,7 @@ public record KillLab(
                   new BenchmarkLoad.Writers(null, 4, 0, 2 * ENOUGH),
                   ENOUGH / 4,
                   null,
+                  false,
                   false),
               parts.getLast());
         }

@@ -136,7 +136,15 @@ final class KilledLog implements VictimListener {
     writing = new CountDownLatch(script.numbered() ? 1 : 0);
     trapped = new CountDownLatch(where == null ? 0 : 1);
     int snapshotEvery = random.nextInt(MIN_BETWEEN_SNAPSHOTS, MAX_BETWEEN_SNAPSHOTS);
-    return new VictimTask(folder.toString(), subject, script, writers(), snapshotEvery, trap, true);
+    return new VictimTask(
+        folder.toString(),
+        subject,
+        script,
+        writers(),
+        snapshotEvery,
+        trap,
+        true,
+        incarnations % 3 == 2);
   }
 
   private BenchmarkLoad.Writers writers() {

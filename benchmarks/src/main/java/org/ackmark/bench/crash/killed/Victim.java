@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.LockSupport;
+import org.ackmark.bench.crash.lab.BareRecovery;
 import org.ackmark.bench.crash.lab.BenchmarkLoad;
 import org.ackmark.bench.crash.lab.Commit;
 import org.ackmark.bench.crash.lab.CrashWorkload;
@@ -75,13 +76,22 @@ final class Victim {
     public void run() {
       RecoveryFinding found =
           task.script().numbered()
-              ? task.subject()
-                  .bare(Path.of(task.directory()), task.script())
-                  .inspect(task.script(), this::continueBare)
+              ? recoverBare()
               : ScriptedLog.inspect(this::open, task.script(), this::continueWriting);
       if (!found.valid()) {
         pipe.found(index, found);
       }
+    }
+
+    private RecoveryFinding recoverBare() {
+      BareRecovery recovery = task.subject().bare(Path.of(task.directory()), task.script());
+      if (task.reopens()) {
+        RecoveryFinding first = recovery.inspect(task.script());
+        if (!first.valid()) {
+          return first;
+        }
+      }
+      return recovery.inspect(task.script(), this::continueBare);
     }
 
     private ScriptedLog open() throws IOException {

@@ -36,6 +36,7 @@ public final class VictimRunner implements AutoCloseable {
    * @param paceNs shortest time between two writes
    * @param threads how the writers of a numbered script wait; null for all kinds at once
    * @param surplus they are still writing when they are crashed, but stop this many records later
+   * @param reopens whether a bare log is closed and opened again before it is written
    */
   public record Load(
       long records,
@@ -44,10 +45,19 @@ public final class VictimRunner implements AutoCloseable {
       long snapshotEvery,
       long paceNs,
       ThreadKind threads,
-      long surplus) {
+      long surplus,
+      boolean reopens) {
 
     public Load(long records, int incarnations, int outstanding, long snapshotEvery, long paceNs) {
-      this(records, incarnations, outstanding, snapshotEvery, paceNs, null, Integer.MAX_VALUE);
+      this(
+          records,
+          incarnations,
+          outstanding,
+          snapshotEvery,
+          paceNs,
+          null,
+          Integer.MAX_VALUE,
+          false);
     }
   }
 
@@ -247,7 +257,8 @@ public final class VictimRunner implements AutoCloseable {
         new BenchmarkLoad.Writers(load.threads(), load.outstanding(), load.paceNs(), maxRecords),
         load.snapshotEvery(),
         null,
-        false);
+        false,
+        load.reopens());
   }
 
   /**

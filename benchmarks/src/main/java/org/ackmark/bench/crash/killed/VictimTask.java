@@ -17,6 +17,7 @@ import org.ackmark.bench.crash.lab.TestedLog;
  *     does not stop. Must be null for a numbered script
  * @param waits whether to delay writing until the parent {@link VictimProcess#release signals} all
  *     logs in the child JVM to start
+ * @param reopens whether to close a bare log after its recovery, and open it again
  */
 record VictimTask(
     String directory,
@@ -25,7 +26,8 @@ record VictimTask(
     BenchmarkLoad.Writers writers,
     long snapshotEvery,
     KillPoint.Trap trap,
-    boolean waits) {
+    boolean waits,
+    boolean reopens) {
   VictimTask {
     if (snapshotEvery < 0) {
       throw new IllegalArgumentException("snapshotEvery=" + snapshotEvery);

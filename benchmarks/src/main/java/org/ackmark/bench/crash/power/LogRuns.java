@@ -127,14 +127,13 @@ final class LogRuns implements FaultedRuns {
     last =
         record(start, kind.load(waitsForDevice()), surroundings)
             .examined(surroundings.momentsNs(), harness.lanes().first());
-    if (kind == RunKind.LONG ? rolls() == 0 : rolls() >= ENOUGH_ROLLS) {
+    if (kind == RunKind.LONG ? last.rollCount() == 0 : last.rollCount() >= ENOUGH_ROLLS) {
       skipLongRun();
     }
+    if (!untried.isEmpty() && untried.element().continues()) {
+      last = last.continuedFrom(Continuation.of(last, harness.lanes().first(), random));
+    }
     return last;
-  }
-
-  private int rolls() {
-    return last.rolls() == null ? 0 : last.rolls().size();
   }
 
   private RecordedRun underStore() throws IOException, InterruptedException {

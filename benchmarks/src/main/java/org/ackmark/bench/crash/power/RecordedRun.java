@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ackmark.bench.crash.cause.CauseAnalysis;
 import org.ackmark.bench.crash.killed.AcknowledgementTimes;
 import org.ackmark.bench.crash.lab.CoverageCounter;
@@ -50,8 +51,8 @@ record RecordedRun(
   }
 
   /**
-   * Returns a copy that knows its rolls, and crashes at these times and at one flush to continue
-   * from. {@code lane} must be free meanwhile.
+   * Returns a copy that knows its rolls, and crashes at these times and at its end. {@code lane}
+   * must be free meanwhile.
    */
   RecordedRun examined(List<Long> atNs, RecoveryLane lane) throws IOException {
     long heldLsn = acks.servedLsn(trace.atNs(0));
@@ -67,15 +68,23 @@ record RecordedRun(
         .forEach(cut ->
             states.add(
                 new CrashState(CrashState.Shape.PREFIX, trace.durable(cut), cut, List.of())));
-    List<FlushEpoch> all = new ArrayList<>(FlushEpoch.of(trace));
-    all.add(new FlushEpoch(trace, trace.events().size() - 1));
-    List<FlushEpoch> near =
-        own == null || own.isEmpty()
-            ? all.subList(all.size() / 2, all.size())
-            : Rolls.around(all, this, own.getFirst());
-    long seed = acks.script().seed();
-    states.add(near.get(Math.floorMod(seed, near.size())).states(seed).getFirst());
+    states.add(CrashState.atEnd(trace, CrashState.Shape.KEPT));
     return new RecordedRun(subject, testedFs, acks, trace, own, states, calls);
+  }
+
+  RecordedRun continuedFrom(CrashState state) {
+    return new RecordedRun(
+        subject,
+        testedFs,
+        acks,
+        trace,
+        rolls,
+        Stream.concat(chosen.stream(), Stream.of(state)).toList(),
+        calls);
+  }
+
+  int rollCount() {
+    return rolls == null ? 0 : rolls.size();
   }
 
   @Override
@@ -138,7 +147,10 @@ record RecordedRun(
     List<CrashState> states = new ArrayList<>(early);
     states.addAll(chosen);
     if (!subject.isOurs()) {
-      List<CrashState> after = StateSelection.afterAcknowledgements(trace, acks::ackedLsn);
+      long heldLsn = acks.servedLsn(trace.atNs(0));
+      List<CrashState> after =
+          StateSelection.atStartAndAfterAcknowledgements(
+              trace, atNs -> acks.ackedLsn(atNs) - heldLsn);
       states.addAll(isLarge() ? after.subList(after.size() - 2, after.size()) : after);
       states.addAll(aroundRolls());
     }
@@ -152,7 +164,7 @@ record RecordedRun(
   private List<CrashState> aroundRolls() {
     List<FlushEpoch> epochs = FlushEpoch.of(trace);
     List<CrashState> states = new ArrayList<>();
-    for (int i = 0; rolls != null && i < rolls.size(); i++) {
+    for (int i = 0; i < rollCount(); i++) {
       if (i < 2 || i == rolls.size() - 1) {
         for (FlushEpoch epoch : Rolls.around(epochs, this, rolls.get(i))) {
           states.add(i == 0 ? epoch.dropped() : epoch.states(acks.script().seed()).getFirst());

@@ -50,13 +50,17 @@ final class Rolls {
   }
 
   private static Optional<NumberedRecord> first(Path file) throws IOException {
+    ByteBuffer bytes = start(file, SEARCHED_BYTES);
+    Optional<NumberedRecord> first = Optional.empty();
+    for (int at = 0; at < bytes.limit() && first.isEmpty(); at++) {
+      first = NumberedRecord.at(bytes, at);
+    }
+    return first;
+  }
+
+  static ByteBuffer start(Path file, int maxBytes) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      ByteBuffer bytes = ByteBuffer.wrap(in.readNBytes(SEARCHED_BYTES));
-      Optional<NumberedRecord> first = Optional.empty();
-      for (int at = 0; at < bytes.limit() && first.isEmpty(); at++) {
-        first = NumberedRecord.at(bytes, at);
-      }
-      return first;
+      return ByteBuffer.wrap(in.readNBytes(maxBytes));
     }
   }
 

@@ -20,8 +20,11 @@ enum RunKind {
   /** A few threads, whose process is killed and restarted before the power fails. */
   RESTARTED(ThreadKind.PLATFORM, 8, NumberedRecord.MIN_BYTES, KillLab.LARGE_BYTES, 200),
 
+  /** Is also crashed between the calls of its recovery. */
   CALLBACKS_OF_ALL_SIZES(ThreadKind.CALLBACKS, 16, 150),
   MANY_THREADS(ThreadKind.VIRTUAL, 256, 128, 128, 1500),
+
+  /** Begins with a clean restart, of which a log may keep a mark. */
   EVENT_LOOP(ThreadKind.EVENT_LOOP, 256, 1500),
   LONE_WRITER(ThreadKind.PLATFORM, 1, 1 << 10, 1 << 10, 350),
 
@@ -83,15 +86,19 @@ enum RunKind {
         0,
         paceNs,
         threads,
-        Math.min(records, MAX_SURPLUS));
+        Math.min(records, MAX_SURPLUS),
+        this == EVENT_LOOP);
   }
 
   Surroundings surroundings(FileSystemType type) {
     return switch (this) {
-      case BETWEEN_CALLS -> new SyncsBetweenCalls(type, _ -> true);
+      case CALLBACKS_OF_ALL_SIZES ->
+          new SyncsBetweenCalls(type, /* mayFail= */ false, acked -> acked == 0);
+      case BETWEEN_CALLS -> new SyncsBetweenCalls(type, /* mayFail= */ true, _ -> true);
       case SLOW_FLUSH -> new Surroundings.SlowFlush(records / 3);
       case LONG ->
-          new SyncsBetweenCalls(type, acked -> acked * 4 / records == 2); // has the second roll
+          new SyncsBetweenCalls(
+              type, /* mayFail= */ true, acked -> acked * 4 / records == 2); // has the second roll
       default -> Surroundings.QUIET;
     };
   }

@@ -17,8 +17,7 @@ import org.ackmark.bench.machine.pause.CallGate;
 /**
  * Pauses a log between some of its calls, and syncs the file system as another program might. A
  * crash then leaves a new segment without its header, or half a record. The run ends early if the
- * log reports an error, such as a limit of its size, or if the recording grows too large. Single
- * use.
+ * recording grows too large. Single use.
  */
 final class SyncsBetweenCalls implements Surroundings {
   private static final int MAX_SYNCS = 12;
@@ -28,6 +27,7 @@ final class SyncsBetweenCalls implements Surroundings {
   private static final int COPIES = 5;
 
   private final FileSystemType type;
+  private final boolean mayFail;
   private final LongPredicate syncing;
   private final StepSample sample = new StepSample(2);
   private final List<Long> syncedNs = new CopyOnWriteArrayList<>();
@@ -36,7 +36,8 @@ final class SyncsBetweenCalls implements Surroundings {
   /**
    * Syncs only while the number of acknowledged records passes a test, since syncs also hide bugs.
    */
-  SyncsBetweenCalls(FileSystemType type, LongPredicate syncing) {
+  SyncsBetweenCalls(FileSystemType type, boolean mayFail, LongPredicate syncing) {
+    this.mayFail = mayFail;
     this.type = type;
     this.syncing = syncing;
   }
@@ -65,7 +66,7 @@ final class SyncsBetweenCalls implements Surroundings {
                 })) {
       CallGate gate =
           CallGate.obstacle().isEmpty() ? stepper.addTo(CallGate.OPEN, true) : CallGate.OPEN;
-      writing.run(new Supervision(gate, /* mayFail= */ true, enough), stepper::release);
+      writing.run(new Supervision(gate, mayFail, enough), stepper::release);
     }
   }
 

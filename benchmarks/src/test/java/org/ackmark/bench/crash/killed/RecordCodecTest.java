@@ -28,7 +28,8 @@ class RecordCodecTest {
             new BenchmarkLoad.Writers(ThreadKind.VIRTUAL, 8, 5, 9),
             100,
             trap,
-            true));
+            true,
+            false));
     requireSame(
         new VictimTask(
             "",
@@ -37,7 +38,8 @@ class RecordCodecTest {
             new BenchmarkLoad.Writers(null, 1, 0, 1),
             0,
             null,
-            false));
+            false,
+            true));
   }
 
   private static void requireSame(VictimTask task) throws Exception {

@@ -77,6 +77,7 @@ class VictimProcessIT {
                 new BenchmarkLoad.Writers(null, 8, 0, Long.MAX_VALUE),
                 100,
                 null,
+                false,
                 false),
             parent);
         assertTrue(
