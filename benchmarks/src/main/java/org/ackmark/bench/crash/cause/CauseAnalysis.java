@@ -163,10 +163,19 @@ public final class CauseAnalysis {
       }
     }
     List<Finding> left = Findings.narrowed(likely, f -> contrast.isMended(f.call().file()));
+    left =
+        Findings.narrowed(left, f -> f.mistake().destroys() && contrast.isNamed(f, verdict.text()));
     left = Findings.narrowed(left, f -> f.ofLost() || (lost.isPresent() && f.mistake().destroys()));
     left = Findings.narrowed(left, f -> !contrast.isSurvived(f));
     if (left.isEmpty() || (byKindOfFile(left).size() == 1 && isEvident(left.getFirst()))) {
       return left;
+    }
+    // Every crash falls between two changes. They are to blame only if undoing the first helps.
+    if (left.getFirst().mistake() == Mistake.HALF_DONE) {
+      FileCall first = left.getFirst().related().getFirst();
+      return repairs.mends(first.file(), crash.at(first.startNs()))
+          ? left.subList(0, 1)
+          : List.of();
     }
     List<List<Finding>> groups =
         byKindOfFile(
@@ -179,6 +188,7 @@ public final class CauseAnalysis {
       List<List<Finding>> needed = repairs.needed(groups, donor);
       if (!needed.isEmpty()) {
         return likely.stream()
+            .filter(f -> f.mistake() != Mistake.HALF_DONE)
             .filter(f -> needed.stream().anyMatch(group -> group.contains(f)))
             .toList();
       }

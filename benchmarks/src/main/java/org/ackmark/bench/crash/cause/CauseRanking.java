@@ -140,18 +140,21 @@ final class CauseRanking {
     long file = finding.call().file();
     double same = share(finding, other -> other.mistake() == finding.mistake());
     double unsynced = finding.acknowledged() ? share(finding, Finding::acknowledged) : 0;
-    boolean named =
-        model.namesOf(file).stream()
-            .map(name -> name.substring(name.lastIndexOf('/') + 1))
-            .anyMatch(List.of(failure.split("[\\s/'\"`:,;()]+"))::contains);
+
     return finding.mistake().weight
         + (isMended(file) ? MENDED_BY_DROPPED_WRITES : 0)
         + (matters(file) ? 0 : NEVER_READ)
         + (finding.ofLost() ? OF_LOST_OPERATION : 0)
-        + (named ? NAMED_BY_FAILURE : 0)
+        + (isNamed(finding, failure) ? NAMED_BY_FAILURE : 0)
         + (same > 0
             ? SAME_IN_SOME_PASSING + same * SAME_IN_ALL_PASSING
             : unsynced * UNSYNCED_IN_ALL_PASSING);
+  }
+
+  boolean isNamed(Finding finding, String failure) {
+    return model.namesOf(finding.call().file()).stream()
+        .map(name -> name.substring(name.lastIndexOf('/') + 1))
+        .anyMatch(List.of(failure.split("[\\s/'\"`:,;()]+"))::contains);
   }
 
   /** Returns whether a state passes although it shows the same mistake. */

@@ -64,7 +64,7 @@ record Finding(
 
   /** Returns a call for each file that the mistake leaves in a wrong state. */
   Stream<FileCall> damaged() {
-    boolean both = mistake == Mistake.REMOVED_EARLY || mistake == Mistake.HALF_DONE;
+    boolean both = mistake == Mistake.REMOVED_EARLY;
     return Stream.concat(Stream.of(call), both ? related.stream() : Stream.empty());
   }
 

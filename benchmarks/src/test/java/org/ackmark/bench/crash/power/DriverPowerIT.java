@@ -322,6 +322,18 @@ class DriverPowerIT {
     assertCaught(crash(command(run).withCommands(commands)), "`f` was truncated by `open");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldStepAProgramThatNeedsIoUringAndStateTheLimit(boolean needs) throws Exception {
+    String setUp = "perl -e '$p = chr(0) x 120; exit(syscall(425, 1, $p) < 0)'";
+    assumeSucceeds("Perl and io_uring", setUp);
+    DriverRuns runs = DriverRuns.of(command(setUp + (needs ? " &&" : ";") + " mkdir a"), harness);
+
+    assertEquals(needs, FullAtStep.plan(runs).gap().isPresent(), "the first run refuses it");
+    assertEquals(Optional.empty(), FullAtStep.plan(runs).gap());
+    assertEquals(needs, runs.rehearsed().limit().isPresent());
+  }
+
   private static PowerTally newTally() {
     return new PowerTally(
         harness,

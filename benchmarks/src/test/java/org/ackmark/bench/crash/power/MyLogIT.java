@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.RecordScript;
@@ -88,6 +89,28 @@ class MyLogIT {
   void shouldBeCaughtIfItForgetsItsSync() throws Exception {
     use(OwnLogSource.template().with("attempt(() -> file.getFD().sync());", ""));
     assertTrue(broken() > 0, () -> "seed=" + seed);
+  }
+
+  @Test
+  void shouldNotLeaveAForgottenSyncWithoutACause() throws Exception {
+    use(OwnLogSource.template().with("attempt(() -> file.getFD().sync());", ""));
+    String missing = LabRequirements.missing(List.of(FileSystemType.EXT4)).orElse("");
+    assumeTrue(missing.isEmpty(), "SKIPPED: " + missing);
+    try (PowerHarness harness = PowerHarness.open(EXT4, folder)) {
+      RecordedRun run =
+          (RecordedRun)
+              new LogRuns(TestedLog.foreign(NAME), harness, new SplittableRandom(seed)).next();
+      assumeTrue(run.calls().missing().isEmpty(), "SKIPPED: " + run.calls().missing());
+      CrashState state = CrashState.atEnd(run.trace(), CrashState.Shape.KEPT);
+      RecoveryLane lane = harness.lanes().first();
+      var verdict = lane.judge(run, state, new TracePlayer(run.trace()).image(state)).orElseThrow();
+
+      var why = run.diagnose(state, verdict, lane);
+
+      assertTrue(
+          why.proved().stream().anyMatch(c -> c.sentence().contains("any sync of `my.log`")),
+          why::toString);
+    }
   }
 
   @Test
