@@ -29,6 +29,11 @@ enum RunKind {
   LONE_WRITER(ThreadKind.PLATFORM, 1, 1 << 10, 1 << 10, 350),
 
   /**
+   * More threads than processors, with records so large that some are preempted within an append.
+   */
+  PREEMPTED(ThreadKind.PLATFORM, 64, 16 << 10, 16 << 10, 1200),
+
+  /**
    * Also the largest records of any shipped profile, which a log may refuse. No later record is in
    * flight then.
    */
