@@ -37,7 +37,9 @@ final class Continuation {
     for (int tried = 1; ; tried++) {
       CrashState state =
           epochs.get(random.nextInt(epochs.size())).states(random.nextLong()).getFirst();
+      // The simulation crashes the recovery of Ackmark's logs.
       if (large
+          || run.subject().isOurs()
           || tried == CANDIDATES
           || new LaneCrash(run, state, lane)
               .mount(files -> holdsTornRecord(files, run.acks().script()))

@@ -163,7 +163,9 @@ final class PowerTrial {
     for (Set<Shape> shapes : SHAPES_OF_A_KIND) {
       List<Chosen> candidates = new ArrayList<>(ofShapes(run, CANDIDATES_OF_A_GROUP, shapes));
       Collections.shuffle(candidates, random);
-      candidates.stream().limit(count).forEach(chosen::add);
+      // A few more states cost less than one more run for the verdict on kernel crashes.
+      boolean lacking = shapes.contains(Shape.KEPT) && !tally.of(CrashClass.KERNEL).isTelling();
+      candidates.stream().limit(lacking ? 2L * count : count).forEach(chosen::add);
     }
     chosen.sort(Comparator.comparingInt(each -> each.state().cut()));
     return chosen;
