@@ -33,6 +33,9 @@ import org.ackmark.results.files.StoredRun;
 final class CrashSession implements Experiment {
   private static final String FAILED = "failed";
 
+  /** Later versions changed only how logs are driven, so the baselines of programs still apply. */
+  private static final int PROGRAM_METHOD_VERSION = 3;
+
   /** The file that lists interrupted rows, which a resumed run repeats. */
   private static final String CUT_SHORT = "cut-short.json";
 
@@ -92,7 +95,9 @@ final class CrashSession implements Experiment {
           profile.put(StoredRun.DRIVER_COST, new TreeMap<>(cost.profile()));
           profile.put("blocks", cost.blocks());
         });
-    return new Identity(CrashOutcome.METHOD_VERSION, "crash", profile, options.seed());
+    int method =
+        options.driver().isPresent() ? PROGRAM_METHOD_VERSION : CrashOutcome.METHOD_VERSION;
+    return new Identity(method, "crash", profile, options.seed());
   }
 
   @Override

@@ -45,11 +45,18 @@ public final class SyncCounter {
    */
   public static Optional<SyncCounter> of(Path directory, KernelFiles files) {
     SyncPath path = SyncPath.of(directory, files);
-    List<BlockDevice> disks = path.isHidden() ? SyncWitness.allDisks(files) : path.disks();
+    List<BlockDevice> disks = path.isHidden() ? possibleDisks(files) : path.disks();
     boolean counted =
         (path.isHidden() ? !disks.isEmpty() : path.verdict().passed())
             && disks.stream().allMatch(SyncCounter::counts);
     return counted ? Optional.of(new SyncCounter(disks)) : Optional.empty();
+  }
+
+  /** A disk that has flushed may be the directory's. Without it, a sound log would lack syncs. */
+  private static List<BlockDevice> possibleDisks(KernelFiles files) {
+    return SyncWitness.allDisks(files).stream()
+        .filter(disk -> counts(disk) || SyncWitness.requests(disk).orElse(0L) > 0)
+        .toList();
   }
 
   /** Like {@link #of}, but tests a hidden path with a temporary file, and blocks meanwhile. */
@@ -70,12 +77,8 @@ public final class SyncCounter {
     }
   }
 
-  /**
-   * Returns the requests since boot.
-   *
-   * @throws IllegalStateException if a disk has disappeared
-   */
-  public Count read() {
+  /** Returns the requests since boot; empty if a disk has disappeared. */
+  public Optional<Count> read() {
     return sum(DeviceCounters::writes);
   }
 
@@ -83,7 +86,7 @@ public final class SyncCounter {
    * Like {@link #read}, but counts writes by their bytes. The kernel adds these before it wakes the
    * writer, and the request only afterwards.
    */
-  public Count progress() {
+  public Optional<Count> progress() {
     return sum(DeviceCounters::writtenBytes);
   }
 
@@ -92,18 +95,19 @@ public final class SyncCounter {
     return disks.stream().allMatch(BlockDevice::isWriteThrough);
   }
 
-  private Count sum(ToLongFunction<DeviceCounters> unit) {
+  private Optional<Count> sum(ToLongFunction<DeviceCounters> unit) {
     long syncs = 0;
     long forced = 0;
     for (BlockDevice disk : disks) {
-      DeviceCounters now =
-          disk.counters()
-              .orElseThrow(() -> new IllegalStateException(disk.name() + " has lost its counters"));
+      DeviceCounters now = disk.counters().orElse(null);
+      if (now == null) {
+        return Optional.empty();
+      }
       long writes = unit.applyAsLong(now);
       syncs += disk.isWriteThrough() ? writes : now.flushes().orElse(writes);
       forced += hasFua(disk) ? writes : 0;
     }
-    return new Count(syncs, syncs + forced);
+    return Optional.of(new Count(syncs, syncs + forced));
   }
 
   private static boolean counts(BlockDevice disk) {

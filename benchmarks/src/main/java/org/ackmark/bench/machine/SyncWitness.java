@@ -82,7 +82,7 @@ public record SyncWitness(SyncPath path, int syncs, int reached) {
   }
 
   /** Spins, because a sleep would last much longer than a fast sync. */
-  private static void pause(long ns) {
+  public static void pause(long ns) {
     long startNs = System.nanoTime();
     while (System.nanoTime() - startNs < ns) {
       Thread.onSpinWait();

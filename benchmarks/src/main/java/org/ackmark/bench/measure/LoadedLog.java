@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.ackmark.bench.machine.CompilerTime;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
@@ -131,9 +132,11 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
       AtomicLong steps = new AtomicLong();
       watchdog.watch("commit", steps::get);
       Path self = Path.of("/proc/self");
-      lone =
-          new LoneCommits(target, threads.blocks(), disk::progress, disk.isWriteThrough(), self)
+      Supplier<SyncCounter.Count> count = () -> disk.progress().orElse(new SyncCounter.Count(0, 0));
+      Readings found =
+          new LoneCommits(target, threads.blocks(), count, disk.isWriteThrough(), self)
               .measure(group.records(), steps::incrementAndGet);
+      lone = disk.read().isPresent() ? found : new Readings(); // a disk may have been detached
       watchdog.rest();
     }
   }

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.SyncCounter.Count;
+import org.ackmark.bench.machine.SyncWitness;
 import org.ackmark.bench.machine.WriteModes;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Readings;
@@ -40,6 +41,7 @@ record LoneCommits(
   /** A sync that follows its acknowledgement must end before the next commit could claim it. */
   private static final long LATE_SYNC_NS = 20_000_000;
 
+  private static final long MAX_SPIN_NS = 5_000_000;
   private static final int SMALL_RECORD_BYTES = 64;
 
   /**
@@ -55,12 +57,12 @@ record LoneCommits(
       long tookNs = System.nanoTime() - startNs;
       progress.run();
       Count before = disk.get();
-      TimeUnit.NANOSECONDS.sleep(tookNs);
+      pause(tookNs);
       pauses.add(disk.get().since(before));
       progress.run();
       // A random delay keeps the commits out of step with a process that syncs on a timer.
       long delayNs = ThreadLocalRandom.current().nextLong(tookNs + 1);
-      TimeUnit.NANOSECONDS.sleep(commits.getLast().withFua() > 0 ? delayNs : LATE_SYNC_NS);
+      pause(commits.getLast().withFua() > 0 ? delayNs : LATE_SYNC_NS);
       progress.run();
     }
     WriteModes modes =
@@ -97,6 +99,14 @@ record LoneCommits(
       progress.run();
     }
     return CountedSyncs.suffice(charged, count);
+  }
+
+  private static void pause(long ns) throws InterruptedException {
+    if (ns <= MAX_SPIN_NS) {
+      SyncWitness.pause(ns);
+    } else {
+      TimeUnit.NANOSECONDS.sleep(ns);
+    }
   }
 
   private long chargedBytes(WriteModes modes) {

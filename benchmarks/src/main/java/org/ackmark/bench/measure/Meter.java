@@ -227,7 +227,7 @@ final class Meter {
   private Readings workCounters() {
     Readings now = new Readings();
     if (!sharesDisk) {
-      syncs.ifPresent(disk -> now.put(Metric.DEVICE_SYNCS, disk.read().withFua()));
+      syncs.flatMap(SyncCounter::read).ifPresent(it -> now.put(Metric.DEVICE_SYNCS, it.withFua()));
       now.put(Metric.READ_BYTES, ProcessIo.readBytes().orElse(null));
       // The log counts the syncs of all hosts, and the kernel only the flushes of this one.
       if (log.hosts() == null) {

@@ -3,8 +3,11 @@ package org.ackmark.bench.machine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +34,31 @@ class SyncCounterTest {
   @TempDir private Path root;
 
   @ParameterizedTest
+  @CsvSource({"0, true", "7, false"})
+  void shouldIgnoreADiskWithoutCountersOnlyIfItIsUnrelated(int flushes, boolean counted)
+      throws IOException {
+    String overlay = "overlay overlay upperdir=/hidden";
+    String other =
+        machine(overlay, "write back", 1, 0)
+            .replace("vda", "vdb")
+            .replace(" 7 ", " " + flushes + " ");
+    KernelFiles files =
+        CannedTree.lay(
+            machine(overlay, "write back", 0, 1)
+                + other.substring(other.indexOf("sys/class/block/vdb")),
+            root);
+    assertEquals(counted, SyncCounter.of(root, files).isPresent());
+  }
+
+  @Test
+  void shouldNotFailWhenADiskIsDetached() throws IOException {
+    KernelFiles files = CannedTree.lay(machine("ext4 /dev/vda rw", "write back", 0, 1), root);
+    SyncCounter counter = SyncCounter.of(root, files).orElseThrow();
+    Files.delete(root.resolve("sys/class/block/vda/stat"));
+    assertEquals(Optional.empty(), counter.read());
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "ext4 /dev/vda rw, write back, 0, 1, 7",
     "ext4 /dev/vda rw, write back, 1, 1, 507", // O_DSYNC needs no flush here
@@ -47,7 +75,9 @@ class SyncCounterTest {
     KernelFiles files = CannedTree.lay(machine(mount, cache, fua, iostats), root);
     assertEquals(
         expected,
-        SyncCounter.of(Path.of("/data"), files).map(it -> it.read().withFua()).orElse(null));
+        SyncCounter.of(Path.of("/data"), files)
+            .map(it -> it.read().orElseThrow().withFua())
+            .orElse(null));
   }
 
   @ParameterizedTest
@@ -66,6 +96,6 @@ class SyncCounterTest {
   @CsvSource({"write back, 7", "write through, 500"})
   void shouldNotTakeAPlainWriteToACacheForASync(String cache, long syncs) throws IOException {
     KernelFiles files = CannedTree.lay(machine("ext4 /dev/vda rw", cache, 1, 1), root);
-    assertEquals(syncs, SyncCounter.of(root, files).orElseThrow().read().syncs());
+    assertEquals(syncs, SyncCounter.of(root, files).orElseThrow().read().orElseThrow().syncs());
   }
 }

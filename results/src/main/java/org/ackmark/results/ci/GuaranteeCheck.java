@@ -40,7 +40,6 @@ public record GuaranteeCheck(
 
   private enum Needed implements Evidence {
     CONCLUSIVE_CRASH_TESTS,
-    MEASURED_WAY_OF_ACKNOWLEDGING,
     SYNCS_OR_POWER_LOSS
   }
 
@@ -72,10 +71,19 @@ public record GuaranteeCheck(
   private boolean powerWasCut() {
     List<Observation> others = observations.stream().filter(GuaranteeCheck::ofThirdParty).toList();
     List<Observation> judged = others.isEmpty() ? observations : others;
-    return judged.stream().anyMatch(this::survivedPowerLoss)
+    return !hasThirdPartyStore()
+        && judged.stream().anyMatch(this::survivedPowerLoss)
         && judged.stream()
             .filter(it -> it.point().guarantee() == Guarantee.POWER_LOSS)
             .allMatch(this::survivedPowerLoss);
+  }
+
+  private boolean hasThirdPartyStore() {
+    return observations.stream()
+        .filter(it -> MeasuredLoad.of(it).thirdParty())
+        .map(Observation::point)
+        .anyMatch(it ->
+            it.benchmark().startsWith("store-") || it.params().value("operation").isPresent());
   }
 
   private String lesserEvidence() {
@@ -127,13 +135,14 @@ public record GuaranteeCheck(
               .flatMap(List::stream)
               .flatMap(row -> missing(row.log().variant(), row.judged()))
               .findFirst();
-      case MEASURED_WAY_OF_ACKNOWLEDGING -> uncovered(requested);
       // Ackmark's own logs have their crash tests in its build.
       case SYNCS_OR_POWER_LOSS ->
           counted()
               .filter(GuaranteeCheck::ofThirdParty)
               .filter(it -> !survivedPowerLoss(it))
-              .flatMap(it -> missing(it.point().variant(), CountedSyncs.of(it, observations)))
+              .flatMap(it ->
+                  missing(it.point().variant(), CountedSyncs.of(it, observations))
+                      .map(gap -> uncovered(it, requested).findFirst().orElse(gap)))
               .findFirst();
     };
   }
@@ -192,6 +201,9 @@ public record GuaranteeCheck(
     Groups.by(passedTests().toList(), row -> row.log().variant())
         .forEach((log, rows) -> tried.add(log + " passed " + states(rows) + covered(log, rows)));
     uncovered(tests().toList()).ifPresent(gap -> tried.add(gap.text()));
+    if (hasThirdPartyStore() && passedTests().findAny().isPresent()) {
+      tried.add("only the log was crashed, not its store");
+    }
     return tried;
   }
 

@@ -17,6 +17,7 @@ import org.ackmark.results.Replication;
 import org.ackmark.results.Run;
 import org.ackmark.results.Status;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.crash.MeasuredLoad;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.HostBottleneck;
 import org.ackmark.results.text.Columns;
@@ -76,16 +77,28 @@ public record LoadTable(List<Observation> trials) {
   public String promise() {
     boolean broken = trials.stream().anyMatch(it -> CountedSyncs.violation(it).isPresent());
     Point point = trials.getFirst().point();
-    if (!broken
-        && CountedSyncs.applyTo(point)
-        && trials.stream()
-            .allMatch(it ->
-                it.metrics().getOrDefault(Metric.OWN_SYNCS.label(), 1.0) == 0
-                    || (Metric.DEVICE_SYNCS_PER_COMMIT.of(it).isEmpty()
-                        && Metric.LONE_SYNCED_SHARE.of(it).isEmpty()))) {
-      return "promises to survive "
-          + point.guarantee().label()
-          + " (the disk's syncs were not counted)";
+    if (!broken && CountedSyncs.applyTo(point)) {
+      String promises = "promises to survive " + point.guarantee().label();
+      boolean thirdParty =
+          trials.stream()
+              .anyMatch(it ->
+                  MeasuredLoad.of(it).thirdParty()
+                      || it.metrics().containsKey(Metric.OWN_SYNCS.label()));
+      boolean counted =
+          trials.stream()
+              .anyMatch(it ->
+                  Metric.DEVICE_SYNCS_PER_COMMIT.of(it).isPresent()
+                      || Metric.LONE_SYNCED_SHARE.of(it).isPresent());
+      boolean passed =
+          trials.stream()
+              .filter(it -> it.cost().commits() != null)
+              .allMatch(it -> CountedSyncs.of(it, trials).passed());
+      if (thirdParty || !counted) {
+        return promises
+            + (counted && passed
+                ? " (syncs counted, power loss not tested)"
+                : " (the disk's syncs were not counted)");
+      }
     }
     return (broken ? "is BROKEN: it does not survive " : "survives ") + point.guarantee().label();
   }

@@ -14,7 +14,9 @@ import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Parameters;
+import org.ackmark.results.Point;
 import org.ackmark.results.Samples;
+import org.ackmark.results.ThreadKind;
 import org.ackmark.results.answer.ThirdPartyComparison;
 import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Effect;
@@ -24,6 +26,7 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashSamples;
+import org.ackmark.results.table.LoadTable;
 import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.results.verdict.StoredVerdict;
 import org.ackmark.results.verdict.Verdict;
@@ -187,9 +190,53 @@ class GuaranteeCheckTest {
     CrashRow blocking = covering(new Coverage(9, 0, 64, 1024, 3, 1));
     CrashRow callbacks = covering(new Coverage(0, 9, 64, 1024, 3, 1));
 
-    assertEquals(Outcome.INCONCLUSIVE, gate(SYNCED, blocking).outcome());
-    assertEquals(Outcome.INCONCLUSIVE, gate(counted(1, 1, 1), callbacks).outcome());
-    assertEquals(Outcome.IMPROVED, gate(SYNCED, blocking, callbacks).outcome());
+    assertPartial(gate(SYNCED, blocking), "saw no callbacks");
+    assertPartial(gate(counted(1, 1, 1), callbacks), "saw no blocking commits");
+    assertEquals(Outcome.INCONCLUSIVE, gate(UNCOUNTED, blocking).outcome());
+    assertEquals(Outcome.IMPROVED, gate(UNCOUNTED, blocking, callbacks).outcome());
+  }
+
+  @Test
+  void shouldNotLetALogVouchForItsStore() {
+    Point puts =
+        new Point(
+            "store-put",
+            "journal",
+            Guarantee.POWER_LOSS,
+            1,
+            ThreadKind.PLATFORM,
+            256,
+            SYNCED.point().params());
+    Observation store =
+        Samples.observation(puts, 0)
+            .knobs(SYNCED.knobs())
+            .cost(SYNCED.cost())
+            .metric(Metric.DEVICE_SYNCS_PER_COMMIT, 1.0)
+            .ok();
+    assertPartial(gate(store, covering(BOTH)), "not its store");
+  }
+
+  @Test
+  void shouldNotClaimMoreInALoadTableThanTheGate() {
+    Observation lucky =
+        journal(Guarantee.POWER_LOSS, 64)
+            .metric(Metric.DEVICE_SYNCS_PER_COMMIT, 1.0)
+            .metric(Metric.OWN_SYNCS, 1.0)
+            .ok();
+    Observation other =
+        journal(Guarantee.POWER_LOSS, 64)
+            .metric(Metric.DEVICE_SYNCS_PER_COMMIT, 1.0)
+            .metric(Metric.OWN_SYNCS, 0.0)
+            .ok();
+    assertTrue(new LoadTable(List.of(lucky)).promise().endsWith("power loss not tested)"));
+    assertTrue(new LoadTable(List.of(lucky, other, other)).promise().endsWith("not counted)"));
+  }
+
+  private static void assertPartial(GateResult result, String remark) {
+    String text = outputs(result).getLast();
+    assertEquals(Outcome.IMPROVED, result.outcome());
+    assertTrue(
+        text.startsWith("syncs counted, power loss not tested") && text.contains(remark), text);
   }
 
   @Test
@@ -203,7 +250,9 @@ class GuaranteeCheckTest {
             .sentence();
 
     assertEquals(Outcome.IMPROVED, gate(counted(1, 1, 1), old).outcome());
-    assertEquals(Outcome.INCONCLUSIVE, gate(SYNCED, old).outcome());
+    assertPartial(gate(SYNCED, old), "run sudo ackmark crash");
+    assertEquals(Outcome.INCONCLUSIVE, gate(UNCOUNTED, old).outcome());
+    assertTrue(gate(UNCOUNTED, old).sentence().contains("older Ackmark"));
     assertEquals(Outcome.BROKEN, gate(SYNCED, lost).outcome());
     assertTrue(
         unasked.matches("syncs counted, .*run sudo ackmark crash on this log again"), unasked);

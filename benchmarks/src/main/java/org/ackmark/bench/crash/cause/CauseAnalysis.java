@@ -163,11 +163,14 @@ public final class CauseAnalysis {
       }
     }
     List<Finding> left = Findings.narrowed(likely, f -> contrast.isMended(f.call().file()));
-    left =
-        Findings.narrowed(left, f -> f.mistake().destroys() && contrast.isNamed(f, verdict.text()));
+    boolean mendedAlone =
+        byKindOfFile(left).size() == 1 && contrast.isMended(left.getFirst().call().file());
+    left = Findings.narrowed(left, this::isNamedAsDestroyed);
     left = Findings.narrowed(left, f -> f.ofLost() || (lost.isPresent() && f.mistake().destroys()));
     left = Findings.narrowed(left, f -> !contrast.isSurvived(f));
-    if (left.isEmpty() || (byKindOfFile(left).size() == 1 && isEvident(left.getFirst()))) {
+    if (left.isEmpty()
+        || mendedAlone
+        || (byKindOfFile(left).size() == 1 && isEvident(left.getFirst()))) {
       return left;
     }
     // Every crash falls between two changes. They are to blame only if undoing the first helps.
@@ -201,7 +204,8 @@ public final class CauseAnalysis {
     Crash old = crash.at(operations.beganBefore(finding.call().startNs()));
     return !crash.dropped().isEmpty()
         ? List.of(crash.whole())
-        : lost.isPresent() || operations.overlap()
+        // The end of the run mends a program's only kind of file, whatever went wrong.
+        : (lost.isPresent() || operations.overlap()) && model.hasSeveralKindsOfFiles()
             ? List.of(crash.at(Long.MAX_VALUE), old)
             : List.of(old);
   }
@@ -222,8 +226,15 @@ public final class CauseAnalysis {
     return groups.values().stream().limit(MAX_REPAIRED).toList();
   }
 
+  private boolean isNamedAsDestroyed(Finding finding) {
+    return finding.mistake().destroys() && contrast.isNamed(finding, verdict.text());
+  }
+
   /** Returns whether a finding without a rival needs no repair to confirm it. */
   private boolean isEvident(Finding finding) {
+    if (contrast.isSurvived(finding) && !isNamedAsDestroyed(finding)) {
+      return false;
+    }
     if (contrast.isMended(finding.call().file())
         || (finding.mistake().destroys() && !operations.overlap())) {
       return true;

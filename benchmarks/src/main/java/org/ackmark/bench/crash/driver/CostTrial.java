@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.SyncCounter;
@@ -25,7 +25,7 @@ import org.ackmark.bench.process.DirectoryTrees;
  * @param warmUpShare the first part of the run, from 0 to below 1, that is not measured
  */
 record CostTrial(Driver driver, Path folder, RunLength length, double warmUpShare) {
-  /** The syncs of other processes are counted in a pause that is this many times shorter. */
+  /** The syncs of other processes are counted in two pauses, each this many times shorter. */
   private static final int RUN_PER_PAUSE = 10;
 
   /**
@@ -50,22 +50,43 @@ record CostTrial(Driver driver, Path folder, RunLength length, double warmUpShar
         new OperationHistory(driver.prepare(Files.createDirectories(folder)).held());
     Optional<SyncCounter> syncs = SyncCounter.confirmed(folder, KernelFiles.live());
     MeasuredDirectory.of(folder).settle(List.of(folder));
-    Optional<SyncCounter.Count> before = syncs.map(SyncCounter::read);
-    AtomicReference<WriteModes> modes = new AtomicReference<>(new WriteModes(List.of()));
+    Optional<SyncCounter.Count> earlier = readAndPause(syncs);
+    Optional<SyncCounter.Count> before = syncs.flatMap(SyncCounter::read);
+    List<Long> flags = new ArrayList<>();
+    Runnable readModes = () -> flags.addAll(writeModes().flags());
     Instant startedAt = Instant.now();
-    driver.run(folder, history, length, CallGate.OPEN, () -> modes.set(writeModes()));
+    try (RunningDriver running = new RunningDriver(driver, folder, history, CallGate.OPEN)) {
+      running.await(length, readModes); // a driver that has ended has no descriptors
+      running.stop(readModes);
+      running.requireSuccess();
+    }
+    double pausesPerRun = (double) Duration.between(startedAt, Instant.now()).toNanos() / pauseNs();
     TimedCommits commits = history.timed(startedAt, warmUpShare);
-    if (syncs.isEmpty()) {
+    Optional<SyncCounter.Count> after = readAndPause(syncs);
+    Optional<SyncCounter.Count> later = syncs.flatMap(SyncCounter::read);
+    if (earlier.isEmpty() || before.isEmpty() || after.isEmpty() || later.isEmpty()) {
       return new Result(commits, Optional.empty(), false);
     }
-    SyncCounter.Count after = syncs.get().read();
-    SyncCounter.Count all = after.since(before.orElseThrow());
-    Thread.sleep(Duration.between(startedAt, Instant.now()).dividedBy(RUN_PER_PAUSE));
-    long others = RUN_PER_PAUSE * syncs.get().read().since(after).of(modes.get());
-    long covered = (all.of(modes.get()) - others) * commits.maxInFlight();
+    WriteModes modes = new WriteModes(flags);
+    SyncCounter.Count all = after.get().since(before.get());
+    long others =
+        Math.max(
+            before.get().since(earlier.get()).of(modes), later.get().since(after.get()).of(modes));
+    double covered = (all.of(modes) - others * pausesPerRun) * commits.maxInFlight();
     // Half is enough, because other processes sync faster while the driver rests.
     boolean own = 2 * covered >= history.acknowledged();
     return new Result(commits, Optional.of((double) all.withFua() / history.acknowledged()), own);
+  }
+
+  private Optional<SyncCounter.Count> readAndPause(Optional<SyncCounter> syncs)
+      throws InterruptedException {
+    Optional<SyncCounter.Count> count = syncs.flatMap(SyncCounter::read);
+    Thread.sleep(Duration.ofNanos(count.isPresent() ? pauseNs() : 0));
+    return count;
+  }
+
+  private long pauseNs() {
+    return Math.ceilDiv(length.minNs(), RUN_PER_PAUSE);
   }
 
   private WriteModes writeModes() {

@@ -3,6 +3,7 @@ package org.ackmark.bench.crash.driver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -64,6 +65,22 @@ final class RunningDriver implements AutoCloseable {
       }
       firstNs = System.nanoTime() - pausedNs.getAsLong();
     }
+  }
+
+  /**
+   * Blocks for a whole run, and calls back once if the driver outlives its first acknowledgement.
+   */
+  void await(RunLength length, Runnable atFirstAck) throws InterruptedException {
+    AtomicBoolean called = new AtomicBoolean();
+    await(
+        length,
+        () -> 0,
+        () -> {
+          if (history.acknowledged() > 0 && !called.getAndSet(true)) {
+            atFirstAck.run();
+          }
+          return false;
+        });
   }
 
   /**

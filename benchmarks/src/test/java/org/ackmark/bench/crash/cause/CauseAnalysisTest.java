@@ -111,7 +111,22 @@ class CauseAnalysisTest {
                 "begin 1, write wal 9, "
                     + sync
                     + "begin 2, write wal 9, ack 1, cut, fsync wal, ack 2")
+            .endingWith("wal", 18)
             .explain("1", Map.of("wal", left, "other", 0));
+
+    assertEquals(causes, found.proved().size(), found::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"wal, 0", "other, 1"})
+  void shouldNotProveASurvivedMistakeWithoutARepair(String needed, int causes) throws Exception {
+    Diagnosis found =
+        new Story(folder, EMPTY)
+            .does("begin 1, write other 5, write wal 9, fsync wal, ack 1")
+            .passesWith(Map.of("wal", 9, "other", 0))
+            .does("begin 2, write other 5, write wal 9, fsync wal, ack 2, cut")
+            .endingWith(needed, 27)
+            .explain("2", Map.of("wal", 18, "other", 0));
 
     assertEquals(causes, found.proved().size(), found::toString);
   }

@@ -35,6 +35,8 @@ final class Story {
   private long cutNs;
   private String gaps = "";
   private String needed = "nothing";
+  private int neededBytes = 1;
+  private State end; // null if it is like the start
 
   /** Begins with files of these sizes. */
   Story(Path folder, Map<String, Integer> sizes) throws IOException {
@@ -132,6 +134,13 @@ final class Story {
   Story needing(String file) {
     needed = file;
     return this;
+  }
+
+  /** Ends the run with a file of this size, which lets the check pass. */
+  Story endingWith(String file, int bytes) throws IOException {
+    end = new State(files(Map.of(file, bytes)), nowNs, true);
+    neededBytes = bytes;
+    return needing(file);
   }
 
   Story withGaps(String why) {
@@ -239,12 +248,12 @@ final class Story {
 
     @Override
     public boolean passes(Path directory) {
-      return passes || directory.resolve(needed).toFile().length() > 0;
+      return passes || directory.resolve(needed).toFile().length() >= neededBytes;
     }
 
     @Override
     public Crash at(long ns) {
-      return prepared;
+      return ns == Long.MAX_VALUE && end != null ? end : prepared;
     }
 
     @Override

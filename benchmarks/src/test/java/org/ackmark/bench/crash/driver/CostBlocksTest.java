@@ -2,15 +2,20 @@ package org.ackmark.bench.crash.driver;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Status;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,6 +28,24 @@ class CostBlocksTest {
 
   private static Map<String, Object> profile(String command) {
     return new CostBlocks(driver(command), Optional.empty(), 1, MS).profile();
+  }
+
+  @Test
+  void shouldNotLookAtADriverOnlyAfterItHasEnded(@TempDir Path folder) throws Exception {
+    Path seen = folder.resolve("seen");
+    Path script =
+        Files.writeString(
+            folder.resolve("driver"),
+            "echo begin 1 put k v; echo ack 1; until [ -e '%s' ]; do sleep 0.01; done"
+                .formatted(seen));
+    OperationHistory history = new OperationHistory(Map.of());
+    try (RunningDriver running =
+        new RunningDriver(driver("sh " + script), folder, history, CallGate.OPEN)) {
+      running.await(
+          new RunLength(2, 0, 30_000 * MS),
+          () -> assertTrue(history.acknowledged() == 1 && seen.toFile().mkdir()));
+    }
+    assertTrue(Files.exists(seen));
   }
 
   @ParameterizedTest
