@@ -129,7 +129,8 @@ record LoneCommits(
       target.log().commit(target.append(record), (_, cause) -> failure.complete(cause));
     }
     Count during = after.join().since(before);
-    if (failure.join() instanceof Throwable cause) {
+    Throwable cause = failure.join();
+    if (cause != null) {
       throw cause instanceof IOException io ? io : new IOException(cause.getMessage(), cause);
     }
     return during;

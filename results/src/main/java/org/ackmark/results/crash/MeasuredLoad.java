@@ -20,7 +20,7 @@ public record MeasuredLoad(boolean thirdParty, ThreadKind threads, int inFlight,
     Point point = observation.point();
     boolean adapted =
         Stream.of(CrashedLog.RIVAL, CrashedLog.CODE_VERSION)
-            .anyMatch(observation.knobs().values()::containsKey);
+            .anyMatch(knob -> observation.knobs().value(knob).isPresent());
     return new MeasuredLoad(adapted, point.threadKind(), point.writers(), point.recordBytes());
   }
 
