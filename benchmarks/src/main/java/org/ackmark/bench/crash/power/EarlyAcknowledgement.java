@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,13 +66,43 @@ final class EarlyAcknowledgement {
     return new EarlyAcknowledgement(run).states(run.acks());
   }
 
+  /**
+   * Returns crashes after the commits that waited for the fewest flushes. A log may sync a record,
+   * but now and then not the pointer or index that leads to it, which the record's bytes can't
+   * show.
+   */
+  static List<CrashState> afterFewestFlushes(RecordedRun run) {
+    BlockTrace trace = run.trace();
+    long endNs = trace.events().getLast().atNs();
+    return run.acks().commits().stream()
+        .filter(commit -> endNs - commit.ackedNs() >= 0)
+        .sorted(Comparator.comparingInt(commit -> flushesDuring(trace, commit)))
+        .map(commit -> nextFlush(trace, commit))
+        .distinct()
+        .limit(MAX_STATES)
+        .map(cut -> new FlushEpoch(trace, cut).dropped())
+        .toList();
+  }
+
+  private static int flushesDuring(BlockTrace trace, Commit commit) {
+    int from = trace.firstAfter(commit.begunNs());
+    int to = trace.firstAfter(commit.ackedNs());
+    return to - from - trace.writes(from, to).size();
+  }
+
+  /** Returns the first flush to end after an acknowledgement, or else the end of the trace. */
+  private static int nextFlush(BlockTrace trace, Commit commit) {
+    int cut = trace.firstAfter(commit.ackedNs());
+    while (trace.events().get(cut) instanceof DeviceEvent.Write) {
+      cut++;
+    }
+    return cut;
+  }
+
   private List<CrashState> states(AcknowledgementTimes acks) {
     long lastLsn = acks.servedLsn(trace.atNs(0));
     for (Commit commit : acks.commits()) {
-      int cut = trace.firstAfter(commit.ackedNs());
-      while (trace.events().get(cut) instanceof DeviceEvent.Write) {
-        cut++;
-      }
+      int cut = nextFlush(trace, commit);
       if (trace.atNs(cut) - commit.ackedNs() >= 0) {
         for (long lsn = script.numbered() ? commit.lsn() : lastLsn + 1;
             lsn <= commit.lsn();

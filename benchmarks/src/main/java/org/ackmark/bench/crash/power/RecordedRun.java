@@ -153,6 +153,9 @@ record RecordedRun(
               trace, atNs -> acks.ackedLsn(atNs) - heldLsn);
       states.addAll(isLarge() ? after.subList(after.size() - 2, after.size()) : after);
       states.addAll(aroundRolls());
+      if (!isLarge()) {
+        states.addAll(EarlyAcknowledgement.afterFewestFlushes(this));
+      }
     }
     return states.stream().distinct().sorted(Comparator.comparingInt(CrashState::cut)).toList();
   }

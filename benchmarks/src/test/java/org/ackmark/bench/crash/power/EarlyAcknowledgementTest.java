@@ -65,6 +65,24 @@ class EarlyAcknowledgementTest {
   }
 
   @Test
+  void shouldFindTheOneCommitThatSkippedItsSecondFlush() throws Exception {
+    for (long lsn = 1; lsn <= 20; lsn++) {
+      long begunNs = System.nanoTime();
+      write(lsn, 1);
+      device.flush();
+      if (lsn != 13) {
+        device.flush();
+      }
+      acks.acknowledged(new Commit(lsn, begunNs, System.nanoTime(), false, 1));
+    }
+    RecordedRun run = new RecordedRun(TestedLog.foreign("any"), null, acks, device.cut());
+
+    int cut = EarlyAcknowledgement.afterFewestFlushes(run).getFirst().cut();
+
+    assertEquals(13, acks.ackedLsn(run.trace().atNs(cut)));
+  }
+
+  @Test
   void shouldFindTheLastPageOfARecordThatIsLate() throws Exception {
     write(1, 0.7);
     device.flush();
