@@ -29,6 +29,7 @@ public final class AcknowledgementTimes implements VictimListener {
   private final List<Commit> commits = new ArrayList<>();
   private String failure;
   private boolean neverStarted;
+  private String failedCreation;
   private Delays delays = Delays.NONE;
   private final Map<Long, Long> commitNs = new HashMap<>(); // by the time of the acknowledgement
 
@@ -101,6 +102,27 @@ public final class AcknowledgementTimes implements VictimListener {
   /** Returns whether the last process has just acknowledged a record, so that it does not hang. */
   public synchronized boolean isLively() {
     return acknowledgedInLast() > 0 && System.nanoTime() - commits.getLast().ackedNs() < LIVELY_NS;
+  }
+
+  /**
+   * Counts a new log as empty if it refuses to open after a crash during its very first opening. It
+   * had promised nothing, and can be created again.
+   */
+  public synchronized RecoveryFinding excusingCreation(RecoveryFinding found, long atNs) {
+    boolean creating =
+        count() > 0
+            && incarnations.getFirst().foundLsn() == 0
+            && atNs - incarnations.get(1).fromNs() < 0;
+    if (!creating || found.fault() != RecoveryFinding.ContentFault.REFUSED) {
+      return found;
+    }
+    failedCreation = found.detail();
+    return RecoveryFinding.valid(0, found.recoveryNs());
+  }
+
+  /** Returns the last error that {@link #excusingCreation} has excused. */
+  public synchronized Optional<String> failedCreation() {
+    return Optional.ofNullable(failedCreation);
   }
 
   /** Returns why a process failed without being killed. */

@@ -31,7 +31,7 @@ public record RecoveryFinding(
     this(lsn, fault, detail, recoveryNs, null, List.of());
   }
 
-  static RecoveryFinding valid(long lsn, long recoveryNs) {
+  public static RecoveryFinding valid(long lsn, long recoveryNs) {
     return new RecoveryFinding(lsn, ContentFault.NONE, "", recoveryNs);
   }
 

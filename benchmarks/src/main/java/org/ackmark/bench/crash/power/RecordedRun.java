@@ -106,7 +106,12 @@ record RecordedRun(
     return acks.failure()
         .map(why ->
             "a run ended after %s, because the log reported: %s"
-                .formatted(Quantities.count(acks.acknowledgedInLast(), "record"), why));
+                .formatted(Quantities.count(acks.acknowledgedInLast(), "record"), why))
+        .or(() ->
+            acks.failedCreation()
+                .map(
+                    "a crash while the log is first created leaves files that it can't open: "
+                        ::concat));
   }
 
   @Override
@@ -132,7 +137,7 @@ record RecordedRun(
     if (found.ranOutOfMemory() && isLarge()) {
       throw new TooSlowException(found.detail(), "set a larger -Xmx in JDK_JAVA_OPTIONS");
     }
-    return verdict(state, found);
+    return verdict(state, acks.excusingCreation(found, trace.atNs(state.cut())));
   }
 
   @Override

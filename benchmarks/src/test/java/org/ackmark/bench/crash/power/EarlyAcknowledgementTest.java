@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import org.ackmark.bench.crash.killed.AcknowledgementTimes;
 import org.ackmark.bench.crash.lab.Commit;
 import org.ackmark.bench.crash.lab.RecordScript;
@@ -68,6 +69,7 @@ class EarlyAcknowledgementTest {
   void shouldFindTheOneCommitThatSkippedItsSecondFlush() throws Exception {
     for (long lsn = 1; lsn <= 20; lsn++) {
       long begunNs = System.nanoTime();
+      offset = 0; // the device holds only two records
       write(lsn, 1);
       device.flush();
       if (lsn != 13) {
@@ -80,6 +82,19 @@ class EarlyAcknowledgementTest {
     int cut = EarlyAcknowledgement.afterFewestFlushes(run).getFirst().cut();
 
     assertEquals(13, acks.ackedLsn(run.trace().atNs(cut)));
+  }
+
+  @Test
+  void shouldExcuseAFailedRecoveryOnlyBeforeANewLogWasOpen() {
+    RecoveryFinding refused = new RecoveryFinding(0, ContentFault.REFUSED, "no header", 0);
+    AcknowledgementTimes started = new AcknowledgementTimes(new RecordScript(5, 100), 0, false);
+    long creatingNs = System.nanoTime();
+    started.found(new RecoveryFinding(0, ContentFault.NONE, "", 0));
+
+    assertEquals(refused, started.excusingCreation(refused, System.nanoTime()));
+    assertEquals(Optional.empty(), started.failedCreation());
+    assertEquals(ContentFault.NONE, started.excusingCreation(refused, creatingNs).fault());
+    assertEquals(Optional.of("no header"), started.failedCreation());
   }
 
   @Test
