@@ -3,7 +3,8 @@ package org.ackmark.results.compare;
 import org.ackmark.results.stats.Interval;
 
 /**
- * Derives a regression verdict from the confidence interval and p value of a measured change. Pure.
+ * Answers whether a change is worse than the margin, from its confidence interval and p value.
+ * Pure.
  */
 final class VerdictRule {
   private VerdictRule() {}
@@ -16,14 +17,12 @@ final class VerdictRule {
    */
   static ChangeKind of(
       Interval interval, double pAdjusted, double margin, double alpha, boolean higherIsBetter) {
-    if (interval.low() >= -margin && interval.high() <= margin) {
-      return ChangeKind.SAME;
+    double worstGain = higherIsBetter ? interval.low() : -interval.high();
+    double bestGain = higherIsBetter ? interval.high() : -interval.low();
+    boolean significant = pAdjusted <= alpha;
+    if (worstGain >= -margin) {
+      return significant && worstGain > margin ? ChangeKind.IMPROVED : ChangeKind.SAME;
     }
-    boolean risen = interval.low() > margin;
-    boolean fallen = interval.high() < -margin;
-    if (pAdjusted > alpha || !(risen || fallen)) {
-      return ChangeKind.INCONCLUSIVE;
-    }
-    return risen == higherIsBetter ? ChangeKind.IMPROVED : ChangeKind.REGRESSED;
+    return significant && bestGain < -margin ? ChangeKind.REGRESSED : ChangeKind.INCONCLUSIVE;
   }
 }
