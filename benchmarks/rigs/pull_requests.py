@@ -107,7 +107,8 @@ def main() -> int:
         git(repository, "init", "-qb", "main")
         git(repository, "add", ".")
         git(repository, "commit", "-qm", "The example project")
-        os.environ.update(ACKMARK_HOME=str(home), DATA=f"{scratch}/data", BASELINES=f"{scratch}/baselines")
+        os.environ.update(ACKMARK_HOME=str(home), DATA=f"{scratch}/data", BASELINES=f"{scratch}/baselines",
+                          STATE_DIR=f"{scratch}/state")
         if options.short:
             os.environ.update(RUN_OPTIONS=SHORT, STATES="30")
         names = options.jobs or list(CHANGES)

@@ -17,18 +17,20 @@ jobs:
     runs-on: [self-hosted, ackmark]
     timeout-minutes: 45
     env:
-      TARGET_DIR: /var/tmp/ackmark
+      TARGET_DIR: /var/tmp/ackmark-data
     steps:
       - uses: actions/checkout@v7
         with:
           fetch-depth: 2 # what is checked out is the merge, and its first parent the base as it was then
-      - name: Measure both builds side by side
-        run: ./ackmark run gate --against HEAD^1 --dir "$TARGET_DIR" --out out
+      - name: Measure both builds side by side # the lock waits for the jobs of other repositories
+        run: |
+          mkdir -p "$TARGET_DIR"
+          TMPDIR=$RUNNER_TEMP flock "$TARGET_DIR" ./ackmark run gate --against HEAD^1 --dir "$TARGET_DIR" --out out
       # 1 (regressed), 2 (unreadable) and 5 (a benchmark failed or is missing) fail the build. 3 (nothing can be concluded)
       # warns, and fails at the third time in a row on this machine: by then the gate guards nothing.
       - name: Verdict
         run: |
-          undecided="$HOME/.ackmark-undecided"
+          undecided="$HOME/.ackmark-undecided-$GITHUB_REPOSITORY_ID"
           code=0
           ./ackmark gate out --junit out/junit.xml || code=$?
           if [ "$code" -ne 3 ]; then
@@ -37,7 +39,7 @@ jobs:
           fi
           echo "${{ github.sha }}" >>"$undecided"
           times=$(wc -l <"$undecided")
-          echo "::warning title=Ackmark can't tell::$times time(s) in a row; the third fails. Quiet the machine, then ackmark calibrate."
+          echo "::warning title=Ackmark can't tell::$times time(s) in a row; the third fails. Quiet the machine, or raise --time."
           [ "$times" -lt 3 ]
       - name: Keep the run
         if: always()

@@ -16,8 +16,8 @@ jobs:
     timeout-minutes: 45
     env:
       ARCHIVE: /opt/ackmark-linux-x64.tar.gz
-      TARGET_DIR: /var/tmp/ackmark # on the disk that counts
-      BASELINES: /var/tmp/ackmark-baselines
+      TARGET_DIR: /var/tmp/ackmark-data # on the disk that counts
+      MAIN_BRANCH: ${{ github.event.repository.default_branch || github.ref_name }} # only its nights are stored
       # Add --tuned FILE for a setting of your own, or --log NAME --log-path JAR for a log of your own.
       RUN: run gate
     steps:
@@ -25,8 +25,11 @@ jobs:
         run: |
           rm -rf ackmark out && mkdir ackmark
           tar -xzf "$ARCHIVE" -C ackmark --strip-components=1
-      - name: Measure
-        run: ackmark/ackmark $RUN --dir "$TARGET_DIR" --out out
+      - name: Measure # the lock waits for the jobs of other repositories
+        run: |
+          mkdir -p "$TARGET_DIR"
+          # shellcheck disable=SC2086 # several words
+          TMPDIR=$RUNNER_TEMP flock "$TARGET_DIR" ackmark/ackmark $RUN --dir "$TARGET_DIR" --out out
       # 1 (regressed, also slowly or after an update), 2 (unreadable), 5 (a benchmark failed, is missing, or was
       # inconclusive ten times in a row) and 6 (a broken guarantee) fail the job. 3 (nothing can be concluded) warns: so
       # it is until there are three runs of two days to compare with. A run that did not fail joins them, but never
@@ -34,11 +37,19 @@ jobs:
       # benchmarks/docs/baselines.md.
       - name: Verdict
         run: |
+          # Temporary directories get swept, so the runs that are still in one are copied.
+          baselines=${XDG_STATE_HOME:-$HOME/.local/state}/ackmark/$GITHUB_REPOSITORY/watch
+          former=/var/tmp/ackmark-baselines
+          if [ ! -d "$baselines" ] && [ "$GITHUB_REF_NAME" = "$MAIN_BRANCH" ]; then
+            mkdir -p "$baselines.part"
+            [ ! -w "$former" ] || cp -Rp "$former/." "$baselines.part"
+            mv "$baselines.part" "$baselines"
+          fi
           code=0
-          ackmark/ackmark gate --baseline "$BASELINES" out --junit out/junit.xml || code=$?
+          ackmark/ackmark gate --baseline "$baselines" out --junit out/junit.xml || code=$?
           [ "$code" -eq 0 ] || [ "$code" -eq 3 ] || exit "$code"
           [ "$code" -eq 0 ] || echo "::warning title=Ackmark can't tell::the line above says why"
-          ackmark/ackmark baseline promote out --to "$BASELINES"
+          [ "$GITHUB_REF_NAME" != "$MAIN_BRANCH" ] || ackmark/ackmark baseline promote out --to "$baselines"
       - name: Keep the run
         if: always()
         uses: actions/upload-artifact@v7

@@ -1,16 +1,17 @@
 # Needs a Linux runner with the shell executor that runs nothing else meanwhile; ackmark-ci lists its settings.
 # A merge request runs its code on that runner, as root if sudo allows it.
-default:
+.ackmark:
+  resource_group: ackmark # one disk, one measurement
   tags: [ackmark]
-  timeout: 20m
+  timeout: 45m
   artifacts:
     when: always
     paths: [ackmark-out]
     reports:
       junit: ackmark-out/junit.xml
 
-merge-request:
-  resource_group: ackmark # one disk, one measurement
+ackmark-merge-request:
+  extends: .ackmark
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
   variables:
@@ -18,8 +19,8 @@ merge-request:
   script:
     - ./ackmark-ci pull-request "${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}"
 
-nightly:
-  resource_group: ackmark
+ackmark-nightly:
+  extends: .ackmark
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   script:
@@ -27,8 +28,8 @@ nightly:
   allow_failure:
     exit_codes: 3 # inconclusive, as in the first nights; the gate fails if that goes on
 
-accept:
-  resource_group: ackmark
+ackmark-accept:
+  extends: .ackmark
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
       when: manual

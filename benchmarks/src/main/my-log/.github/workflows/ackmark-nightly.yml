@@ -16,7 +16,9 @@ permissions:
 jobs:
   nightly:
     runs-on: [self-hosted, ackmark]
-    timeout-minutes: 20
+    timeout-minutes: 45
+    env: # a schedule always runs on the default branch
+      MAIN_BRANCH: ${{ github.event.repository.default_branch || github.ref_name }}
     steps:
       - uses: actions/checkout@v7
       - if: inputs.accept

@@ -11,7 +11,7 @@ permissions:
 jobs:
   gate:
     runs-on: [self-hosted, ackmark]
-    timeout-minutes: 20
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
         with:

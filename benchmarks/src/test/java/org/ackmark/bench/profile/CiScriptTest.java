@@ -3,6 +3,7 @@ package org.ackmark.bench.profile;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,31 +28,28 @@ class CiScriptTest {
 
   @TempDir private Path folder;
   private final Map<String, String> settings = new HashMap<>();
+  private TestRunner runner;
 
   @BeforeEach
   void standIn() throws IOException {
-    Path ackmark =
-        Files.writeString(
-            folder.resolve("ackmark"),
-            """
-            #!/bin/sh
-            echo "$*" >>calls
-            mkdir -p out/run
-            case $1 in
-              crash) exit "${CRASH:-0}" ;;
-              gate) echo "${SUMMARY-}" >out/summary.md; exit "${GATE:-0}" ;;
-              baseline) exit "${PROMOTE:-0}" ;;
-            esac
-            """);
-    Path sudo = Files.writeString(folder.resolve("sudo"), "#!/bin/sh\nexit 1\n");
-    assertTrue(ackmark.toFile().setExecutable(true) && sudo.toFile().setExecutable(true));
+    runner = new TestRunner(folder, settings);
+    runner.program(
+        "ackmark",
+        """
+        echo "$*" >>calls
+        mkdir -p out/run
+        case $1 in
+          crash) eval "${DURING_CRASH-}"; exit "${CRASH:-0}" ;;
+          gate) echo "${SUMMARY-}" >out/summary.md; exit "${GATE:-0}" ;;
+          baseline) exit "${PROMOTE:-0}" ;;
+        esac
+        """);
+    runner.program("sudo", "exit 1");
     settings.putAll(
         Map.of(
-            "PATH", folder + ":" + System.getenv("PATH"),
             "ACKMARK_HOME", folder.toString(),
             "BUILD", "true",
             "DATA", "data",
-            "BASELINES", "baselines",
             "OUT", "out"));
   }
 
@@ -98,6 +97,107 @@ class CiScriptTest {
         calls().stream().map(call -> call.split(" ", -1)[0]).toList());
   }
 
+  @Test
+  void shouldMeasureForTheMarginThatItJudgesBy() throws Exception {
+    assertEquals(0, job("pull-request", "main"));
+    settings.put("MARGIN", "3 %");
+    assertEquals(0, job("pull-request", "main"));
+    assertEquals(0, job("nightly"));
+    assertEquals(
+        List.of("run", "gate", "gate"),
+        calls().stream()
+            .filter(call -> call.contains("--margin"))
+            .map(call -> call.split(" ", -1)[0])
+            .toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "https://ci:second@example.invalid/team/orders.git, my-log, 0",
+    "git@example.invalid:team/orders, my-log, 0",
+    "git@example.invalid:team/audit, my-log, 2",
+    "git@example.invalid:team/orders, other-log, 2"
+  })
+  void shouldNotAcceptTheNightOfAnotherRepositoryOrLog(String origin, String log, int accept)
+      throws Exception {
+    assertTrue(
+        runner.succeeds(
+            "git init -q; git remote add origin https://ci:first@example.invalid/team/orders.git"));
+    settings.put("GATE", "1");
+    assertEquals(1, job("nightly"));
+    assertTrue(runner.succeeds("git remote set-url origin " + origin));
+    settings.put("LOG", log);
+    assertEquals(accept, job("accept"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"GITHUB_REF_NAME, MAIN_BRANCH", "CI_COMMIT_REF_NAME, CI_DEFAULT_BRANCH"})
+  void shouldJudgeButNotStoreTheNightOfABranch(String branch, String main) throws Exception {
+    settings.putAll(Map.of(branch, "trunk", "GATE", "1"));
+    assertEquals(2, job("nightly"), "it would never get a baseline");
+    settings.put(main, "trunk");
+    assertEquals(1, job("nightly"));
+    settings.put(branch, "faster");
+    assertEquals(1, job("nightly"));
+    settings.put("GATE", "0");
+    assertEquals(0, job("nightly"));
+    assertEquals(2, job("accept"));
+    assertFalse(promoted());
+    settings.put(branch, "trunk");
+    assertEquals(0, job("accept"));
+  }
+
+  @Test
+  void shouldSaveBaselinesFromASweepWhenTheFirstNightRuns() throws Exception {
+    settings.put("REPOSITORY", "team");
+    Path former = Files.createDirectories(folder.resolve("swept/ackmark-baselines"));
+    assertEquals(0, job("pull-request", "main"));
+    Files.createFile(former.resolve("accepted"));
+    assertEquals(0, job("nightly"));
+    Files.move(former.resolve("accepted"), former.resolve("foreign"));
+    assertEquals(0, job("nightly"));
+
+    Path kept = folder.resolve("home/.local/state/ackmark/team/my-log/baselines");
+    assertTrue(calls().getLast().endsWith("--to " + kept));
+    assertEquals(List.of(kept.resolve("accepted")), DirectoryTrees.entries(kept));
+  }
+
+  @Test
+  void shouldLeaveNoFileOfRootInTheWorkTreeWhenKilled() throws Exception {
+    assumeTrue(runner.succeeds("test -c /dev/fuse -a -c /dev/loop-control"), "needs FUSE");
+    runner.program("id", "echo 1000");
+    runner.program("sudo", "shift; [ $1 = chown ] || exec \"$@\"");
+    String write = "until [ $1 = --out ]; do shift; done; mkdir -p $2; touch ";
+    // Like a process of root, this one has lost the job's lock, and outlives the job.
+    String outlive = "; exec 9<&-; kill -KILL $PPID; sleep 0.5; touch $2/late ended";
+    settings.put("DURING_CRASH", write + "$2/first $TMPDIR/first" + outlive);
+    assertEquals(137, job("nightly"));
+    assertEquals(List.of(), DirectoryTrees.files(folder.resolve("out")));
+
+    settings.put("DURING_CRASH", "test -e ended || exit 2; " + write + "$2/second");
+    assertEquals(0, job("nightly"));
+    assertEquals(
+        List.of(folder.resolve("out/crash/second")),
+        DirectoryTrees.files(folder.resolve("out/crash")));
+    assertEquals(List.of(), DirectoryTrees.files(folder.resolve("home")));
+  }
+
+  @Test
+  void shouldWaitForAnotherJobButLeaveNoLockToABuildDaemon() throws Exception {
+    settings.put("BUILD", "test ! -e /dev/fd/9");
+    settings.put("DURING_CRASH", "echo crashing; cat");
+    Process first = runner.start(Files.readString(SCRIPT), "nightly");
+    Process second;
+    try (var _ = first.getOutputStream()) {
+      assertEquals("crashing", first.inputReader().readLine());
+      settings.remove("DURING_CRASH");
+      second = runner.start(Files.readString(SCRIPT), "nightly");
+      assertEquals(
+          "ackmark-ci: waiting for another job that uses data", second.inputReader().readLine());
+    }
+    assertEquals(List.of(0, 0), List.of(first.waitFor(), second.waitFor()));
+  }
+
   private boolean promoted() throws IOException {
     return calls().stream().anyMatch(call -> call.startsWith("baseline promote"));
   }
@@ -107,10 +207,6 @@ class CiScriptTest {
   }
 
   private int job(String... words) throws IOException, InterruptedException {
-    ProcessBuilder job = new ProcessBuilder("sh", SCRIPT.toString());
-    job.command().addAll(List.of(words));
-    job.environment().putAll(settings);
-    job.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-    return job.directory(folder.toFile()).start().waitFor();
+    return runner.start(Files.readString(SCRIPT), words).waitFor();
   }
 }

@@ -11,7 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -58,5 +60,36 @@ class WorkflowTest {
     String gate = text("gate");
     assertTrue(gate.contains("--against HEAD^1") && gate.contains("fetch-depth: 2"));
     assertTrue(gate.contains("NOT FOR A PUBLIC REPOSITORY"));
+  }
+
+  @Test
+  void shouldNotChangeATeamsOtherJobsOnGitLab() throws IOException {
+    JsonNode jobs = new YAMLMapper().readTree(Path.of("src/main/my-log/.gitlab-ci.yml").toFile());
+    assertTrue(jobs.path(".ackmark").has("timeout"));
+    jobs.fieldNames().forEachRemaining(name -> assertTrue(name.contains("ackmark"), name));
+    jobs.findParents("script")
+        .forEach(job -> assertEquals(".ackmark", job.path("extends").asText()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"main", "faster"})
+  void shouldStoreOnlyTheMainBranchAndWhereNothingSweeps(String branch, @TempDir Path folder)
+      throws Exception {
+    TestRunner runner =
+        new TestRunner(
+            folder,
+            Map.of("GITHUB_REPOSITORY", "a/b", "GITHUB_REF_NAME", branch, "MAIN_BRANCH", "main"));
+    runner.program("ackmark/ackmark", "[ $1 = gate ] || touch \"$5/new\"");
+    Files.createDirectories(folder.resolve("swept/ackmark-baselines/old"));
+
+    assertTrue(
+        runner.succeeds(
+            new YAMLMapper().readTree(text("watch")).findValuesAsText("run").getLast()));
+
+    for (String run : List.of("old", "new")) {
+      assertEquals(
+          branch.equals("main"),
+          Files.exists(folder.resolve("home/.local/state/ackmark/a/b/watch/" + run)));
+    }
   }
 }
