@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.results.files.RunDirectory;
 
 /**
  * Builds a user's log with the user's command, in the working tree or in temporary checkouts.
@@ -24,6 +25,10 @@ public final class BuildTrees implements AutoCloseable {
 
   /** A file takes any amount of output, also from a build daemon that outlives the command. */
   private static final String INTO_FILE = "exec sh -c \"$1\" >\"$2\" 2>&1";
+
+  /** Matches no classifier, such as {@code -sources}. */
+  private static final String VERSION_PART =
+      "(?i)[-.+](v?\\d+|snapshot|final|(alpha|beta|m|rc)\\d*|g?\\p{XDigit}{7,})\\b";
 
   private final PrintStream err;
   private final ExitHook hook = new ExitHook("ackmark-build-trees", this::stop);
@@ -63,10 +68,28 @@ public final class BuildTrees implements AutoCloseable {
     } catch (ToolException e) {
       lastLines(output).forEach(line -> err.println("  | " + line));
       String how = e.reason() == ToolException.Reason.KILLED ? "took over an hour" : "failed";
-      throw new UsageException(
-          "the build of %s %s; correct the code or the command: %s".formatted(what, how, command),
-          e);
+      // On a noexec mount no file is executable, whatever its mode.
+      boolean noexec = output.toFile().setExecutable(true) && !Files.isExecutable(output);
+      String advice =
+          noexec && directory.startsWith(scratch)
+              ? scratch.getParent() + " is mounted noexec, so set TMPDIR to another directory"
+              : "correct the code or the command: " + command;
+      throw new UsageException("the build of %s %s; %s".formatted(what, how, advice), e);
     }
+  }
+
+  /**
+   * Returns what another commit built for this path: the path itself, or else the only file beside
+   * it whose name differs just in the version. The result need not exist.
+   */
+  public static Path inAnyVersion(Path product) {
+    List<Path> others =
+        RunDirectory.entries(product.resolveSibling(""), it -> stem(it).equals(stem(product)));
+    return others.size() == 1 ? others.getFirst() : product;
+  }
+
+  private static String stem(Path file) {
+    return String.valueOf(file.getFileName()).replaceAll(VERSION_PART, "");
   }
 
   private static List<String> lastLines(Path output) throws IOException {

@@ -149,7 +149,11 @@ record ComparedBuilds(String against, String command, ThirdPartyLogOptions logs)
     List<Path> oldPlaces = List.of();
     if (Files.isDirectory(oldTree.resolve(here))) { // else the log is younger than the base
       trees.build(repository, old.title(), command, oldTree.resolve(here));
-      oldPlaces = placesIn(oldTree, repository).stream().filter(Files::exists).toList();
+      oldPlaces =
+          placesIn(oldTree, repository).stream()
+              .map(BuildTrees::inAnyVersion)
+              .filter(Files::exists)
+              .toList();
     }
     return both(base(old.name, old.git(), oldPlaces), name, git, plugins);
   }

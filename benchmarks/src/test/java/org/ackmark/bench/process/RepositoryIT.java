@@ -22,6 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("quick")
 class RepositoryIT {
@@ -101,5 +103,46 @@ class RepositoryIT {
     }
     String text = said.toString(StandardCharsets.UTF_8);
     assertTrue(text.contains("| 100\n") && !text.contains("| 50\n"), text);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "log-1.9.jar log-1.9-sources.jar original-log-1.9.jar, log-1.9.jar",
+    "log-2.0-SNAPSHOT.jar, log-2.0-SNAPSHOT.jar",
+    "log-1.9.0-rc1-4-g0a1b2c3.jar, log-1.9.0-rc1-4-g0a1b2c3.jar",
+    "log-1.9.jar log-2.0.jar, log-2.0.jar",
+    "log-1.8.jar log-1.9.jar, log-2.0.jar",
+    "log-api-1.9.jar log4-1.9.jar, log-2.0.jar"
+  })
+  void shouldNotLoseTheJarOfTheBaseToANewVersion(String built, String found) throws IOException {
+    for (String name : built.split(" ", -1)) {
+      Files.createFile(folder.resolve(name));
+    }
+    assertEquals(folder.resolve(found), BuildTrees.inAnyVersion(folder.resolve("log-2.0.jar")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"noexec, set TMPDIR", "exec, correct the code"})
+  void shouldNotBlameTheCodeForAMountThatRunsNoPrograms(String option, String advice)
+      throws Exception {
+    try (BuildTrees trees = new BuildTrees(err)) {
+      Path scratch = trees.checkOut(repository, first).getParent().getParent();
+      assumeTrue(
+          succeeds("mount", "-t", "tmpfs", "-o", option, "tmpfs", scratch.toString()),
+          "needs root");
+      try {
+        Path tree = trees.checkOut(repository, first);
+        String message =
+            assertThrows(UsageException.class, () -> trees.build(repository, "one", "./log", tree))
+                .getMessage();
+        assertTrue(message.contains(advice), message);
+      } finally {
+        assertTrue(succeeds("umount", "-l", scratch.toString()));
+      }
+    }
+  }
+
+  private static boolean succeeds(String... command) throws IOException, InterruptedException {
+    return new ProcessBuilder(command).start().waitFor() == 0;
   }
 }
