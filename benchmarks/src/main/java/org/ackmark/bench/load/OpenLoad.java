@@ -35,6 +35,10 @@ final class OpenLoad implements Load {
       long seed,
       Bursts bursts) {
 
+    long drainNs(long windowNs) {
+      return bursts == null ? 0 : bursts.drainNs(windowNs);
+    }
+
     Load.Kind by(Ticker ticker, boolean puts) {
       Offer small =
           new Offer(
@@ -104,8 +108,9 @@ final class OpenLoad implements Load {
               startNs
                   + Math.max(systemStartNs + durationNs, group.bursts().windowEndNs())
                   - systemStartNs;
-      inFlight.begin(end, seed);
-      loop.run(arrivals, startNs, end, measured ? SEND_TIMEOUT_NS : 0);
+      long drainNs = measured ? offer.drainNs(durationNs) : 0;
+      inFlight.begin(() -> end.getAsLong() + drainNs, seed);
+      loop.run(arrivals, startNs, end, measured ? drainNs + SEND_TIMEOUT_NS : 0);
       windowNs = end.getAsLong() - startNs;
       inFlight.drain();
     } catch (IOException | RuntimeException | Error e) {

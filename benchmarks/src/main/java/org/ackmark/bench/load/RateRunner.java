@@ -110,8 +110,8 @@ final class RateRunner implements AutoCloseable {
   private LoadResult call(LogSpec log, LoadMain.Request request)
       throws IOException, InterruptedException {
     Worker worker = workers.of(log);
-    Worker.Answer answer =
-        worker.call(request, plan.warmUp().maxNs(log, true) + request.windowNs());
+    long loadNs = request.windowNs() + request.offer().drainNs(request.windowNs());
+    Worker.Answer answer = worker.call(request, plan.warmUp().maxNs(log, true) + loadNs);
     // A fixed warm-up must be the same for all loads, and nodes can't outlive their directories.
     if (!plan.warmUp().automatic() || (log.replication().isPresent() && !log.recycles())) {
       worker.close();

@@ -1,8 +1,11 @@
 package org.ackmark.bench.load;
 
 import java.util.List;
+import java.util.Optional;
 import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.scenario.SizeMix;
 import org.ackmark.bench.session.UsualConditions;
+import org.ackmark.results.Breakdown;
 import org.ackmark.results.CpuLoss;
 import org.ackmark.results.HostUse;
 import org.ackmark.results.Latency;
@@ -12,6 +15,7 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
+import org.ackmark.results.verdict.Gap;
 
 /**
  * The result of a load test at one target rate. It uses only data that is saved in the result
@@ -42,6 +46,21 @@ public record RateTrial(Observation observation, boolean disturbed) {
         p999Ns,
         metric("responseMaxNs"),
         p999Ns == null ? "too few values" : null);
+  }
+
+  /** Returns a gap if the largest of mixed sizes, which decides a maximum, was never drawn. */
+  public Optional<Gap> unsentSize(Optional<Slo> slo) {
+    List<Breakdown.OfSize> sent = observation.breakdown().sizes();
+    boolean ofMax = slo.filter(it -> it.statistics().contains(Slo.Statistic.MAX)).isPresent();
+    if (!ofMax || sent == null || sent.getLast().commits() > 0) {
+      return Optional.empty();
+    }
+    Object sizes = observation.point().params().value(Breakdown.SIZES).orElseThrow();
+    SizeMix mix = SizeMix.parse(sizes.toString(), SizeMix.OF_RECORDS);
+    // If five are expected, 99 of 100 loads draw one.
+    double seconds = 5 * mix.totalWeight() / mix.sizes().getLast().weight() / ratePerSecond();
+    String why = "no record of the largest size was sent, which needs a load of %s s";
+    return Optional.of(new Gap(why.formatted((long) Math.ceil(seconds)), "increase --time"));
   }
 
   /** Returns a metric of the observation; 0 if it has none of that name. */

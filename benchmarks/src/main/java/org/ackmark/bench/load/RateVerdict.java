@@ -15,7 +15,7 @@ import java.util.Locale;
  *
  * @param ratePerSecond the target rate
  * @param offered number of records due in the window
- * @param acknowledged number of records acknowledged in the window
+ * @param acknowledged number of records acknowledged in the window, or while its last burst drains
  */
 record RateVerdict(long ratePerSecond, long offered, long acknowledged) {
   private static final long LATE_PERCENT = 1;

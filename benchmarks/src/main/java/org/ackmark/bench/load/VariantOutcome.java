@@ -43,6 +43,7 @@ record VariantOutcome(
   private enum Needed implements Evidence {
     PASSED_RATE,
     ENOUGH_COMMITS,
+    LARGEST_SIZE,
     REAL_SYNCS,
     ALL_HOSTS
   }
@@ -128,6 +129,7 @@ record VariantOutcome(
                       commits >= MIN_COMMITS,
                       "the test had only " + Quantities.count(commits, "commit"),
                       "increase --time");
+              case LARGEST_SIZE -> Gap.ofAll(confirmations(), it -> it.unsentSize(slo));
               case REAL_SYNCS -> droppedSyncs;
               case ALL_HOSTS ->
                   lostIn(confirmations())

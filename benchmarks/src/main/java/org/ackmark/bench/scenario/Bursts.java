@@ -23,6 +23,7 @@ public record Bursts(long periodNs, long withinNs, long atNs, double percent) {
 
   private static final Rule<Double> PERCENT =
       Rule.text()
+          .map(text -> text.replaceFirst("\\s*%$", "").replaceFirst(",(?!\\d{3}$)", "."))
           .demanding(
               text ->
                   text.matches("[0-9]{1,3}(\\.[0-9]{1,9})?")
@@ -89,6 +90,14 @@ public record Bursts(long periodNs, long withinNs, long atNs, double percent) {
   /** Returns how many bursts have ended before an event of {@link #timeOf}. */
   public long endedBefore(double evenNs) {
     return (long) Math.floor(evenNs / periodNs + 1 - quietShare(atNs) - burstShare());
+  }
+
+  /**
+   * Returns how long after a window a log that carries exactly the mean rate is still busy with the
+   * last burst. The log was idle for that long before the first one, so no slower log gains by it.
+   */
+  public long drainNs(long windowNs) {
+    return Math.max(0, Math.round(evenOf(windowNs) - windowNs + atNs - evenOf(atNs)));
   }
 
   private double burstShare() {

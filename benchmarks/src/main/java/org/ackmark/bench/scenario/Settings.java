@@ -14,6 +14,9 @@ import org.ackmark.bench.input.YamlNode.Scalar;
  * Reads settings that are typed as one text, such as {@code bytes=1GiB period=5s}, like YAML keys.
  */
 final class Settings {
+  /** Commas and spaces, except a decimal comma and the spaces between a number and its unit. */
+  private static final String SEPARATOR = "\\s*,(?!\\d)\\s*|(?<![\\d\\s])\\s+|\\s+(?=[^\\s,]*=)";
+
   private Settings() {}
 
   /**
@@ -27,8 +30,7 @@ final class Settings {
     }
     SourceLocation place = scalar.place();
     Map<String, YamlNode.Entry> entries = new LinkedHashMap<>();
-    for (String word :
-        scalar.text().strip().replaceAll("\\s*=\\s*", "=").split("\\s*,\\s*|\\s+", -1)) {
+    for (String word : scalar.text().strip().replaceAll("\\s*=\\s*", "=").split(SEPARATOR, -1)) {
       int equals = word.indexOf('=');
       if (equals < 1 && (!entries.isEmpty() || firstKey == null)) {
         throw new UsageException(

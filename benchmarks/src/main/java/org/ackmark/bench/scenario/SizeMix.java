@@ -132,7 +132,7 @@ public record SizeMix(List<Size> sizes) {
     return () -> indexAt(random.nextDouble());
   }
 
-  private double totalWeight() {
+  public double totalWeight() {
     double sum = 0;
     for (int i = 0; i < sizes.size(); i++) { // called for each record, so it allocates nothing
       sum += sizes.get(i).weight;

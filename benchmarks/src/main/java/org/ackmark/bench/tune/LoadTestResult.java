@@ -10,6 +10,7 @@ import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Status;
 import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.verdict.Gap;
 
 /**
  * The result of one load test of a log configuration, run in a separate process. Immutable.
@@ -24,6 +25,7 @@ import org.ackmark.results.latency.LatencyHistogram;
  * @param interference a cause outside the log that slowed the commits; null if none was detected
  * @param histogram the histogram of all response times, which callers must not modify; null if it
  *     was not loaded
+ * @param unsentSize see {@link RateTrial#unsentSize}
  */
 @RecordBuilder
 record LoadTestResult(
@@ -33,7 +35,8 @@ record LoadTestResult(
     String problem,
     boolean disturbed,
     Interference interference,
-    LatencyHistogram histogram)
+    LatencyHistogram histogram,
+    Optional<Gap> unsentSize)
     implements LoadTestResultBuilder.With {
   /** The response time of a failed load; longer than any recorded time. */
   static final long FAILED_NS = 1_000_000_000_000_000L;
@@ -44,7 +47,7 @@ record LoadTestResult(
   /** Creates a load without interference and without a histogram. */
   LoadTestResult(
       int number, long ratePerSecond, Latency response, String problem, boolean disturbed) {
-    this(number, ratePerSecond, response, problem, disturbed, null, null);
+    this(number, ratePerSecond, response, problem, disturbed, null, null, Optional.empty());
   }
 
   static LoadTestResult of(RateTrial trial, Optional<Slo> slo, LatencyHistogram histogram) {
@@ -61,7 +64,8 @@ record LoadTestResult(
         held ? null : observation.why(),
         trial.disturbed(),
         Interference.of(observation).orElse(null),
-        histogram);
+        histogram,
+        trial.unsentSize(slo));
   }
 
   /**

@@ -14,6 +14,7 @@ import org.ackmark.results.verdict.Verdict;
 /** What {@code tune} needs to recommend a setting whose load tests have not failed. */
 enum TuneEvidence implements Evidence {
   LOAD_TESTS,
+  LARGEST_SIZE,
   CRASH_TEST,
   DURABLE_SYNCS;
 
@@ -28,6 +29,7 @@ enum TuneEvidence implements Evidence {
                       best.outcome() == Outcome.MET,
                       "the load tests did not confirm the objective",
                       "increase --time");
+              case LARGEST_SIZE -> Gap.ofAll(best.loads(), LoadTestResult::unsentSize);
               case CRASH_TEST ->
                   tests
                       .missing(best.candidate(), asked.crash())

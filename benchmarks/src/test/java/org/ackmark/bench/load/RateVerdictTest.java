@@ -3,6 +3,8 @@ package org.ackmark.bench.load;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
+import org.ackmark.bench.scenario.Bursts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,5 +32,23 @@ class RateVerdictTest {
   void shouldReportTheBacklog() {
     String reason = new RateVerdict(10_000, 50_000, 45_000).reason();
     assertTrue(reason.contains("90.0 %") && reason.contains("5,000 records, or 0.50 s"), reason);
+  }
+
+  /** The log is a queue that takes the same time for each record, under 1,000 records a second. */
+  @ParameterizedTest
+  @CsvSource({"100, 200, 4", "100, 1990, 4", "10, 1990, 4", "80, 1990, 5", "80, 990, 5"})
+  void shouldMissByTheCapacityAndNotByThePlaceOfABurst(int percent, long atMs, long seconds) {
+    Bursts bursts = new Bursts(2_000_000_000, 10_000_000, atMs * 1_000_000, percent);
+    long windowNs = seconds * 1_000_000_000;
+    for (int capacity : List.of(950, 1010)) {
+      long offered = 0;
+      long inTime = 0;
+      double doneNs = 0;
+      for (; bursts.timeOf(1e6 * offered) < windowNs; offered++) {
+        doneNs = Math.max(doneNs, bursts.timeOf(1e6 * offered)) + 1e9 / capacity;
+        inTime += doneNs <= windowNs + bursts.drainNs(windowNs) ? 1 : 0;
+      }
+      assertEquals(capacity < 1000, new RateVerdict(1000, offered, inTime).missed());
+    }
   }
 }

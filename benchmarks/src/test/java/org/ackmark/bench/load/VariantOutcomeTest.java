@@ -9,9 +9,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.Breakdown;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.HostUse;
+import org.ackmark.results.Latency;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Limit.Cause;
 import org.ackmark.results.Objective.Outcome;
@@ -89,5 +91,37 @@ class VariantOutcomeTest {
   void shouldNeedEnoughCommitsAndRealSyncs(long commits, boolean real, Outcome expected) {
     Optional<Gap> syncs = Gap.unless(real, "syncs end early", "mount it");
     assertEquals(expected, outcome(OptionalLong.of(commits), syncs, trial(commits, 2, Cause.NONE)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"max<2s, 0, INCONCLUSIVE", "max<2s, 1, MET", "p50<2s, 0, MET"})
+  void shouldNotBoundTheMaximumWithoutTheLargestRecord(String slo, long large, Outcome expected) {
+    Parameters params =
+        Parameters.of(Map.of(RateTrial.RATE, 200L, Breakdown.SIZES, "200B:99999,16MiB:1"));
+    Point point =
+        new Point("load", "group", Guarantee.POWER_LOSS, 8, ThreadKind.CALLBACKS, 368, params);
+    List<Breakdown.OfSize> sizes =
+        List.of(
+            new Breakdown.OfSize(200, 200, Latency.none()),
+            new Breakdown.OfSize(16 << 20, large, Latency.none()));
+    Observation observation =
+        Observation.of(point, 0, 0)
+            .time(Instant.EPOCH, 1)
+            .cost(trial(200, 2, Cause.NONE).observation().cost())
+            .metric("responseP50Ns", 1e6)
+            .metric("responseMaxNs", 1e6)
+            .breakdown(new Breakdown(null, null, sizes))
+            .ok();
+    VariantOutcome outcome =
+        new VariantOutcome(
+            LogSpec.of(WalOptions.of(Variant.GROUP)),
+            0,
+            List.of(new RateTrial(observation, false)),
+            Optional.of(Slo.parse(slo)),
+            OptionalLong.of(200),
+            Optional.empty());
+
+    assertEquals(expected, outcome.outcome());
+    assertEquals(expected != Outcome.MET, outcome.objective().toString().contains("2500 s"));
   }
 }

@@ -142,4 +142,24 @@ class ScenarioTest {
     assertEquals(25.5, watched.rateFactor(played), 0.01);
     assertEquals(played, Bursts.read(typed(played.toString())));
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "percent=2.5% within=200 ms period=1.5 seconds",
+        "percent = 2,5 %, within=200  MS,period=1.5s",
+        "percent=2.5,within=200ms , period=1500ms",
+        "percent=2.5   within=200ms period=1.5s"
+      })
+  void shouldNotRefuseInBurstsWhatOtherOptionsAccept(String text) {
+    assertEquals(
+        Bursts.read(typed("percent=2.5 within=200ms period=1.5s")), Bursts.read(typed(text)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2,500", "8 0", "80%%", "%", "101%", "80 ms"})
+  void shouldNotGuessAShareOfBursts(String percent) {
+    assertThrows(
+        UsageException.class, () -> Bursts.read(typed("within=1s period=2s percent=" + percent)));
+  }
 }

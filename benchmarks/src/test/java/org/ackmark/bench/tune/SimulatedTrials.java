@@ -204,7 +204,8 @@ final class SimulatedTrials implements SettingTrials {
             response(500_000_000, 1_000_000_000),
             "missed its rate",
             disturbed)
-        : new LoadTestResult(loads, ratePerSecond, response, null, disturbed, null, times);
+        : new LoadTestResult(
+            loads, ratePerSecond, response, null, disturbed, null, times, Optional.empty());
   }
 
   private static LatencyHistogram histogram(Latency response) {

@@ -46,7 +46,7 @@ class TailVerdictTest {
     if (percent > 0) {
       times.record(900 * MS, 24 * percent);
     }
-    return new LoadTestResult(0, 800, times.latency(), null, false, cause, times);
+    return new LoadTestResult(0, 800, times.latency(), null, false, cause, times, Optional.empty());
   }
 
   /** Tunes on a machine whose loads of the verification, counted from 0, are given. */
@@ -152,7 +152,15 @@ class TailVerdictTest {
   void shouldNotSayNoBecauseOfTheCompiler() {
     LoadTestResult slow = stalled(60, Interference.COMPILER);
     LoadTestResult missed =
-        new LoadTestResult(0, 800, slow.response(), "missed", false, Interference.COMPILER, null);
+        new LoadTestResult(
+            0,
+            800,
+            slow.response(),
+            "missed",
+            false,
+            Interference.COMPILER,
+            null,
+            Optional.empty());
     assertAnswer(Outcome.INCONCLUSIVE, "JIT compilation may be the cause", tune(P99, _ -> slow));
     assertAnswer(
         Outcome.INCONCLUSIVE, "JIT compilation may be the cause", tune("800/s", _ -> missed));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -384,6 +385,22 @@ class TuneRecordsTest {
               "20k/s",
               it -> new CrashTests(crashTested(it).logs(), null, _ -> load),
               SyncDoubts.NONE));
+    }
+  }
+
+  @Test
+  void shouldRecommendNothingUnlessOneLoadSentTheLargestSize() {
+    Requirement asked = Requirement.parse("max<1h,2000/s");
+    Candidates all =
+        Candidates.of(asked, new Candidates.Facts(0, null, 64), Optional.empty(), List.of());
+    TuningResult whole =
+        new SimulatedTrials(1, 0).log(Variant.GROUP, 1_000_000).tune(all, BUDGET_NS, Map.of());
+    List<LoadTestResult> blocks = new ArrayList<>(whole.best().blocks());
+    for (int left = blocks.size() - 1; left >= 0; left--) {
+      blocks.set(left, blocks.get(left).withUnsentSize(Optional.of(new Gap("unsent", "wait"))));
+      VerifiedSetting best = whole.best().withBlocks(blocks);
+      assertEquals(
+          left > 0, TuneEvidence.judged(best, asked, crashTested(whole), SyncDoubts.NONE).passed());
     }
   }
 }

@@ -1,6 +1,8 @@
 package org.ackmark.results.verdict;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.ackmark.results.Checks;
 
 /**
@@ -22,5 +24,11 @@ public record Gap(String reason, String remedy) {
 
   public String text() {
     return reason + "; " + remedy;
+  }
+
+  /** Returns the gap of the first test, unless one of the tests has the evidence. */
+  public static <T> Optional<Gap> ofAll(List<T> tests, Function<T, Optional<Gap>> gap) {
+    boolean all = tests.stream().map(gap).allMatch(Optional::isPresent);
+    return tests.stream().filter(_ -> all).findFirst().flatMap(gap);
   }
 }
