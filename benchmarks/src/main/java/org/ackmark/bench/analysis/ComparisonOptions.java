@@ -25,9 +25,8 @@ public final class ComparisonOptions {
       names = "--margin",
       paramLabel = "PERCENT",
       description =
-          "Largest change to treat as negligible, such as 5%%. That example allows a factor of 1.05"
-              + " in either direction (default: the value calibrated for this machine, or else"
-              + " 10%%).")
+          "Largest loss to tolerate, such as 5%%, which allows a factor of 1.05 (default: the run's"
+              + " own margin, a calibrated one, or else 10%%).")
   private String margin;
 
   @Option(

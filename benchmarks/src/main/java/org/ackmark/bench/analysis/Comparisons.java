@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.results.Arm;
+import org.ackmark.results.GateQuestion;
 import org.ackmark.results.calibration.Calibration;
 import org.ackmark.results.calibration.CalibrationFile;
 import org.ackmark.results.compare.Comparison;
@@ -89,6 +90,10 @@ record Comparisons(String margin, Path calibration) {
   Margins margins(StoredRun run) {
     if (margin != null) {
       return Margins.all(new Margin(percent(margin), "--margin"));
+    }
+    Double ofRun = GateQuestion.of(run.run()).marginPercent();
+    if (ofRun != null && calibration == null) {
+      return Margins.all(new Margin(ofRun, "--margin"));
     }
     return calibration == null
         ? new CalibrationFile(Checkout.calibrations())

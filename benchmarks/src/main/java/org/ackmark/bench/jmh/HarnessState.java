@@ -87,9 +87,26 @@ class HarnessState {
       trial.forecast();
     }
     trial.warmUpReplicas(trial.load());
-    if (table != null && !rules.compatible()) { // the clock of JMH's warm-up iteration has run out
+    if (rules.warmsInTurns()) {
+      warmInTurns(rules.warmUp().lastIterationNs());
+    } else if (table != null
+        && !rules.compatible()) { // the clock of JMH's warm-up iteration has run out
       trial.measure(trial.load(), rules.warmUp().lastIterationNs(), true);
     }
+  }
+
+  /**
+   * Waits for the other JVMs, and takes unmeasured turns with them. The kernel may evict the pages
+   * of a JVM that waits, so that the one that warmed up last would be the fastest. Also, JMH's
+   * other threads sleep during this wait, whereas they spin between iterations.
+   */
+  private void warmInTurns(long durationNs) throws IOException, InterruptedException {
+    trial.begin(durationNs, true);
+    try (TimeSliceRunner unmeasured = TimeSliceRunner.join(table)) {
+      unmeasured.start(slicesOf(trial.load()));
+      unmeasured.awaitLastTurn();
+    }
+    var _ = trial.finish();
   }
 
   final Trial trial() {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * Coordinates several benchmark JVMs so that they run in alternating time slices. If one JVM exits
@@ -117,6 +118,18 @@ public final class TimeSliceCoordinator implements AutoCloseable {
       if (seats.stream().noneMatch(Seat::taken)) {
         return;
       }
+    }
+  }
+
+  /** Ends the turns of all JVMs, and waits until those that still run are ready again. Blocks. */
+  public void seatAgain(LongSupplier running) throws IOException, InterruptedException {
+    for (Seat seat : seats) {
+      seat.leave();
+    }
+    seats.clear();
+    BooleanSupplier complete = () -> seats.size() >= running.getAsLong();
+    while (!complete.getAsBoolean()) {
+      seat(complete);
     }
   }
 

@@ -55,6 +55,11 @@ final class TimeSliceRunner implements AutoCloseable {
     thread = Thread.ofPlatform().daemon().name("ackmark-turns").start(() -> takeTurns(slices));
   }
 
+  /** Blocks until the coordinator has no more turns for this JVM. */
+  void awaitLastTurn() throws InterruptedException {
+    thread.join();
+  }
+
   /** Takes turns, and then closes the connection, which ends the table's wait for this JVM. */
   private void takeTurns(Slices slices) {
     try (channel) {

@@ -24,6 +24,7 @@ import org.ackmark.results.latency.Quantile;
  * @param backgroundFolder an existing directory for the scenario's background I/O; null if none
  *     runs
  * @param rehearsed whether it is one of many short trials in a JVM that has rehearsed them
+ * @param warmsInTurns whether the compared builds take turns in the last part of their warm-up too
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @RecordBuilder
@@ -36,7 +37,8 @@ public record TrialRules(
     Scenario scenario,
     long seed,
     String backgroundFolder,
-    boolean rehearsed)
+    boolean rehearsed,
+    boolean warmsInTurns)
     implements TrialRulesBuilder.With {
   /** The system property that passes the rules to a JVM of JMH. */
   public static final String PROPERTY = "ackmark.rules";
@@ -55,12 +57,20 @@ public record TrialRules(
   /** Returns the rules for windows of exactly the requested length. */
   public static TrialRules of(WarmUp warmUp, boolean cleans) {
     return new TrialRules(
-        warmUp, cleans, 0, false, Watchdog.timeoutNs(), Scenario.PLAIN, 0, null, false);
+        warmUp, cleans, 0, false, Watchdog.timeoutNs(), Scenario.PLAIN, 0, null, false, false);
   }
 
   /** Returns the rules for a comparison with an older build that lacks {@code TrialRules}. */
   public static TrialRules compatibleFor(LogSpec log) {
     return of(WarmUp.NONE, log.recycles() && log.syncs()).withCompatible(true);
+  }
+
+  /**
+   * Returns the share of the warm-up's bytes that is left for its last, metered iteration. In
+   * turns, it should reach each recycled segment.
+   */
+  double lastByteShare() {
+    return warmsInTurns && cleans ? 0.35 : 0.15;
   }
 
   /** Returns a copy whose windows are extended until they have a 99th percentile. */

@@ -22,6 +22,9 @@ public record WarmUp(boolean automatic, long ns) {
   /** The usual length in a JVM that has run the load before. */
   public static final long WARM_NS = 1_000_000_000L;
 
+  /** How long each compared build works in the unmeasured turns before its window. */
+  public static final long IN_TURNS_NS = 1_000_000_000L;
+
   /** HotSpot optimises a method after 5,000 to 15,000 calls, and some run only once for a group. */
   static final long COMMITS = 50_000;
 

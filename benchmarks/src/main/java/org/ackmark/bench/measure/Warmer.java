@@ -27,10 +27,6 @@ import org.ackmark.results.Metric;
  * finish all in-memory commits before the log on disk is opened.
  */
 final class Warmer {
-  /** The share of the warm-up's bytes that is left for its last, metered iteration. */
-  static final double LAST_BYTE_SHARE = 0.15;
-
-  private static final double BYTE_SHARE = 1 - LAST_BYTE_SHARE;
 
   /** Across a long link, small groups make fewer commits than the real load. */
   private static final long MAX_SMALL_GROUPS_NS = 10_000_000_000L;
@@ -46,6 +42,7 @@ final class Warmer {
   private final AtomicLong commits;
   private final boolean cold;
   private final long maxNs;
+  private final double byteShare;
   private long spentNs;
   private boolean cutShort;
 
@@ -58,6 +55,7 @@ final class Warmer {
     LogSpec log = assignment.log().spec();
     this.assignment = assignment;
     this.rules = rules;
+    this.byteShare = 1 - rules.lastByteShare();
     this.opener = opener;
     this.kind = kind;
     this.watchdog = watchdog;
@@ -80,11 +78,11 @@ final class Warmer {
           startNs + maxNs / 2,
           scratch -> {
             // Closing a log must be in the compiler's profiles, or the next closing discards code.
-            scratch.run(4 * WarmUpRounds.ROUND_NS, BYTE_SHARE);
+            scratch.run(4 * WarmUpRounds.ROUND_NS, byteShare);
             return isBuiltIn()
                 || new WarmUpRounds(scratch)
                     .untilWarm(
-                        WarmUp.COMMITS, WarmUpRounds.ROUND_NS, startNs + maxNs / 2, BYTE_SHARE);
+                        WarmUp.COMMITS, WarmUpRounds.ROUND_NS, startNs + maxNs / 2, byteShare);
           });
       spentNs = System.nanoTime() - startNs;
     }
@@ -175,7 +173,7 @@ final class Warmer {
     long minEndNs = startNs - spentNs + warmUp.ns() - warmUp.lastIterationNs();
     if (!warmUp.automatic()) {
       log.use(kind, false);
-      cutShort = !rounds.until(minEndNs, BYTE_SHARE);
+      cutShort = !rounds.until(minEndNs, byteShare);
       return;
     }
     if (cold && isBuiltIn()) {
@@ -185,7 +183,7 @@ final class Warmer {
           endNs,
           scratch ->
               new WarmUpRounds(scratch, log)
-                  .untilWarm(WarmUp.COMMITS, WarmUpRounds.REST_NS, endNs, BYTE_SHARE));
+                  .untilWarm(WarmUp.COMMITS, WarmUpRounds.REST_NS, endNs, byteShare));
     }
     if (cold && commits.get() < WarmUp.COMMITS) {
       log.use(kind, true);
@@ -193,13 +191,13 @@ final class Warmer {
           WarmUp.COMMITS,
           WarmUpRounds.REST_NS,
           startNs - spentNs + Math.min(maxNs / 3, MAX_SMALL_GROUPS_NS),
-          BYTE_SHARE / 2);
+          byteShare / 2);
     }
     log.use(kind, false);
-    rounds.until(minEndNs, BYTE_SHARE / 2);
+    rounds.until(minEndNs, byteShare / 2);
     long deadlineNs =
         Math.max(startNs - spentNs + maxNs, System.nanoTime() + 2 * WarmUpRounds.REST_NS);
     long restNs = WarmUp.restNs(assignment.log().spec(), cold);
-    cutShort = !rounds.untilWarm(0, restNs, deadlineNs, BYTE_SHARE) && log.hasWritten(BYTE_SHARE);
+    cutShort = !rounds.untilWarm(0, restNs, deadlineNs, byteShare) && log.hasWritten(byteShare);
   }
 }

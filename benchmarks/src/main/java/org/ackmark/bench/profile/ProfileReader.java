@@ -77,6 +77,18 @@ public final class ProfileReader {
         .anyMatch(each -> new ReplicationReader(new Fields(each)).alone());
   }
 
+  /** Returns whether a profile's file, or a file that it extends, sets the number of blocks. */
+  public static boolean fixesBlocks(String nameOrPath) {
+    return fixesBlocks(named(nameOrPath));
+  }
+
+  private static boolean fixesBlocks(ProfileSource source) {
+    Fields fields = new Fields(source.read(), keys());
+    return source.file() != null
+        && (fields.node("blocks").isPresent()
+            || fields.one(EXTENDS, name -> fixesBlocks(base(name, source)), false));
+  }
+
   public static boolean hasCommits(String nameOrPath) {
     return workloadsOf(nameOrPath).anyMatch(Overrides::commits);
   }

@@ -42,6 +42,7 @@ final class ArmHosts implements AutoCloseable {
   private final WarmWorkers reused;
   private final JvmReuse reuse;
   private boolean compatible;
+  private boolean warmInTurns = true;
 
   private ArmHosts(JvmReuse reuse) {
     this.reuse = reuse;
@@ -86,6 +87,7 @@ final class ArmHosts implements AutoCloseable {
           arm.name(),
           new ArmHost(new Worker(build.classPath(), HostMain.class), jvmArguments, true));
       all.compatible |= !build.hasEngine();
+      all.warmInTurns &= build.warmsInTurns();
       String handicap = arm.handicap().map(Handicap::text).orElse(null);
       all.arms.add(
           logs.map(both -> base ? both.base() : both.candidate())
@@ -145,6 +147,11 @@ final class ArmHosts implements AutoCloseable {
     return compatible;
   }
 
+  /** Returns whether all builds can take turns in their warm-up. */
+  boolean warmInTurns() {
+    return warmInTurns;
+  }
+
   JvmReuse reuse() {
     return reuse;
   }
@@ -180,7 +187,12 @@ final class ArmHosts implements AutoCloseable {
    * @param hasTradeoffs whether it has the loads and the placement of that profile
    */
   private record ArmBuild(
-      String title, Run.Git git, String classPath, boolean hasEngine, boolean hasTradeoffs) {
+      String title,
+      Run.Git git,
+      String classPath,
+      boolean hasEngine,
+      boolean hasTradeoffs,
+      boolean warmsInTurns) {
     private static final Path ARMS = Path.of("benchmarks", "target", "arms");
     private static final Path JAR = Path.of("benchmarks", "target", "launcher", "ackmark.jar");
     private static final int SHORT_HASH = 12;
@@ -191,6 +203,7 @@ final class ArmHosts implements AutoCloseable {
           git == null ? Checkout.version() : ArmHosts.title(git),
           git,
           System.getProperty("java.class.path"),
+          true,
           true,
           true);
     }
@@ -253,7 +266,12 @@ final class ArmHosts implements AutoCloseable {
       String classPath =
           contains(jar, PluginLoader.class) ? jar.toString() : ClassPath.with(jar.toString());
       return new ArmBuild(
-          title, git, classPath, contains(jar, TrialRules.class), contains(jar, Rehearsal.class));
+          title,
+          git,
+          classPath,
+          contains(jar, TrialRules.class),
+          contains(jar, Rehearsal.class),
+          contains(jar, StoppingRule.class));
     }
 
     private static void unpack(Path checkout, String commit, Path folder)

@@ -86,7 +86,7 @@ record ObservationRunner(
     for (PlannedObservation arm : arms) {
       boolean rehearsed = this.arms.reuse().rehearses(arm.point());
 
-      Preparation ready = prepare(arm, floors);
+      Preparation ready = prepare(arm, folderName(arms, attempts.size()), floors);
       boolean probed = arm.arm() == null && arm.log().syncs() && !rehearsed;
       Long beforeNs = probed ? pulse.p50Ns() : null;
       long windowNs = windowNs(arm.point(), floors);
@@ -100,7 +100,7 @@ record ObservationRunner(
   /** Runs a point as it will be measured, but for longer, and stores nothing. */
   TrialResult unrecorded(PlannedObservation subject) throws IOException, InterruptedException {
     Point point = subject.point();
-    Preparation files = prepare(subject, new Floors(List.of()));
+    Preparation files = prepare(subject, subject.folderName(), new Floors(List.of()));
     WarmUp warmUp = arms.reuse().warmUp(point, profile.limits(), true);
     long windowNs = point.scenario().windowNs(2 * profile.limits().timeNs());
     return new JmhFork(
@@ -121,8 +121,8 @@ record ObservationRunner(
     long windowNs = windowInTurnsNs(arms.getFirst().point(), floors);
     long iterationNs = TimeSliceCoordinator.iterationNs(arms.size(), windowNs);
     List<Preparation> ready = new ArrayList<>();
-    for (PlannedObservation arm : arms) {
-      ready.add(prepare(arm, floors));
+    for (int i = 0; i < arms.size(); i++) {
+      ready.add(prepare(arms.get(i), folderName(arms, i), floors));
     }
     List<Future<ObservationAttempt>> running = new ArrayList<>();
     try (ExecutorService jvms = Executors.newFixedThreadPool(arms.size());
@@ -135,10 +135,20 @@ record ObservationRunner(
         running.add(jvm);
         table.seat(jvm::isDone);
       }
+      if (warmsInTurns(arms.getFirst())) {
+        table.play(WarmUp.IN_TURNS_NS);
+        table.seatAgain(() -> running.stream().filter(jvm -> !jvm.isDone()).count());
+      }
       table.play(windowNs);
     }
     recording.settle(ready.stream().map(Preparation::folder).toList());
     return Tasks.results(running);
+  }
+
+  private boolean warmsInTurns(PlannedObservation subject) {
+    return subject.inTurns()
+        && arms.warmInTurns()
+        && profile.limits().warmUpOf(subject.point()).automatic();
   }
 
   /** Arms that take turns can't extend their windows, so the probe says how long a p99 takes. */
@@ -173,9 +183,15 @@ record ObservationRunner(
 
   private record Preparation(Path folder, LogSpec log, long logBytes, Instant startedAt) {}
 
-  private Preparation prepare(PlannedObservation subject, Floors floors) throws IOException {
+  /** Some files are faster than others, so a directory goes with a place in the changing order. */
+  private static String folderName(List<PlannedObservation> arms, int place) {
+    return arms.stream().map(PlannedObservation::folderName).sorted().toList().get(place);
+  }
+
+  private Preparation prepare(PlannedObservation subject, String folderName, Floors floors)
+      throws IOException {
     Instant startedAt = Instant.now();
-    Path folder = recording.folder(subject.folderName());
+    Path folder = recording.folder(folderName);
     long logBytes =
         new LogSpace(subject.point(), profile.limits(), arms.compatible()).likelyBytes(floors);
     return new Preparation(folder, subject.files().prepare(folder, logBytes), logBytes, startedAt);
@@ -231,7 +247,8 @@ record ObservationRunner(
     Scenario scenario = subject.point().scenario();
     TrialRules rules =
         TrialRules.of(warmUp, LogSpace.isCleaned(subject.point()))
-            .with(scenario, recording.run().seed(), recording.backgroundFolder(scenario));
+            .with(scenario, recording.run().seed(), recording.backgroundFolder(scenario))
+            .withWarmsInTurns(warmsInTurns(subject));
     boolean extended =
         profile.showsResults() && !subject.inTurns() && scenario.background() == null;
     if (arms.reuse().rehearses(subject.point())) {

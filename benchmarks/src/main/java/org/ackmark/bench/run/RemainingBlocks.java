@@ -24,13 +24,14 @@ record RemainingBlocks(List<Observation> past, List<List<PlannedObservation>> bl
 
   /**
    * Returns the blocks that an earlier attempt has left. The device was probed before the blocks
-   * {@code probed}.
+   * {@code probed}. A {@code sequential} run leaves out benchmarks on purpose.
    */
   static RemainingBlocks rest(
       List<PlannedObservation> planned,
       List<Observation> observed,
       Set<Integer> probed,
-      Finalists finalists) {
+      Finalists finalists,
+      boolean sequential) {
     TreeMap<Integer, List<PlannedObservation>> plan = byBlock(planned);
     TreeMap<Integer, List<Observation>> past = new TreeMap<>();
     observed.forEach(o -> past.computeIfAbsent(o.block(), _ -> new ArrayList<>()).add(o));
@@ -43,7 +44,7 @@ record RemainingBlocks(List<Observation> past, List<List<PlannedObservation>> bl
           finalists
               .of(plan.get(number % plan.size()), PlannedObservation::resultPoint, earlier)
               .size();
-      boolean whole = block.getValue().size() >= due;
+      boolean whole = sequential || block.getValue().size() >= due;
       if (!whole || !probed.contains(number + 1)) {
         stopped.add(number);
       } else if (number >= plan.size()) {

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.ackmark.bench.analysis.ComparisonOptions;
 import org.ackmark.bench.command.CrashesOption;
@@ -17,6 +18,7 @@ import org.ackmark.bench.command.ParameterOptions;
 import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.command.ReplicationOptions;
 import org.ackmark.bench.command.TunedOption;
+import org.ackmark.bench.command.Within;
 import org.ackmark.bench.crash.simulated.PowerCuts;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.load.LoadPlan;
@@ -29,6 +31,7 @@ import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.bench.systems.ListedLosses;
 import org.ackmark.bench.systems.SystemsCommand;
+import org.ackmark.results.GateQuestion;
 import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.answer.Answers;
@@ -130,6 +133,22 @@ public class RunCommand extends RecordingCommand {
               + " detects the slowdown. For example, slow:syncDelay=40us busy-waits after each"
               + " sync, and slow:appendCopy=4KiB copies an extra 4KiB per record; repeatable.")
   private List<String> handicaps = new ArrayList<>();
+
+  @Option(
+      names = "--margin",
+      paramLabel = "PERCENT",
+      description =
+          "With two builds, the largest loss to tolerate (default: a calibrated margin, or else"
+              + " 10%%).")
+  private String margin;
+
+  @Option(
+      names = "--time",
+      description =
+          "With two builds, measure until the gate is decided, but at most this long (default:"
+              + " about 10m for each log). -p blocks=N measures exactly N blocks instead.")
+  @Within(min = "1s", max = "24h")
+  private Long time;
 
   @Option(
       names = "--list",
@@ -318,8 +337,9 @@ public class RunCommand extends RecordingCommand {
     if (build != null) { // finds mistakes before the builds take their time
       RunPlan planned = plan(name, variants, logs.names(), Optional.of(compared.planned(variants)));
       if (dry) {
-        return explained(planned, name);
+        return explained(deciding(planned, name), name);
       }
+      var _ = marginPercent();
       Checkout.requireRoomForResults(planned.session().out());
     }
     Optional<LogBuilds> builds = compared.made(trees);
@@ -327,7 +347,33 @@ public class RunCommand extends RecordingCommand {
     if (against != null && builds.isEmpty() && !plan.foreign().isEmpty()) {
       compared.requireMeantAckmark(plan.foreign().getFirst().name());
     }
-    return explained(plan, name);
+    return explained(deciding(plan, name), name);
+  }
+
+  /** A comparison measures until it is decided, unless the user has chosen its blocks. */
+  private RunPlan deciding(RunPlan plan, String name) {
+    if (plan.arms().isEmpty()) {
+      typed()
+          .refuse(
+              "applies only to a comparison of builds; add --against, or remove it",
+              "--margin",
+              "--time");
+      return plan;
+    }
+    boolean fixed =
+        overrides(name).stream().anyMatch(change -> change.key().equals("blocks"))
+            || (time == null && isFile(profile) && ProfileReader.fixesBlocks(name))
+            || !plan.profile().showsResults()
+            || plan.profile().finalists() > 0;
+    if (fixed) {
+      typed().ignore("the number of blocks is fixed", "--time");
+    }
+    long limitNs = fixed ? 0 : Objects.requireNonNullElseGet(time, plan::defaultTimeLimitNs);
+    return plan.deciding(new GateQuestion(marginPercent(), limitNs));
+  }
+
+  private Double marginPercent() {
+    return margin == null ? null : ComparisonOptions.parseMargin(margin);
   }
 
   /** Returns the plan, after naming the options that have no effect on it. */

@@ -1,5 +1,6 @@
 package org.ackmark.bench.run;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,8 +30,10 @@ import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
+import org.ackmark.results.GateQuestion;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.Finalists;
+import org.ackmark.results.stats.SequentialMean;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.wal.spi.LogProvider;
 
@@ -48,7 +51,12 @@ record RunPlan(
     Profile profile,
     Schedule schedule,
     List<RunArm> arms,
-    Optional<LogBuilds> builds) {
+    Optional<LogBuilds> builds,
+    GateQuestion question) {
+  /** Unless the user limits the time of a comparison, it suffices for about so many blocks. */
+  private static final int DEFAULT_BLOCKS = 20;
+
+  private static final int MAX_BLOCKS = 1_000;
 
   /** The control of the simulated power cuts, during which their code is compiled. */
   private static final long POWER_CUT_CONTROL_NS = 2_000_000_000L;
@@ -114,16 +122,46 @@ record RunPlan(
         .forEach(point -> ReplicaHosts.require(point.log().replication(), session.hosts()));
     List<RunArm> arms = choice.arms();
     profile.points().forEach(point -> requirePlayable(point.scenario(), profile.limits(), arms));
-    Schedule schedule =
-        Schedule.of(profile, SessionOptions.newSeed())
-            .withArms(arms.stream().map(RunArm::name).toList());
     arms.forEach(arm -> requireReached(arm, profile));
-    Schedule ofBuilds =
-        choice
-            .logs()
-            .map(logs -> schedule.withLogs(Set.of(ArmChoice.BASE, ArmChoice.CONTROL), logs::inBase))
-            .orElse(schedule);
-    return new RunPlan(session, profile, ofBuilds, arms, choice.logs());
+    return new RunPlan(
+        session,
+        profile,
+        schedule(profile, SessionOptions.newSeed(), arms, choice.logs()),
+        arms,
+        choice.logs(),
+        GateQuestion.NONE);
+  }
+
+  private static Schedule schedule(
+      Profile profile, long seed, List<RunArm> arms, Optional<LogBuilds> builds) {
+    Schedule schedule =
+        Schedule.of(profile, seed).withArms(arms.stream().map(RunArm::name).toList());
+    return builds
+        .map(logs -> schedule.withLogs(Set.of(ArmChoice.BASE, ArmChoice.CONTROL), logs::inBase))
+        .orElse(schedule);
+  }
+
+  long defaultTimeLimitNs() {
+    return Duration.ofMinutes(1 + Duration.ofNanos(DEFAULT_BLOCKS * blockNs()).toMinutes())
+        .toNanos();
+  }
+
+  private long blockNs() {
+    return estimate().timeNs() / profile.blocks();
+  }
+
+  /**
+   * Returns a copy for a question. With a time limit it has more blocks than seem to fit, because
+   * the machine may be fast, and decided benchmarks leave their time to the others.
+   */
+  RunPlan deciding(GateQuestion asked) {
+    long fitting = (1 + Math.min(3, profile.points().size())) * asked.timeLimitNs() / blockNs();
+    Profile longer =
+        asked.isSequential()
+            ? profile.withBlocks(Math.clamp(fitting, SequentialMean.MIN_VALUES, MAX_BLOCKS))
+            : profile;
+    return new RunPlan(
+        session, longer, schedule(longer, schedule.seed(), arms, builds), arms, builds, asked);
   }
 
   private static void requirePlayable(Scenario scenario, Limits limits, List<RunArm> arms) {
@@ -165,7 +203,10 @@ record RunPlan(
     CostModel cost = CostModel.TYPICAL.withProbeBytes(probeBytes);
     Schedule expected = expectedSchedule();
     long timeNs = estimate(expected, cost).timeNs() + laterStagesNs();
-    return new Estimate(expected, timeNs, estimate(schedule, cost).maxBytes());
+    return new Estimate(
+        expected,
+        question.isSequential() ? question.timeLimitNs() : timeNs,
+        estimate(schedule, cost).maxBytes());
   }
 
   private Estimate estimate(Schedule of, CostModel cost) {
@@ -174,6 +215,11 @@ record RunPlan(
 
   /** Returns the estimate in one line. Few of many short windows come near their byte limit. */
   String summary() {
+    if (question.isSequential()) {
+      return "until decided, within %s; at most %s written, usually far less"
+          .formatted(
+              Quantities.duration(question.timeLimitNs()), Quantities.size(estimate().maxBytes()));
+    }
     return estimate().summary() + (reuse().rehearsalNs() > 0 ? "; usually far less" : "");
   }
 

@@ -24,9 +24,11 @@ import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.session.RunConsole;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.Finalists;
+import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.verdict.CountedSyncs;
 
 /**
@@ -41,6 +43,9 @@ sealed class RunSession implements Experiment permits CostAndLoss {
 
   /** The version with third-party logs, which run with their own libraries. */
   private static final int THIRD_PARTY_METHOD_VERSION = 10;
+
+  /** The version if builds are compared. */
+  private static final int ARMS_METHOD_VERSION = 11;
 
   private final RunPlan plan;
   private final List<PlannedObservation> subjects;
@@ -65,11 +70,15 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     ObjectNode profile = new JsonMapper().valueToTree(plan.profile().resolvedTree());
     profile.put("disturbedAbovePercent", Disturbance.MAX_PERCENT);
     profile.put("disturbedInTurnsAbovePercent", Disturbance.MAX_TIME_SLICED_PERCENT);
+    plan.question().putInto(profile);
     return new Identity(methodVersion(), plan.profile().name(), profile, plan.schedule().seed());
   }
 
-  /** The next change of method takes a number above all three. */
+  /** The next change of method takes a number above all four. */
   private int methodVersion() {
+    if (!plan.arms().isEmpty()) {
+      return ARMS_METHOD_VERSION;
+    }
     if (!plan.foreign().isEmpty()) {
       return THIRD_PARTY_METHOD_VERSION;
     }
@@ -113,15 +122,14 @@ sealed class RunSession implements Experiment permits CostAndLoss {
   @Override
   public ExperimentEnd measure(Recording recording) throws IOException, InterruptedException {
     int blocks = plan.profile().blocks();
-    if (!plan.arms().isEmpty()) {
-      recording
-          .console()
-          .notes()
-          .println(Expectation.of(recording.run(), recording.environment(), blocks));
-    }
+
     RemainingBlocks agenda =
         RemainingBlocks.rest(
-            subjects, recording.observed(), probedBlocks(recording), plan.finalists());
+            subjects,
+            recording.observed(),
+            probedBlocks(recording),
+            plan.finalists(),
+            isSequential());
     UsageCounter counter = UsageCounter.of(MeasuredDirectory.of(recording.work().path()));
     Usage before = counter.read();
     probe.resume(recording.probed());
@@ -146,7 +154,7 @@ sealed class RunSession implements Experiment permits CostAndLoss {
           agenda.blocks(),
           Math.max(blocks, 1 + agenda.lastNumber()),
           runner,
-          new ProgressLine(recording.console(), left, leftNs),
+          new ProgressLine(recording.console(), isSequential() ? 0 : left, leftNs),
           recording);
       parts.discard();
     }
@@ -194,11 +202,19 @@ sealed class RunSession implements Experiment permits CostAndLoss {
       ProgressLine progress,
       Recording recording)
       throws IOException, InterruptedException {
+    StoppingRule rule = new StoppingRule(plan.question().timeLimitNs(), System::nanoTime);
     for (int i = 0; i < blocks.size(); i++) {
       int number = blocks.get(i).getFirst().block();
       List<PlannedObservation> block =
           plan.finalists().of(blocks.get(i), PlannedObservation::resultPoint, observations());
-      progress.expect(observationsLeft(blocks.subList(i, blocks.size())));
+      if (isSequential()) {
+        block = undecided(block, rule, progress, recording);
+        if (block.isEmpty()) {
+          break;
+        }
+      } else {
+        progress.expect(observationsLeft(blocks.subList(i, blocks.size())));
+      }
       if (!probe.isFresh(number)) {
         progress.pause("probing the device");
         record.begin(recording.probe(probe, number));
@@ -217,6 +233,7 @@ sealed class RunSession implements Experiment permits CostAndLoss {
           record.add(attempt);
           progress.end(title(attempt.subject(), last), attempt.summary());
         }
+        rule.measured(arms.getFirst().resultPoint());
       }
       hosts.endBlock();
       progress.pause("probing the device");
@@ -231,6 +248,42 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     progress.clear();
   }
 
+  private boolean isSequential() {
+    return plan.question().isSequential();
+  }
+
+  /** Returns the part of a block that is still needed; empty if there is no time for it. */
+  private List<PlannedObservation> undecided(
+      List<PlannedObservation> block,
+      StoppingRule rule,
+      ProgressLine progress,
+      Recording recording) {
+    List<Observation> soFar =
+        observations().stream()
+            .filter(each -> !RemainingBlocks.STOPPED.equals(each.reason()))
+            .toList();
+    Set<Point> decided =
+        StoppingRule.decided(
+            new StoredRun(
+                recording.results().path(),
+                recording.run(),
+                recording.environment(),
+                soFar,
+                false));
+    List<PlannedObservation> open =
+        byPoint(block).stream()
+            .filter(arms -> arms.stream().noneMatch(arm -> decided.contains(arm.resultPoint())))
+            .flatMap(List::stream)
+            .toList();
+    if (open.isEmpty()
+        || rule.hasTimeFor(
+            open.stream().map(PlannedObservation::resultPoint).collect(Collectors.toSet()))) {
+      return open;
+    }
+    progress.note("the time is up; a longer --time or a wider --margin may decide");
+    return List.of();
+  }
+
   /** More blocks could not change the verdict of a comparison. */
   private boolean candidateLosesData() {
     return observations().stream()
@@ -238,8 +291,11 @@ sealed class RunSession implements Experiment permits CostAndLoss {
         .anyMatch(observation -> CountedSyncs.violation(observation).isPresent());
   }
 
-  private static String title(PlannedObservation subject, int blocks) {
-    return subject.title() + " block " + (subject.block() + 1) + "/" + blocks;
+  private String title(PlannedObservation subject, int blocks) {
+    return subject.title()
+        + " block "
+        + (subject.block() + 1)
+        + (isSequential() ? "" : "/" + blocks);
   }
 
   /** Groups the arms of each point, which are neighbours within a block. */

@@ -1,5 +1,5 @@
-description: Four log variants in twelve measurement blocks, enough to distinguish a regression from noise.
-blocks: 12
+description: Four log variants, measured often enough to distinguish a regression from noise.
+blocks: 12 # a comparison of builds measures until it is decided
 observation:
   time: 2s
   bytes: 1GiB

@@ -53,6 +53,17 @@ class DryRunTest {
   }
 
   @Test
+  void shouldObeyAGivenNumberOfBlocksInAComparison() throws IOException {
+    String slowed = " --variant group --handicap slow:syncDelay=40us";
+    Path open = Files.writeString(folder.resolve("open.yaml"), "extends: gate");
+    Path fixed = Files.writeString(folder.resolve("fixed.yaml"), "extends: gate\nblocks: 7");
+    assertEquals(21, plan("run gate -p blocks=7" + slowed).get("observations").size());
+    assertEquals(21, plan("run " + fixed + slowed).get("observations").size());
+    assertTrue(dry("run " + open + slowed).out().startsWith("until decided"));
+    assertEquals(80e9, plan("run gate --time 80s" + slowed).get("timeNs").doubleValue());
+  }
+
+  @Test
   void shouldTellTheTimeAndBytesOfAProbe() throws IOException {
     JsonNode plan = plan("probe --time 5s --no-network");
     assertEquals(5e9, plan.get("timeNs").doubleValue(), 1e6);

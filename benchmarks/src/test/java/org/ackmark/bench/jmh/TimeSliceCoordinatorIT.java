@@ -73,6 +73,26 @@ class TimeSliceCoordinatorIT {
   }
 
   @Test
+  void shouldNotWaitForOneThatDiedInTheUnmeasuredTurns() throws Exception {
+    Future<TimeSliceRunner> dying = seat(new Counted(new Busy()));
+    Future<TimeSliceRunner> living = seat(new Counted(new Busy()));
+    Counted measured = new Counted(new Busy());
+    Future<TimeSliceRunner> again =
+        jvms.submit(() -> {
+          living.get().awaitLastTurn();
+          TimeSliceRunner joined = TimeSliceRunner.join(table.socket());
+          joined.start(measured);
+          return joined;
+        });
+    table.play(1);
+    dying.get().close();
+    table.seatAgain(() -> 1);
+    table.play(1);
+    again.get().close();
+    assertEquals(1, measured.ended.get());
+  }
+
+  @Test
   void shouldGoOnWithoutOneThatDied() throws Exception {
     try (SocketChannel dead = SocketChannel.open(UnixDomainSocketAddress.of(table.socket()))) {
       dead.write(StandardCharsets.US_ASCII.encode("ready\n"));

@@ -105,8 +105,10 @@ class FinalistsTest {
     observed.addAll(measured(ONE.of(block(1), PlannedObservation::resultPoint, observed)));
 
     assertEquals(
-        List.of(block(2)), RemainingBlocks.rest(PLANNED, observed, Set.of(0, 1, 2), ONE).blocks());
+        List.of(block(2)),
+        RemainingBlocks.rest(PLANNED, observed, Set.of(0, 1, 2), ONE, false).blocks());
     observed.removeLast();
-    assertEquals(2, RemainingBlocks.rest(PLANNED, observed, Set.of(0, 1, 2), ONE).blocks().size());
+    assertEquals(
+        2, RemainingBlocks.rest(PLANNED, observed, Set.of(0, 1, 2), ONE, false).blocks().size());
   }
 }

@@ -12,6 +12,7 @@ import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.results.GateQuestion;
 import org.ackmark.results.environment.Fingerprint;
 import org.ackmark.results.files.ProfileHash;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,8 @@ class ReleasedProfilesTest {
             profile,
             Schedule.of(profile, 1),
             List.of(),
-            Optional.empty());
+            Optional.empty(),
+            GateQuestion.NONE);
     return ProfileHash.of(new JsonMapper().valueToTree(new RunSession(plan).identity().profile()));
   }
 

@@ -72,6 +72,6 @@ class RemainingBlocksTest {
   }
 
   private static RemainingBlocks rest(List<Observation> observed, Set<Integer> probed) {
-    return RemainingBlocks.rest(PLANNED, observed, probed, new Finalists(0, Set.of()));
+    return RemainingBlocks.rest(PLANNED, observed, probed, new Finalists(0, Set.of()), false);
   }
 }

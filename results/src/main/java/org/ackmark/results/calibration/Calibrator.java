@@ -6,7 +6,6 @@ import org.ackmark.results.Arm;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Effect;
 import org.ackmark.results.compare.Margin;
-import org.ackmark.results.compare.Margins;
 import org.ackmark.results.compare.PairedComparison;
 import org.ackmark.results.compare.Rules;
 import org.ackmark.results.files.StoredRun;
@@ -67,8 +66,7 @@ public final class Calibrator {
               + stored.run().id()
               + ", calibration needs a run that measured two copies of the base build");
     }
-    Comparison comparison =
-        PairedComparison.of(stored, controls.getFirst(), Margins.all(Margin.DEFAULT));
+    Comparison comparison = PairedComparison.ofNoise(stored, controls.getFirst());
     List<Effect> effects = comparison.judged().stream().filter(e -> e.samples() > 1).toList();
     if (effects.isEmpty()) {
       throw new IllegalArgumentException(

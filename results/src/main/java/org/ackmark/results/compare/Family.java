@@ -16,9 +16,18 @@ import org.ackmark.results.stats.SignFlip;
 final class Family {
   private static final int MAX_SAMPLES = 400;
 
+  /** A fixed interval of this confidence is about as wide as a sequential one of 95 %. */
+  private static final double LIKE_SEQUENTIAL = 0.996;
+
   private final boolean paired;
+  private final double confidence;
 
   Family(Design design) {
+    this(design, false);
+  }
+
+  Family(Design design, boolean sequential) {
+    this.confidence = sequential ? LIKE_SEQUENTIAL : Rules.STANDARD.confidence();
     this.paired = design == Design.PAIRED_BLOCKS;
   }
 
@@ -96,9 +105,7 @@ final class Family {
   }
 
   private Double detectable(LogEffect e) {
-    double log =
-        Power.detectable(
-            spread(e), e.samples(), Rules.STANDARD.confidence(), Rules.STANDARD.power());
+    double log = Power.detectable(spread(e), e.samples(), confidence, Rules.STANDARD.power());
     return percent(e.margin().log() + log);
   }
 
@@ -133,14 +140,21 @@ final class Family {
       String samples = Quantities.count(e.samples(), paired ? "block" : "run");
       return samples + (e.samples() == 1 ? " is" : " are") + " too few for a confidence interval";
     }
-    return "the confidence interval lies partly within the margin of %s, partly beyond"
-        .formatted(Margin.range(e.margin().percent()));
+    double worst = Math.max(loss(e, e.interval().low()), loss(e, e.interval().high()));
+    return String.format(
+        Locale.ROOT,
+        "the confidence interval lies partly beyond the margin; a margin of %.0f %% would pass",
+        Math.ceil(100 * Math.expm1(worst)));
+  }
+
+  private static double loss(LogEffect e, double change) {
+    return e.metric().higherIsBetter() ? -change : change;
   }
 
   /** Returns the number of further samples needed for the interval to clear the margin. */
   private Integer more(LogEffect e) {
-    double distance = Math.abs(Math.abs(e.center()) - e.margin().log());
-    return more(e, distance, Rules.STANDARD.confidence(), 1);
+    double distance = Math.abs(loss(e, e.center()) - e.margin().log());
+    return more(e, distance, confidence, 1);
   }
 
   /** Returns the number of further samples needed for an effect of this size to be significant. */

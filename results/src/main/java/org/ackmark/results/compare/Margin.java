@@ -15,7 +15,7 @@ import org.ackmark.results.Checks;
  */
 public record Margin(double percent, String source, boolean blind) {
   /** The margin used if there is no calibration and the user sets none. */
-  public static final Margin DEFAULT = new Margin(10, "default; not calibrated on this machine");
+  public static final Margin DEFAULT = new Margin(10, "default");
 
   public Margin {
     if (!(percent > 0 && percent < 1000)) {

@@ -1,15 +1,19 @@
 package org.ackmark.results.compare;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.ackmark.results.Arm;
+import org.ackmark.results.GateQuestion;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
@@ -18,6 +22,7 @@ import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.stats.Holm;
+import org.ackmark.results.stats.SequentialMean;
 import org.ackmark.results.stats.SignFlip;
 import org.ackmark.results.stats.SignedRank;
 import org.ackmark.results.verdict.Gap;
@@ -30,6 +35,9 @@ import org.ackmark.results.verdict.Gap;
  *
  * <p>With n rounds, the p value cannot be below 2/2ⁿ. If even that value would not be significant
  * after Holm's correction, the run is too short and gets no verdict.
+ *
+ * <p>A run that stops when it is decided would break the error rates of these tests. It is judged
+ * by a {@link SequentialMean}, and its base is the geometric mean of all copies of the base build.
  */
 public final class PairedComparison {
   private final StoredRun stored;
@@ -37,14 +45,16 @@ public final class PairedComparison {
   private final Blocks blocks;
   private final Margins margins;
   private final Family family;
+  private final boolean sequential;
   private final Map<String, Coverage> coverages = new HashMap<>();
 
-  private PairedComparison(StoredRun stored, Margins margins) {
+  private PairedComparison(StoredRun stored, Margins margins, boolean sequential) {
+    this.sequential = sequential;
     this.stored = stored;
     this.run = stored.run();
     this.blocks = new Blocks(stored.observations());
     this.margins = margins;
-    this.family = new Family(Design.PAIRED_BLOCKS);
+    this.family = new Family(Design.PAIRED_BLOCKS, sequential);
   }
 
   /** Compares one arm with the base; see {@link #of(StoredRun, List, Margins)}. */
@@ -59,6 +69,11 @@ public final class PairedComparison {
    * @throws IllegalArgumentException if the run has no base, or a candidate is not one of its arms
    */
   public static List<Comparison> of(StoredRun stored, List<Arm> candidates, Margins margins) {
+    return of(stored, candidates, margins, GateQuestion.of(stored.run()).isSequential());
+  }
+
+  private static List<Comparison> of(
+      StoredRun stored, List<Arm> candidates, Margins margins, boolean sequential) {
     for (Arm candidate : candidates) {
       if (stored.run().arms() == null || !stored.run().arms().contains(candidate)) {
         throw new IllegalArgumentException(
@@ -70,7 +85,12 @@ public final class PairedComparison {
       throw new IllegalArgumentException(
           "arms=" + stored.run().arms() + ", the run has no base build to compare with");
     }
-    return new PairedComparison(stored, margins).compared(bases.getFirst(), candidates);
+    return new PairedComparison(stored, margins, sequential).compared(bases.getFirst(), candidates);
+  }
+
+  /** Compares a control with the base as if the number of blocks had been fixed. */
+  public static Comparison ofNoise(StoredRun stored, Arm control) {
+    return of(stored, List.of(control), Margins.all(Margin.DEFAULT), false).getFirst();
   }
 
   private List<Comparison> compared(Arm base, List<Arm> candidates) {
@@ -140,7 +160,8 @@ public final class PairedComparison {
 
   private Coverage coverage(Arm arm) {
     return coverages.computeIfAbsent(
-        arm.name(), name -> blocks.coverage(name, run.status() == RunStatus.INTERRUPTED));
+        arm.name(),
+        name -> blocks.coverage(name, run.status() == RunStatus.INTERRUPTED, sequential));
   }
 
   private Gaps gaps(Point point, Arm base, Arm candidate) {
@@ -160,7 +181,8 @@ public final class PairedComparison {
       double before = metric.of(pair.base()).orElse(0);
       double after = metric.of(pair.candidate()).orElse(0);
       if (before > 0 && after > 0) {
-        values.add(new double[] {before, after});
+        boolean pooled = sequential && candidate.role() == Arm.Role.CANDIDATE;
+        values.add(new double[] {pooled ? ofAllCopies(pair.base(), metric) : before, after});
       } else if (before > 0) {
         lost++;
       }
@@ -173,19 +195,39 @@ public final class PairedComparison {
       return LogEffect.none(point, metric, none, none, margin, why, gaps);
     }
     double[] logs = values.stream().mapToDouble(v -> Math.log(v[1] / v[0])).toArray();
+    SequentialMean mean =
+        new SequentialMean(
+            logs.length,
+            Arrays.stream(logs).average().orElseThrow(),
+            Spread.standardDeviation(logs));
+    double confidence = Rules.STANDARD.confidence();
     return new LogEffect(
         point,
         metric,
         Spread.median(values.stream().mapToDouble(v -> v[0]).toArray()),
         Spread.median(values.stream().mapToDouble(v -> v[1]).toArray()),
         logs.length,
-        SignedRank.center(logs),
-        SignedRank.centerInterval(logs, Rules.STANDARD.confidence()),
-        SignFlip.pValue(logs, run.seed()),
-        Spread.standardDeviation(logs),
+        sequential ? mean.mean() : SignedRank.center(logs),
+        sequential ? mean.interval(confidence) : SignedRank.centerInterval(logs, confidence),
+        sequential ? mean.pValue() : SignFlip.pValue(logs, run.seed()),
+        mean.deviation(),
         margin,
         null,
         gaps);
+  }
+
+  private double ofAllCopies(Observation base, Metric metric) {
+    Stream<Observation> controls =
+        run.arms(Arm.Role.CONTROL).stream()
+            .map(arm -> blocks.valid(base.point(), arm.name()).get(base.block()))
+            .filter(Objects::nonNull);
+    return Math.exp(
+        Stream.concat(Stream.of(base), controls)
+            .flatMapToDouble(each -> metric.of(each).stream())
+            .filter(value -> value > 0)
+            .map(Math::log)
+            .average()
+            .orElseThrow());
   }
 
   /** Returns why no verdict is possible; null if one is. */
@@ -195,7 +237,7 @@ public final class PairedComparison {
     }
     int size = primaries.size();
     double smallest = SignFlip.smallestPValue(blocks.count());
-    if (size > 0 && Holm.largestFamily(smallest, Rules.STANDARD.alpha()) < size) {
+    if (!sequential && size > 0 && Holm.largestFamily(smallest, Rules.STANDARD.alpha()) < size) {
       return String.format(
           Locale.ROOT,
           "too few blocks (%s): the smallest possible p value is %.2g, but %s primary metrics"
@@ -226,8 +268,8 @@ public final class PairedComparison {
   }
 
   /**
-   * The blocks of a run with arms, and the pairs in them. A disturbed block is excluded for all
-   * arms, even if the disturbance was seen in only one.
+   * The blocks of a run with arms, and the pairs in them. A disturbed block of a benchmark is
+   * excluded for all arms, even if the disturbance was seen in only one.
    */
   private static final class Blocks {
     private final List<DroppedBlock> dropped = new ArrayList<>();
@@ -242,19 +284,24 @@ public final class PairedComparison {
 
     Blocks(List<Observation> observations) {
       observations.forEach(o -> all.computeIfAbsent(o.block(), _ -> new ArrayList<>()).add(o));
-      all.forEach((block, inBlock) ->
-          inBlock.stream()
-              .filter(o -> o.status() == Status.DISTURBED && !o.cold())
-              .findFirst()
-              .ifPresentOrElse(
-                  disturbed -> dropped.add(new DroppedBlock(block, disturbed.reason())),
-                  () -> keep(block, inBlock)));
+      all.forEach(this::add);
     }
 
-    private void keep(int block, List<Observation> inBlock) {
-      kept.put(block, inBlock);
+    private void add(int block, List<Observation> inBlock) {
+      Map<Point, String> disturbed = new LinkedHashMap<>();
       inBlock.stream()
-          .filter(o -> o.comparable())
+          .filter(o -> o.status() == Status.DISTURBED && !o.cold())
+          .forEach(o -> disturbed.putIfAbsent(o.point(), o.reason()));
+      disturbed.values().stream()
+          .findFirst()
+          .ifPresent(why -> dropped.add(new DroppedBlock(block, why)));
+      if (inBlock.stream()
+              .anyMatch(o -> o.status() != Status.SKIPPED && !disturbed.containsKey(o.point()))
+          || disturbed.isEmpty()) {
+        kept.put(block, inBlock);
+      }
+      inBlock.stream()
+          .filter(o -> o.comparable() && !disturbed.containsKey(o.point()))
           .forEach(o ->
               valid
                   .computeIfAbsent(new Measured(o.point(), o.arm()), _ -> new TreeMap<>())
@@ -269,11 +316,15 @@ public final class PairedComparison {
       return kept.size();
     }
 
-    /** Returns the coverage of an arm. The last block of an interrupted run may be incomplete. */
-    Coverage coverage(String arm, boolean interrupted) {
+    /**
+     * Returns the coverage of an arm. The last block of an interrupted run may be incomplete, and a
+     * sequential run leaves out what is decided.
+     */
+    Coverage coverage(String arm, boolean interrupted, boolean sequential) {
       Collection<List<Observation>> whole =
           interrupted && !all.isEmpty() ? kept.headMap(all.lastKey()).values() : kept.values();
-      return new Coverage(arm, all.values(), whole, o -> arm.equals(o.arm()));
+      return new Coverage(
+          arm, all.values(), sequential ? List.of() : whole, o -> arm.equals(o.arm()));
     }
 
     /** Returns a pair for each block in which both arms have a valid observation. */

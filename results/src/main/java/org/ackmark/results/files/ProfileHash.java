@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import org.ackmark.results.GateQuestion;
 import org.ackmark.results.environment.Fingerprint;
 import org.ackmark.results.jmh.JmhRun;
 
@@ -12,11 +13,20 @@ import org.ackmark.results.jmh.JmhRun;
  * Hashes the effective settings of a benchmark profile to 16 hexadecimal digits. Runs with equal
  * hashes measured the same workloads. The hash ignores settings that do not affect the workloads:
  * the name, the description, whether performance figures are reported ({@code figures}), the random
- * seed, the number of measurement rounds and the time budget for power-loss tests. Pure.
+ * seed, the number of measurement rounds, the {@link GateQuestion} and the time budget for
+ * power-loss tests. Pure.
  */
 public final class ProfileHash {
   private static final List<String> NOT_COUNTED =
-      List.of("name", "description", "figures", "seed", "blocks", "powerCutsNs");
+      List.of(
+          "name",
+          "description",
+          "figures",
+          "seed",
+          "blocks",
+          "powerCutsNs",
+          GateQuestion.MARGIN,
+          GateQuestion.TIME_LIMIT);
 
   private ProfileHash() {}
 

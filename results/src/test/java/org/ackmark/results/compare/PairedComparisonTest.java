@@ -171,7 +171,11 @@ class PairedComparisonTest {
   @Test
   void shouldExplainAnInconclusiveVerdict() {
     Effect wide = compared(Runs.paired(3, 12, 0.15, base(), candidate(0.93))).judged().getFirst();
-    assertTrue(wide.note().contains("partly within the margin of -4.8 to +5.0 %"), wide::note);
+    assertTrue(wide.note().contains("a margin of 40 % would pass"), wide::note);
+    StoredRun run = Runs.paired(3, 12, 0.15, base(), candidate(0.93));
+    assertEquals(
+        ChangeKind.SAME,
+        PairedComparison.of(run, Runs.CANDIDATE, Margins.all(new Margin(40, "test"))).verdict());
   }
 
   /** The whole interval is worse by more than the margin, yet one of four metrics may well be. */

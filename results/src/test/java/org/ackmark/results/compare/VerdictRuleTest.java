@@ -17,7 +17,8 @@ class VerdictRuleTest {
     "-0.30, -0.09, 0.001, true, INCONCLUSIVE", // the interval reaches into the margin
     "-0.09, 0.09, 0.9, true, SAME",
     "-0.10, 0.10, 0.001, true, SAME", // real, and too small to matter
-    "-0.09, 0.11, 0.9, true, INCONCLUSIVE",
+    "-0.09, 0.11, 0.9, true, SAME", // a possible gain is no doubt
+    "-0.09, 0.11, 0.9, false, INCONCLUSIVE",
     "-Infinity, Infinity, 1, true, INCONCLUSIVE",
     "0, 0, 1, true, SAME"
   })

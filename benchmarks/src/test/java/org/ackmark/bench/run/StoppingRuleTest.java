@@ -1,0 +1,53 @@
+package org.ackmark.bench.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.ackmark.results.GateQuestion;
+import org.ackmark.results.Point;
+import org.ackmark.results.files.StoredRun;
+import org.junit.jupiter.api.Test;
+
+/** A comparison that stops too early, or wastes time. */
+class StoppingRuleTest {
+  private final StoredRun recorded =
+      StoredRun.read(Path.of("../results/recorded/2026-12-29-2core-virtio-gate"));
+  private final Point group = recorded.observations().getFirst().point();
+
+  @Test
+  void shouldStopOnlyWhenTheMarginOfTheRunIsDecided() {
+    assertEquals(Set.of(), decided(0, 500));
+    assertEquals(Set.of(), decided(3, 500));
+    assertEquals(Set.of(group), decided(4, 500));
+    assertEquals(Set.of(), decided(4, 10));
+  }
+
+  @Test
+  void shouldNotBeginABlockThatWouldEndTooLate() {
+    AtomicLong nowNs = new AtomicLong();
+    StoppingRule rule = new StoppingRule(100, nowNs::get);
+    nowNs.set(40);
+    rule.measured(group);
+    assertTrue(rule.hasTimeFor(Set.of(group)));
+    nowNs.set(80);
+    rule.measured(group);
+    assertFalse(rule.hasTimeFor(Set.of(group)));
+  }
+
+  private Set<Point> decided(int blocks, double marginPercent) {
+    ObjectNode profile = recorded.run().profile().deepCopy();
+    new GateQuestion(marginPercent, 1).putInto(profile);
+    return StoppingRule.decided(
+        new StoredRun(
+            recorded.path(),
+            recorded.run().withProfile(profile),
+            recorded.environment(),
+            recorded.observations().stream().filter(each -> each.block() < blocks).toList(),
+            false));
+  }
+}

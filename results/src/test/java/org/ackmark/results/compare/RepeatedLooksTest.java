@@ -1,0 +1,118 @@
+package org.ackmark.results.compare;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import org.ackmark.results.GateQuestion;
+import org.ackmark.results.Observation;
+import org.ackmark.results.compare.Runs.Change;
+import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.stats.SequentialMean;
+import org.ackmark.results.stats.SignedRank;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Wrong verdicts of a run that looks at its results after each block. */
+class RepeatedLooksTest {
+  private static final int RUNS = Integer.getInteger("results.looks", 100);
+  private static final int MAX_BLOCKS = 24;
+  private static final double NOISE_OF_AN_ARM = 0.03;
+
+  @ParameterizedTest
+  @CsvSource({
+    "10, 1, SAME, 95, 100",
+    "10, 0.85, REGRESSED, 95, 100",
+    "10, 0.909, SAME, 0, 5",
+    "3, 1, REGRESSED, 0, 1",
+    "3, 0.9708, SAME, 0, 5",
+    "3, 0.93, REGRESSED, 80, 100"
+  })
+  void shouldKeepItsErrorRates(
+      double margin, double factor, Outcome outcome, int minPercent, int maxPercent) {
+    long count =
+        IntStream.range(0, RUNS)
+            .filter(seed -> firstVerdict(seed, margin, factor) == outcome)
+            .count();
+    String found =
+        "margin=%s factor=%s: %s in %s of %s".formatted(margin, factor, outcome, count, RUNS);
+    System.out.println(found);
+    assertTrue(
+        100 * count >= minPercent * (long) RUNS && 100 * count <= maxPercent * (long) RUNS, found);
+  }
+
+  @Test
+  void shouldMissTheMeanSeldomWhereAFixedIntervalMissesItOften() {
+    SplittableRandom random = new SplittableRandom(1);
+    int sequential = 0;
+    int fixed = 0;
+    for (int run = 0; run < 400; run++) {
+      double[] values = DoubleStream.generate(random::nextGaussian).limit(30).toArray();
+      List<double[]> looks =
+          IntStream.rangeClosed(2, 30).mapToObj(n -> Arrays.copyOf(values, n)).toList();
+      sequential += looks.stream().allMatch(RepeatedLooksTest::holdsZero) ? 0 : 1;
+      fixed +=
+          looks.stream().allMatch(it -> SignedRank.centerInterval(it, 0.95).contains(0)) ? 0 : 1;
+    }
+    assertTrue(sequential <= 20 && fixed > 40, "sequential=" + sequential + " fixed=" + fixed);
+  }
+
+  private static boolean holdsZero(double[] values) {
+    SequentialMean mean =
+        new SequentialMean(
+            values.length,
+            Arrays.stream(values).average().orElseThrow(),
+            Spread.standardDeviation(values));
+    assertEquals(mean.pValue() >= 0.05, mean.interval(0.95).contains(0));
+    assertEquals(values.length >= SequentialMean.MIN_VALUES, mean.interval(0.95).bounded());
+    return mean.pValue() >= 0.05;
+  }
+
+  @Test
+  void shouldNotMissTheBlocksOfABenchmarkThatWasDecidedEarly() {
+    StoredRun run = Runs.paired(List.of(Runs.GROUP, Runs.SYNC), 1, 12, 0.01, arms(1));
+    Predicate<Observation> measured = it -> it.block() < 8 || it.point().equals(Runs.SYNC);
+    assertEquals(Outcome.SAME, outcome(run, measured, new GateQuestion(10.0, 1)));
+    assertEquals(Outcome.FAILED, outcome(run, measured, new GateQuestion(10.0, 0)));
+  }
+
+  private static Outcome firstVerdict(long seed, double margin, double factor) {
+    StoredRun run =
+        Runs.paired(
+            new SplittableRandom(seed).nextLong(), MAX_BLOCKS, NOISE_OF_AN_ARM, arms(factor));
+    return IntStream.rangeClosed(1, MAX_BLOCKS)
+        .mapToObj(n -> outcome(run, it -> it.block() < n, new GateQuestion(margin, 1)))
+        .filter(outcome -> outcome != Outcome.INCONCLUSIVE)
+        .findFirst()
+        .orElse(Outcome.INCONCLUSIVE);
+  }
+
+  private static Change[] arms(double factor) {
+    return new Change[] {
+      new Change(Runs.BASE, 1), new Change(Runs.CANDIDATE, factor), new Change(Runs.CONTROL, 1)
+    };
+  }
+
+  private static Outcome outcome(
+      StoredRun run, Predicate<Observation> measured, GateQuestion question) {
+    ObjectNode profile = run.run().profile().deepCopy();
+    question.putInto(profile);
+    StoredRun part =
+        new StoredRun(
+            run.path(),
+            run.run().withProfile(profile),
+            run.environment(),
+            run.observations().stream().filter(measured).toList(),
+            false);
+    return PairedComparison.of(
+            part, Runs.CANDIDATE, Margins.all(new Margin(question.marginPercent(), "test")))
+        .outcome();
+  }
+}
