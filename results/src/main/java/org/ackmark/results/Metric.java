@@ -90,6 +90,10 @@ public enum Metric {
   /** What an open store holds on and off the heap. */
   MEMORY_BYTES("memoryBytes", "bytes", Use.EXPORTED),
 
+  RECOVERY_NS("recoveryNs", "ns", Use.EXPORTED),
+  SNAPSHOT_NS("snapshotNs", "ns", Use.EXPORTED),
+  REOPEN_NS("reopenNs", "ns", Use.EXPORTED),
+
   // Replicas
 
   PREDICTED_P50_NS(

@@ -116,9 +116,24 @@ public record Run(
   }
 
   /**
-   * Returns the metric by which a variant is evaluated: declared in the profile before anything
-   * ran, else commits per second.
+   * Returns the metric by which a point is judged: the one declared in the profile before anything
+   * ran. A benchmark without commits has its own rate or time in place of commits per second.
    */
+  public Metric primaryMetric(Point point) {
+    Metric declared = point.jmhMetric().orElseGet(() -> primaryMetric(point.variant()));
+    boolean rate = declared == Metric.COMMITS_PER_SECOND;
+    return switch (point.benchmark()) {
+      case "recovery" -> Metric.RECOVERY_NS;
+      case "snapshot" -> Metric.SNAPSHOT_NS;
+      case "store-reopen" -> Metric.REOPEN_NS;
+      case "append" -> rate ? Metric.APPENDS_PER_SECOND : declared;
+      case "store-get" -> rate ? Metric.GETS_PER_SECOND : declared;
+      case "store-scan" -> rate ? Metric.SCANS_PER_SECOND : declared;
+      default -> declared;
+    };
+  }
+
+  /** Returns the metric that the profile declares for a variant, else commits per second. */
   public Metric primaryMetric(String variant) {
     for (JsonNode declared : profile.path("variants")) {
       if (declared.path("label").asText().equals(variant)) {

@@ -70,21 +70,22 @@ public record Baseline(
 
   /** Returns the baseline without the runs that a candidate can't be compared with. */
   Baseline forJudging(StoredRun candidate) {
+    Object own = identity(candidate);
     List<StoredRun> others =
         runs.stream()
-            .filter(run -> !same(run, candidate) && run.run().status() != RunStatus.INTERRUPTED)
+            .filter(
+                run -> !identity(run).equals(own) && run.run().status() != RunStatus.INTERRUPTED)
             .filter(run -> run.run().claimsFigures() || !candidate.run().claimsFigures())
             .toList();
     return new Baseline(name, fingerprint, profileHash, others, accepted);
   }
 
-  /** Returns whether both are copies of one run. An id is only the name of the run's folder. */
-  static boolean same(StoredRun one, StoredRun other) {
-    if (one.fromJmh() && other.fromJmh()) { // a copy of such a file may have another date
-      return one.identity().equals(other.identity());
-    }
-    return one.run().startedAt().equals(other.run().startedAt())
-        && one.observations().equals(other.observations());
+  /**
+   * Returns what is equal for the copies of a run. An id is only the name of the run's folder, and
+   * a copy of a JMH file may have another date.
+   */
+  static Object identity(StoredRun run) {
+    return run.fromJmh() ? run.identity() : List.of(run.run().startedAt(), run.observations());
   }
 
   Instant last() {

@@ -5,15 +5,20 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.RunStatus;
@@ -46,6 +51,8 @@ public final class BaselineStore {
 
   private final Path root;
   private final Map<Path, StoredRun> alreadyRead = new HashMap<>();
+  private final Map<Point, Point> points = new HashMap<>();
+  private final Map<Parameters, Parameters> knobs = new HashMap<>();
 
   /** Uses the given directory, which need not exist yet. */
   public BaselineStore(Path root) {
@@ -102,6 +109,7 @@ public final class BaselineStore {
     requireName(name);
     Map<List<Object>, Point> latest = new HashMap<>();
     setups().stream()
+        .filter(_ -> !run.fromJmh()) // it has no guarantee, and reading is slow
         .flatMap(setup -> stored(setup, name).stream())
         .filter(other -> !other.run().startedAt().isAfter(run.run().startedAt()))
         .sorted(Comparator.comparing(other -> other.run().startedAt()))
@@ -206,10 +214,11 @@ public final class BaselineStore {
   /** Returns the runs in a baseline's folder, oldest first, and each only once. */
   private List<StoredRun> stored(String setup, String name) {
     List<StoredRun> runs = new ArrayList<>();
+    Set<Object> seen = new HashSet<>();
     for (Path folder : folders(root.resolve(setup).resolve(name))) {
       if (Files.exists(folder.resolve(RunDirectory.RUN)) && !StoredRun.ofCrashesOnly(folder)) {
-        StoredRun run = alreadyRead.computeIfAbsent(folder, StoredRun::read);
-        if (runs.stream().noneMatch(other -> Baseline.same(run, other))) {
+        StoredRun run = alreadyRead.computeIfAbsent(folder, this::used);
+        if (seen.add(Baseline.identity(run))) {
           runs.add(run);
         }
       }
@@ -218,9 +227,35 @@ public final class BaselineStore {
     return runs;
   }
 
+  /**
+   * Reads a run and sets the access time of all its files, because sweepers such as
+   * systemd-tmpfiles delete what looks unused. Reading would miss the marks, and leaves no trace
+   * under noatime.
+   */
+  private StoredRun used(Path folder) {
+    for (Path file : RunDirectory.entries(folder, Files::isRegularFile)) {
+      try {
+        Files.setAttribute(file, "lastAccessTime", FileTime.from(Instant.now()));
+      } catch (IOException _) {
+        // a read-only baseline, or another user's, can still judge
+      }
+    }
+    return compact(StoredRun.read(folder));
+  }
+
+  /** Shares equal points and settings, which would otherwise be most of a series' memory. */
+  private StoredRun compact(StoredRun run) {
+    List<Observation> shared =
+        run.observations().stream()
+            .map(o -> o.withPoint(points.computeIfAbsent(o.point(), it -> it)))
+            .map(o -> o.withKnobs(knobs.computeIfAbsent(o.knobs(), it -> it)))
+            .toList();
+    return new StoredRun(run.path(), run.run(), run.environment(), shared, run.torn());
+  }
+
   private Optional<Path> copyOf(StoredRun run, String name) {
     return stored(setup(run), name).stream()
-        .filter(other -> Baseline.same(run, other))
+        .filter(other -> Baseline.identity(run).equals(Baseline.identity(other)))
         .map(StoredRun::path)
         .findFirst();
   }

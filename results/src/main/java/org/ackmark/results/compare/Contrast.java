@@ -58,13 +58,14 @@ record Contrast(Run run, Coverage one, Coverage other) {
   /** Estimates the primary metrics, or else the secondary metrics that both sides have. */
   List<LogEffect> effects(boolean primaries, Estimator estimator) {
     List<LogEffect> effects = new ArrayList<>();
+    List<Metric> shown = JmhRun.isProfile(run.profile()) ? List.of() : Metric.ofLogs();
     for (Point point : points()) {
-      Metric primary = point.jmhMetric().orElse(run.primaryMetric(point.variant()));
+      Metric primary = run.primaryMetric(point);
       if (primaries) {
         effects.add(estimator.effect(point, primary));
         continue;
       }
-      Metric.ofLogs().stream()
+      shown.stream()
           .filter(metric -> metric != primary)
           .map(metric -> estimator.effect(point, metric))
           .filter(effect -> effect.samples() > 0)

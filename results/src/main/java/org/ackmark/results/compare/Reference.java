@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.ackmark.results.stats.NightlyNoise;
 
 /**
  * Chooses the runs of a series that define one benchmark's level: the first five that agree with
@@ -20,17 +19,13 @@ final class Reference {
   private Reference() {}
 
   /**
-   * Returns the indices of the reference runs; empty if there are too few runs with a value.
+   * Returns the indices of the reference runs.
    *
    * @param values the logarithm of each run's value, oldest first; NaN if it has none
    * @param first the index of the first run that may be chosen; earlier ones only show the noise
+   * @param agreement the largest difference between runs of one level
    */
-  static List<Integer> of(double[] values, int first, Margin margin, boolean higherIsBetter) {
-    double[] known = known(values);
-    if (known.length < SessionComparison.MIN_RUNS) {
-      return List.of();
-    }
-    double agreement = Math.max(margin.log(), 2 * NightlyNoise.of(known, margin.log()).deviation());
+  static List<Integer> of(double[] values, int first, double agreement, boolean higherIsBetter) {
     List<Integer> chosen = new ArrayList<>();
     List<Integer> better = new ArrayList<>();
     for (int run : measured(values, first)) {

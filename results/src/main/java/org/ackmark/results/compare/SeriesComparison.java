@@ -7,36 +7,37 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.compare.SessionComparison.Estimate;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.stats.NightlyNoise;
-import org.ackmark.results.text.Phrases;
 
 /**
  * Compares a run with the {@link Reference} of a series of earlier runs, also across a change of
  * machine or profile. Pure: nothing is remembered but the runs, so any margin can be applied later.
  *
- * <p>A benchmark that the run alone leaves inconclusive is judged again:
- *
- * <ol>
- *   <li>It passes if only the better end of its interval lies beyond the margin.
- *   <li>It has regressed if it and the mean of the last three runs are worse than the margin
- *       allows, and that mean differs from the reference significantly. This finds a drift.
- *   <li>After ten inconclusive runs in a row, their mean must pass. Otherwise it fails, since the
- *       job has guarded nothing for that long.
- * </ol>
+ * <p>A benchmark passes only by the run itself. If that is inconclusive and worse than the margin,
+ * the mean of the latest runs can still show a regression. This finds a drift, and a step that one
+ * noisy run can't prove. Noise alone fails nothing.
  */
 public final class SeriesComparison {
-  private static final int DRIFT_RUNS = 3;
+  /** The numbers of latest runs whose mean is tried. */
+  private static final List<Integer> WINDOWS = List.of(2, 3, 10);
 
-  /** With a noise of 3 %, seven would fail 1 in 100 steady benchmarks each month. */
-  private static final int MAX_INCONCLUSIVE = 10;
+  /**
+   * A job asks again every night, so p values are corrected for so many nights of the whole suite
+   * (Bonferroni). That lasts for a month, since only losses fail and nights share their reference.
+   */
+  private static final int NIGHTS = 10;
+
+  /** In deviations. With two, a lucky first run would choose other lucky runs as its reference. */
+  private static final double AGREEMENT = 3;
+
+  /** In deviations of the suite. A few runs can't tell a smaller step from their own noise. */
+  private static final double MIN_STEP = 8;
 
   private final List<StoredRun> series;
   private final int first;
@@ -48,7 +49,7 @@ public final class SeriesComparison {
   private final List<StoredRun> base;
   private final SessionComparison sessions;
   private final Family family = new Family(Design.SESSIONS);
-  private final Map<Integer, Set<Point>> passedInRun = new HashMap<>();
+  private final double[] deviations; // of each benchmark with enough runs, ascending
 
   private SeriesComparison(
       List<StoredRun> series, int first, StoredRun candidate, Margins margins) {
@@ -59,12 +60,12 @@ public final class SeriesComparison {
     this.candidateValues = new RunValues("the candidate", List.of(candidate));
     List<StoredRun> shared = series.stream().map(this::withoutRemovedPoints).toList();
     this.values = new RunValues("the base", shared);
-    for (Point point : values.coverage().points()) {
-      Metric metric = primary(point);
-      double[] all = values.byRun(point, metric);
-      references.put(
-          point, Reference.of(all, first, margins.of(point, metric), metric.higherIsBetter()));
-    }
+    List<Point> known =
+        values.coverage().points().stream()
+            .filter(it -> values.sessions(it, primary(it)).length >= SessionComparison.MIN_RUNS)
+            .toList();
+    this.deviations = known.stream().mapToDouble(this::ownDeviation).sorted().toArray();
+    known.forEach(point -> references.put(point, reference(point)));
     List<StoredRun> chosen =
         references.values().stream()
             .flatMap(List::stream)
@@ -94,14 +95,15 @@ public final class SeriesComparison {
     if (noVerdict != null) {
       return sessions.withoutVerdict(Design.TWO_RUNS, List.of(), noVerdict, notes);
     }
-    List<Effect> alone = alone();
-    List<Effect> judged = alone.stream().map(e -> withEarlierRuns(e, alone.size())).toList();
+    Contrast.Estimator alone = (point, metric) -> effect(point, metric, 1);
+    List<Effect> judged =
+        sessions.contrast().effects(true, alone).stream().map(this::judged).toList();
     boolean acceptable =
         judged.stream().anyMatch(e -> e.verdict() == ChangeKind.REGRESSED || e.failure() != null);
     if (acceptable && candidate.failure().isEmpty()) {
       notes.add("to accept this run as the new level: " + acceptance);
     }
-    return sessions.withVerdict(judged, (point, metric) -> effect(point, metric, 1), notes);
+    return sessions.withVerdict(judged, alone, notes);
   }
 
   private List<String> changes() {
@@ -122,28 +124,31 @@ public final class SeriesComparison {
     return notes;
   }
 
-  /** Judges each benchmark by the candidate alone. */
-  private List<Effect> alone() {
-    List<LogEffect> primaries =
-        sessions.contrast().effects(true, (point, metric) -> effect(point, metric, 1));
-    double[] adjusted = Family.adjusted(primaries);
-    return IntStream.range(0, adjusted.length)
-        .mapToObj(i -> alone(primaries.get(i), adjusted[i]))
-        .toList();
+  private Effect judged(LogEffect own) {
+    ChangeKind verdict = verdict(own);
+    if (verdict != ChangeKind.INCONCLUSIVE || own.samples() == 0) {
+      return shown(own, own.note());
+    }
+    if (worse(own.metric()) * own.center() > own.margin().log()) {
+      for (int runs : WINDOWS) {
+        LogEffect recent = effect(own.point(), own.metric(), runs);
+        if (verdict(recent) == ChangeKind.REGRESSED) {
+          return shown(recent, "a lasting loss, shown as the mean of the last " + runs + " runs");
+        }
+      }
+    }
+    return shown(own, doubt(own));
   }
 
-  private Effect alone(LogEffect e, double adjusted) {
-    double margin = e.margin().log();
-    ChangeKind verdict = e.change(adjusted);
-    String why = e.note();
-    if (noWorse(e)) {
-      verdict = -loss(e) > margin && worstLoss(e) < 0 ? ChangeKind.IMPROVED : ChangeKind.SAME;
-    } else if (verdict != ChangeKind.REGRESSED) {
-      verdict = ChangeKind.INCONCLUSIVE;
-      why = e.samples() == 0 ? why : doubt(e);
-    }
-    return judged(
-        e, e.samples() == 0 ? null : adjusted, verdict, e.gaps().with(why), e.gaps().failure());
+  private ChangeKind verdict(LogEffect e) {
+    ChangeKind verdict = e.gaps().allowed(e.change(adjusted(e)));
+    return e.margin().blind() && verdict != ChangeKind.REGRESSED
+        ? ChangeKind.INCONCLUSIVE
+        : verdict;
+  }
+
+  private double adjusted(LogEffect e) {
+    return Math.min(1, e.p() * NIGHTS * Math.max(1, deviations.length));
   }
 
   private static String doubt(LogEffect e) {
@@ -152,92 +157,68 @@ public final class SeriesComparison {
       return "a margin of %s is too wide to detect a 20 %% slowdown: calibrate again, or set --margin"
           .formatted(margin);
     }
-    return worstLoss(e) > e.margin().log()
-        ? "a loss beyond the margin of %s is neither shown nor ruled out".formatted(margin)
-        : null;
-  }
-
-  private Effect withEarlierRuns(Effect effect, int benchmarks) {
-    if (effect.outcome() != Outcome.INCONCLUSIVE) {
-      return effect;
-    }
-    Point point = effect.point();
-    LogEffect own = effect(point, primary(point), 1);
-    boolean beyond = loss(own) > own.margin().log();
-    LogEffect recent = effect(point, primary(point), DRIFT_RUNS);
-    double adjusted = Math.min(1, recent.p() * benchmarks); // Bonferroni
-    if (beyond && loss(recent) > own.margin().log() && adjusted <= Rules.STANDARD.alpha()) {
-      String note = "a lasting loss, shown as the mean of the last " + DRIFT_RUNS + " runs";
-      return judged(recent, adjusted, ChangeKind.REGRESSED, note, null);
-    }
-    if (!inconclusiveBefore(point)) {
-      return effect;
-    }
-    LogEffect all = effect(point, primary(point), MAX_INCONCLUSIVE);
-    if (noWorse(all)) {
-      String note = "shown as the mean of the latest runs, of which each alone is inconclusive";
-      return beyond
-          ? effect
-          : judged(all, Math.min(1, all.p() * benchmarks), ChangeKind.SAME, note, null);
-    }
-    String failure =
-        "inconclusive in %s runs in a row, so a regression could go unnoticed: find the cause, widen --margin, or accept the level"
-            .formatted(MAX_INCONCLUSIVE);
-    return judged(
-        own,
-        effect.pAdjusted(),
-        effect.verdict(),
-        Phrases.joined("; ", failure, effect.note()),
-        failure);
-  }
-
-  /** Returns whether the benchmark passed in none of the latest runs, although it could have. */
-  private boolean inconclusiveBefore(Point point) {
-    for (int run = series.size() - 1; run > series.size() - MAX_INCONCLUSIVE; run--) {
-      if (run <= first
-          || !SessionComparison.enough(series.subList(0, run))
-          || series.get(run).observations().stream().noneMatch(o -> o.point().equals(point))
-          || passedInRun.computeIfAbsent(run, this::passed).contains(point)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private Set<Point> passed(int run) {
-    return new SeriesComparison(series.subList(0, run), first, series.get(run), margins)
-        .alone().stream()
-            .filter(e -> e.outcome() == Outcome.SAME || e.outcome() == Outcome.IMPROVED)
-            .map(Effect::point)
-            .collect(Collectors.toSet());
+    return switch (e.change(0)) { // by the interval alone
+      case REGRESSED -> "worse than the margin, but perhaps by chance: promote the run and repeat";
+      case INCONCLUSIVE ->
+          "a loss beyond the margin of %s is neither shown nor ruled out".formatted(margin);
+      case SAME, IMPROVED -> null;
+    };
   }
 
   /** Compares the reference with the mean of so many latest runs, the candidate being the last. */
   private LogEffect effect(Point point, Metric metric, int runs) {
     double[] all = values.byRun(point, metric);
-    List<Integer> reference = references.getOrDefault(point, List.of());
-    double[] known = Reference.known(all);
     double[] own = candidateValues.sessions(point, metric);
-    double[] before = Reference.at(all, reference);
-    if (before.length == 0 || own.length == 0 || known.length < SessionComparison.MIN_RUNS) {
-      double[] measured = Reference.known(Arrays.copyOfRange(all, first, all.length));
-      return sessions.none(point, metric, before.length == 0 ? measured : before, own);
+    int from = Math.max(0, all.length - runs + 1);
+    List<Integer> reference = references.getOrDefault(point, List.of());
+    double[] before = Reference.at(all, reference.stream().filter(run -> run < from).toList());
+    double[] known = since(0, all, own);
+    double[] after = since(from, all, own);
+    int earlier = known.length - after.length;
+    if (before.length == 0 || own.length == 0 || earlier < SessionComparison.MIN_RUNS) {
+      return sessions.none(point, metric, before.length == 0 ? since(first, all) : before, own);
     }
-    int from = Math.max(all.length - runs + 1, reference.getLast() + 1);
-    double[] earlier = Reference.known(Arrays.copyOfRange(all, from, all.length));
-    double[] after = DoubleStream.concat(Arrays.stream(earlier), Arrays.stream(own)).toArray();
-    if (after.length < Math.min(runs, DRIFT_RUNS)) {
-      return sessions.none(point, metric, before, after);
-    }
-    NightlyNoise noise = NightlyNoise.of(known, margins.of(point, metric).log());
-    double change = Reference.mean(after) - Reference.mean(before);
+    NightlyNoise noise = noise(point, metric, known, after.length);
+    double level = Reference.mean(before);
+    double change = Reference.mean(after) - level;
+    // The test leaves out the worst of several runs, so that one outlier is no lasting loss.
+    DoubleStream losses = Arrays.stream(after).map(it -> worse(metric) * (it - level)).sorted();
+    double lasting =
+        Math.max(0, losses.limit(after.length - 1L).average().orElse(Math.abs(change)));
     Estimate estimate =
         new Estimate(
             change,
             noise.interval(change, before.length, after.length),
-            noise.pValue(change, before.length, after.length),
+            noise.pValue(lasting, before.length, after.length),
             noise.deviation());
     return sessions.effect(point, metric, before, after, estimate);
+  }
+
+  /** Returns the known values of a series from a run on, followed by the candidate's. */
+  private static double[] since(int run, double[] all, double... own) {
+    return Reference.known(
+        DoubleStream.concat(Arrays.stream(all, run, all.length), Arrays.stream(own)).toArray());
+  }
+
+  private List<Integer> reference(Point point) {
+    Metric metric = primary(point);
+    double[] all = values.byRun(point, metric);
+    double deviation = noise(point, metric, Reference.known(all), 0).deviation();
+    double agreement = Math.max(margins.of(point, metric).log(), AGREEMENT * deviation);
+    return Reference.of(all, first, agreement, metric.higherIsBetter());
+  }
+
+  private double ownDeviation(Point point) {
+    double margin = margins.of(point, primary(point)).log();
+    return NightlyNoise.of(values.sessions(point, primary(point)), 0, margin).deviation();
+  }
+
+  /** The suite's noise is its upper quartile: cautious, but not raised by a few wild benchmarks. */
+  private NightlyNoise noise(Point point, Metric metric, double[] known, int judged) {
+    int others = metric == primary(point) ? deviations.length - 1 : 0;
+    double suite = others == 0 ? 0 : deviations[3 * others / 4];
+    double minStep = Math.max(margins.of(point, metric).log(), MIN_STEP * suite);
+    return NightlyNoise.of(known, judged, minStep).among(others, suite);
   }
 
   /** A benchmark that a new profile no longer has is not missing. */
@@ -252,30 +233,20 @@ public final class SeriesComparison {
   }
 
   private Metric primary(Point point) {
-    return candidate.run().primaryMetric(point.variant());
+    return candidate.run().primaryMetric(point);
   }
 
-  private static boolean noWorse(LogEffect e) {
-    return e.gaps().complete() && !e.margin().blind() && worstLoss(e) <= e.margin().log();
+  /** Returns the sign of a change for the worse. */
+  private static int worse(Metric metric) {
+    return metric.higherIsBetter() ? -1 : 1;
   }
 
-  private static double loss(LogEffect e) {
-    return e.metric().higherIsBetter() ? -e.center() : e.center();
-  }
-
-  private static double worstLoss(LogEffect e) {
-    return e.metric().higherIsBetter() ? -e.interval().low() : e.interval().high();
-  }
-
-  private Effect judged(
-      LogEffect log, Double adjusted, ChangeKind verdict, String note, String failure) {
+  private Effect shown(LogEffect log, String note) {
     Effect e = family.shown(List.of(log), true).getFirst();
     return e.with()
-        .pAdjusted(adjusted)
-        .verdict(verdict)
-        .moreSamples(null)
-        .note(note)
-        .failure(failure)
+        .pAdjusted(log.samples() == 0 ? null : adjusted(log))
+        .verdict(verdict(log))
+        .note(log.gaps().with(note))
         .build();
   }
 }

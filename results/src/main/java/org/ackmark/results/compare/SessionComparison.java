@@ -45,6 +45,7 @@ public final class SessionComparison {
   private final RunValues candidateValues;
   private final Contrast contrast;
   private final Margins margins;
+  private final String broken; // why a candidate failed as a whole; null if none did
 
   SessionComparison(List<StoredRun> base, List<StoredRun> candidate, Margins margins) {
     if (base.isEmpty() || candidate.isEmpty()) {
@@ -62,6 +63,12 @@ public final class SessionComparison {
     this.contrast =
         new Contrast(candidate.getFirst().run(), candidateValues.coverage(), baseValues.coverage());
     this.margins = margins;
+    this.broken =
+        candidate.stream()
+            .map(StoredRun::failedAsAWhole)
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(null);
   }
 
   /** Compares the runs. A run counts once, and a candidate is no part of its own base. */
@@ -170,6 +177,7 @@ public final class SessionComparison {
     if (overall.advice() != null) {
       notes.add(overall.advice());
     }
+    SupportedMargin.note(primaries).ifPresent(notes::add);
     notes.addAll(lastNotes);
     return Comparison.of(run, design, side("base", base), side("candidate", candidate))
         .blocks(candidate.size())
@@ -206,7 +214,7 @@ public final class SessionComparison {
   }
 
   private boolean held(Point point) {
-    Metric metric = contrast.run().primaryMetric(point.variant());
+    Metric metric = contrast.run().primaryMetric(point);
     return baseValues.blocks(point, metric).length > 0
         && candidateValues.blocks(point, metric).length > 0;
   }
@@ -230,19 +238,11 @@ public final class SessionComparison {
   private Gaps gaps(Point point, Metric metric) {
     Coverage coverage = candidateValues.coverage();
     String lacking = coverage.lacking(point);
-    Gaps ran = new Gaps(lacking != null ? lacking : broken(), coverage.disturbed(point));
+    Gaps ran = new Gaps(lacking != null ? lacking : broken, coverage.disturbed(point));
     // The slowest blocks are the ones with too few values for a percentile.
     int valid = candidateValues.validBlocks(point);
     int lost = valid - candidateValues.blocks(point, metric).length;
     return lost == 0 || lost == valid ? ran : ran.lacking(metric, lost, valid);
-  }
-
-  private String broken() {
-    return candidate.stream()
-        .map(StoredRun::failedAsAWhole)
-        .filter(Objects::nonNull)
-        .findFirst()
-        .orElse(null);
   }
 
   /** An effect in logarithms, with its interval, its p value and the deviation of one sample. */

@@ -6,6 +6,7 @@ import java.util.List;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.ResultsException;
+import org.ackmark.results.stats.ChangePoints;
 import org.ackmark.results.verdict.Evidence;
 import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.verdict.Verdict;
@@ -18,6 +19,8 @@ import org.ackmark.results.verdict.Verdict;
  * @param leftOut the runs and benchmarks that were excluded
  */
 public record History(List<Series> series, List<LeftOut> leftOut) {
+  private static final double FALSE_CHANGES = 0.05;
+
   public History {
     series = List.copyOf(series);
     leftOut = List.copyOf(leftOut);
@@ -36,7 +39,13 @@ public record History(List<Series> series, List<LeftOut> leftOut) {
 
   /** Returns a copy with the change points above a relative size: 0.05 is 5 %, 0 is any. */
   public History searched(double minMagnitude) {
-    return with(series.stream().map(one -> one.searched(minMagnitude)).toList());
+    // Each value of each series is a chance of a false change (Bonferroni).
+    double maxPValue = Math.min(ChangePoints.MAX_P_VALUE, FALSE_CHANGES / values());
+    return with(series.stream().map(one -> one.searched(maxPValue, minMagnitude)).toList());
+  }
+
+  int values() {
+    return series.stream().mapToInt(one -> one.sessions().size()).sum();
   }
 
   public History annotated(List<Annotation> annotations) {

@@ -31,6 +31,9 @@ public final class HistoryTable {
   private static final int COMMIT_DIGITS = 8;
   private static final int MAX_NAMED = 5;
 
+  /** A history with more values is abridged. */
+  private static final int MAX_VALUES = 200;
+
   private final Document text = new Document(2);
 
   private HistoryTable() {}
@@ -40,10 +43,17 @@ public final class HistoryTable {
   }
 
   private Document all(History history) {
+    boolean whole = history.values() <= MAX_VALUES;
+    int steady = 0;
     for (Series series : history.series()) {
-      addHead(series);
-      addRows(series);
-      text.space();
+      if (whole || !series.changes().isEmpty() || steady++ < MAX_NAMED) {
+        addHead(series);
+        addRows(series, whole ? series.sessions() : series.landmarks());
+        text.space();
+      }
+    }
+    if (!whole) {
+      text.faint("every change is shown, but not every run or series: use --variant or --json");
     }
     Groups.by(
             history.leftOut(), one -> Phrases.joined(": ", one.point(), one.reason()), LeftOut::run)
@@ -91,8 +101,8 @@ public final class HistoryTable {
         : point.writersLabel();
   }
 
-  private void addRows(Series series) {
-    text.table(columns(series));
+  private void addRows(Series series, List<Session> rows) {
+    text.table(columns(series, rows));
     series.annotations().forEach(note -> text.beside("  ", "since the last run: " + dated(note)));
     if (!series.enough()) {
       text.warning(
@@ -102,11 +112,11 @@ public final class HistoryTable {
     }
   }
 
-  private static Columns<Session> columns(Series series) {
+  private static Columns<Session> columns(Series series, List<Session> rows) {
     boolean commits = series.sessions().stream().anyMatch(session -> session.commit() != null);
     int longest = commits ? LONGEST_RUN_BESIDE_COMMIT : LONGEST_RUN;
     Columns<Session> columns =
-        Columns.of(series.sessions())
+        Columns.of(rows)
             .text("started (UTC)", session -> TIME.format(session.startedAt()))
             .text("run", session -> shortened(session.run(), longest));
     if (commits) {

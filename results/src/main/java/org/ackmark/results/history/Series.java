@@ -3,7 +3,9 @@ package org.ackmark.results.history;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.ackmark.results.Point;
 import org.ackmark.results.stats.ChangePoint;
 import org.ackmark.results.stats.ChangePoints;
@@ -47,20 +49,28 @@ public record Series(
     return sessions.stream().filter(session -> !session.doubtful()).toList();
   }
 
+  /** Returns the first and the last session, those beside a change, and the annotated ones. */
+  List<Session> landmarks() {
+    Set<String> runs = new HashSet<>(List.of(sessions.getFirst().run(), sessions.getLast().run()));
+    changes.forEach(change -> runs.addAll(List.of(change.runBefore(), change.runAfter())));
+    return sessions.stream()
+        .filter(it -> runs.contains(it.run()) || !it.annotations().isEmpty())
+        .toList();
+  }
+
   public boolean enough() {
     return validSessions().size() >= MIN_RUNS;
   }
 
   /** Returns a copy with the change points above a relative size: 0.05 is 5 %. */
-  Series searched(double minMagnitude) {
+  Series searched(double maxPValue, double minMagnitude) {
     if (!enough()) {
       return this;
     }
     List<Session> valid = validSessions();
     double[] values = valid.stream().mapToDouble(Session::value).toArray();
     List<Change> found =
-        ChangePoints.of(values, ChangePoints.WINDOW, ChangePoints.MAX_P_VALUE, minMagnitude)
-            .stream()
+        ChangePoints.of(values, ChangePoints.WINDOW, maxPValue, minMagnitude).stream()
             .map(point -> change(valid, point))
             .toList();
     return withChanges(found);

@@ -23,6 +23,15 @@ public record NightlyNoise(double deviation, double degrees) {
   /** Normal noise exceeds five times its median difference less than once in 1,000 runs. */
   private static final double STEP_IN_MEDIANS = 5;
 
+  /** With so many degrees of freedom, a benchmark needs no help from the rest of its suite. */
+  private static final int ENOUGH_DEGREES = 20;
+
+  /** One or two runs may be outliers, so they are tested against heavy tails: t with 3 or 6. */
+  private static final int DEGREES_PER_LONE_RUN = 3;
+
+  /** No outlier is believed beyond so many deviations, however large the suite. */
+  private static final double MAX_OUTLIER = 25;
+
   private static final double CONFIDENCE = 0.95;
 
   /** Quantiles by degrees of freedom, of which there are few. Each costs a numerical search. */
@@ -31,20 +40,22 @@ public record NightlyNoise(double deviation, double degrees) {
   /**
    * Estimates the noise from the latest values of a series, which is given oldest first.
    *
-   * @param margin the largest difference that is never a step
-   * @throws IllegalArgumentException if there are fewer than 2 values, or one is not finite
+   * @param judged the number of latest values that may have a level of their own
+   * @param minStep the largest difference that is never a step
+   * @throws IllegalArgumentException if there are fewer than 3 other values, or one is not finite
    */
-  public static NightlyNoise of(double[] series, double margin) {
-    Checks.values("series", series, 2);
+  public static NightlyNoise of(double[] series, int judged, double minStep) {
+    Checks.values("series", series, 3 + judged);
     double[] values =
         Arrays.copyOfRange(series, Math.max(0, series.length - MAX_RUNS), series.length);
-    double step = Math.max(margin, STEP_IN_MEDIANS * medianDifference(values));
+    double step = Math.max(minStep, STEP_IN_MEDIANS * medianDifference(values));
     double withinPieces = 0;
     double successive = 0;
     int pairs = 0;
     int start = 0;
     for (int i = 1; i <= values.length; i++) {
-      if (i < values.length && Math.abs(values[i] - values[i - 1]) <= step) {
+      boolean cut = i == values.length || i == values.length - judged;
+      if (!cut && Math.abs(values[i] - values[i - 1]) <= step) {
         successive += Math.pow(values[i] - values[i - 1], 2);
         pairs++;
       } else {
@@ -59,6 +70,18 @@ public record NightlyNoise(double deviation, double degrees) {
     return local.reach() < plain.reach() ? local : plain;
   }
 
+  /**
+   * Fills up the degrees of freedom of a short series with the noise of its suite, at most one for
+   * each other benchmark. The deviation never falls, since this benchmark may be the noisiest.
+   * After G. K. Smyth, "Linear Models and Empirical Bayes Methods" (2004).
+   */
+  public NightlyNoise among(int others, double theirDeviation) {
+    double lent = Math.clamp(ENOUGH_DEGREES - degrees, 0, others);
+    double squares = degrees * deviation * deviation + lent * theirDeviation * theirDeviation;
+    double pooled = Math.sqrt(squares / (degrees + lent));
+    return new NightlyNoise(Math.max(deviation, pooled), degrees + lent);
+  }
+
   /** Returns the 95 % confidence interval of a difference between the means of so many runs. */
   public Interval interval(double difference, int before, int after) {
     double reach = reach() * weight(before, after);
@@ -67,7 +90,13 @@ public record NightlyNoise(double deviation, double degrees) {
 
   /** Returns the two-sided p value of a difference between the means of so many runs. */
   public double pValue(double difference, int before, int after) {
-    return Student.pValue(difference, deviation * weight(before, after), degrees);
+    int runs = Math.min(before, after);
+    boolean lone = runs <= 2 && Math.abs(difference) < MAX_OUTLIER * deviation;
+    double error = deviation * weight(before, after);
+    double tails = DEGREES_PER_LONE_RUN * runs;
+    // Such tails have widened the estimated deviation, so their own scale is somewhat smaller.
+    double outlier = lone ? Student.pValue(difference, error * tails / (tails + 1), tails) : 0;
+    return Math.max(outlier, Student.pValue(difference, error, degrees));
   }
 
   private double reach() {

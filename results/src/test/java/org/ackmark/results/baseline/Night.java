@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
@@ -37,6 +38,8 @@ final class Night {
   int writers = 64;
   int method = 1;
   Guarantee guarantee = Guarantee.POWER_LOSS;
+  BiFunction<Point, Double, Observation> observation =
+      (point, rate) -> Runs.ok(point, null, 0, rate);
   int day;
   Night follower; // describes the host of cyrene; null for none
 
@@ -61,7 +64,7 @@ final class Night {
           .addObject()
           .put("label", "log" + i)
           .put("primaryMetric", metric);
-      observations.add(Runs.ok(point, null, 0, 1e5 * speeds[i]));
+      observations.add(observation.apply(point, 1e5 * speeds[i]));
     }
     Run run =
         Run.started("out", method, "test", "gate", profile, 1, List.of("run"), null, now())

@@ -9,26 +9,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.function.IntToDoubleFunction;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.ci.GateResult;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Margins;
 import org.ackmark.results.compare.Outcome;
-import org.ackmark.results.compare.SeriesComparison;
 import org.ackmark.results.files.StoredRun;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Replays the nightly job: gate, and promote unless the gate failed. */
 class NightsTest {
@@ -210,12 +209,52 @@ class NightsTest {
   }
 
   @Test
-  void shouldFailTheTenthInconclusiveNightInARow() {
+  void shouldNeitherPassNorFailALevelAtTheMargin() {
     steady();
-    assertEquals(10, firstFailure(10, _ -> 0.915), said);
-    assertSaid("inconclusive in 10 runs in a row");
-    assertEquals(Outcome.FAILED, job(0.915), said);
+    for (int i = 0; i < 12; i++) {
+      assertEquals(Outcome.INCONCLUSIVE, job(0.915), said);
+    }
+    assertEquals(Outcome.REGRESSED, job(0.8), said);
     assertEquals(Outcome.SAME, job(1), said);
+  }
+
+  @Test
+  void shouldNotLeaveAnAcceptanceToASweeperOfUnusedFiles() throws IOException {
+    steady();
+    job(0.7);
+    Path mark = store.accept(last, "main").resolve("accepted");
+    FileTime longAgo = FileTime.fromMillis(0);
+    Files.setAttribute(mark, "lastAccessTime", longAgo);
+    open();
+    assertEquals(Outcome.SAME, judged(night.next(0.7)), said);
+    assertNotEquals(longAgo, Files.getAttribute(mark, "lastAccessTime"));
+    Files.delete(mark);
+    assertEquals(Outcome.REGRESSED, judged(night.next(0.7)), said);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "recovery, recoveryNs, 2",
+    "snapshot, snapshotNs, 2",
+    "store-reopen, reopenNs, 2",
+    "append, appendsPerSecond, 0.5",
+    "store-get, getsPerSecond, 0.5",
+    "store-scan, scansPerSecond, 0.5"
+  })
+  void shouldJudgeABenchmarkWithoutCommits(String benchmark, String metric, double worse) {
+    night.observation =
+        (log, value) ->
+            Observation.of(
+                    new Point(
+                        benchmark, log.variant(), log.guarantee(), 1, log.threadKind(), 0, null),
+                    0,
+                    0)
+                .time(night.now(), 1)
+                .metric(metric, value)
+                .ok();
+    steady();
+    assertEquals(Outcome.SAME, job(1), said);
+    assertEquals(Outcome.REGRESSED, job(worse), said);
   }
 
   @Test
@@ -279,57 +318,6 @@ class NightsTest {
     Path copy = store.of(last, "main").orElseThrow().runs().getLast().path();
     Files.writeString(copy.resolve("follows"), "../elsewhere");
     assertThrows(ResultsException.class, () -> job(1));
-  }
-
-  /** Prints the error rates of {@code -Dresults.nights=N} series, which are kept in memory. */
-  @Test
-  @Timeout(3600)
-  @EnabledIfSystemProperty(named = "results.nights", matches = "\\d+")
-  void shouldRarelyFailASteadySeriesAndRarelyMissADrift() {
-    for (int benchmarks : new int[] {1, 4}) {
-      assertTrue(simulate(benchmarks, NOISE, 10, 0, 30) < 0.05);
-      simulate(benchmarks, 0.05, 10, 0, 30);
-      simulate(benchmarks, 0.1, 10, 0, 30);
-      simulate(benchmarks, 0.1, 35, 0, 30);
-      assertTrue(simulate(benchmarks, NOISE, 10, 0.03, 7) > 0.9);
-      assertTrue(simulate(benchmarks, NOISE, 10, 0.01, 22) > 0.9);
-    }
-  }
-
-  /** Returns the share of series that fail. The first benchmark drifts after five steady nights. */
-  private static double simulate(
-      int benchmarks, double noise, int margin, double loss, int nights) {
-    int seeds = Integer.getInteger("results.nights");
-    Margins margins = Margins.all(new Margin(margin, "test"));
-    Map<Integer, Integer> failedIn = new TreeMap<>();
-    Map<Outcome, Integer> outcomes = new TreeMap<>();
-    for (int seed = 0; seed < seeds; seed++) {
-      Random random = new Random(new Random(seed).nextLong());
-      Night night = new Night();
-      List<StoredRun> series = new ArrayList<>();
-      for (int n = loss == 0 ? 1 : -4; n <= nights; n++) {
-        double[] speeds = new double[benchmarks];
-        for (int i = 0; i < benchmarks; i++) {
-          speeds[i] = Math.exp(noise * random.nextGaussian());
-        }
-        speeds[0] *= Math.pow(1 - loss, Math.max(0, n));
-        StoredRun run = night.next(speeds);
-        if (series.size() >= 3) {
-          Outcome outcome = SeriesComparison.of(series, 0, run, margins, "").outcome();
-          outcomes.merge(outcome, 1, Integer::sum);
-          if (fails(outcome)) {
-            failedIn.merge(n, 1, Integer::sum);
-            break;
-          }
-        }
-        series.add(run);
-      }
-    }
-    int failed = failedIn.values().stream().mapToInt(Integer::intValue).sum();
-    System.out.printf(
-        "benchmarks=%s noise=%s margin=%s loss=%s: %s of %s series fail; nights %s; failed in %s%n",
-        benchmarks, noise, margin, loss, failed, seeds, outcomes, failedIn);
-    return failed / (double) seeds;
   }
 
   private void steady() {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.ackmark.results.Point;
 import org.ackmark.results.Samples;
 import org.ackmark.results.text.TableStyle;
@@ -91,6 +92,27 @@ class HistoryTableTest {
     assertTrue(text.lines().allMatch(line -> line.length() <= 100), text);
     assertFalse(text.contains("\t"), text);
     assertEquals(60, text.split("word", -1).length - 1);
+  }
+
+  @Test
+  void shouldNotBuryOneChangeUnderALongHistory() {
+    Random random = new Random(1);
+    List<Series> all = new ArrayList<>();
+    for (int benchmark = 0; benchmark < 20; benchmark++) {
+      List<Session> sessions = new ArrayList<>();
+      for (int i = 0; i < 1000; i++) {
+        double value =
+            (benchmark == 17 && i >= 600 ? 90 : 100) * Math.exp(0.03 * random.nextGaussian());
+        sessions.add(
+            new Session("run-" + i, Samples.START, null, value, 1, false, null, List.of()));
+      }
+      all.add(series(List.of()).withSessions(sessions));
+    }
+    String text =
+        HistoryTable.document(new History(all, List.of()).searched(0)).render(TableStyle.plain());
+    assertTrue(text.endsWith("1 change in 20 series: 1 worse, 0 better\n"), text);
+    assertTrue(text.contains("run-600") && text.contains("worse, p < 1e-6"), text);
+    assertTrue(text.lines().count() < 60, text);
   }
 
   private static String render(Series series, TableStyle style) {

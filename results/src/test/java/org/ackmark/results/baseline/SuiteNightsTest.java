@@ -1,0 +1,176 @@
+package org.ackmark.results.baseline;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
+import org.ackmark.results.Run;
+import org.ackmark.results.compare.Comparison;
+import org.ackmark.results.compare.Margin;
+import org.ackmark.results.compare.Margins;
+import org.ackmark.results.compare.Outcome;
+import org.ackmark.results.compare.SeriesComparison;
+import org.ackmark.results.files.StoredRun;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Simulates the nightly job of a suite of JMH benchmarks, in memory. {@code -Dresults.nights=N}
+ * sets the number of series behind each printed rate.
+ */
+@Timeout(3600)
+class SuiteNightsTest {
+  private static final int SERIES = Integer.getInteger("results.nights", 1);
+  private static final long SEED = Long.getLong("seed", 1);
+  private static final int BENCHMARKS = 100;
+
+  /** The noise between nights. That of the first benchmark always has a deviation of 5 %. */
+  enum Noise {
+    NORMAL,
+    /** From 1.7 to 15 %. */
+    UNEQUAL,
+    /** Student's t with four degrees of freedom. */
+    HEAVY_TAILS;
+
+    double next(Random random, int benchmark) {
+      double scale =
+          switch (this) {
+            case NORMAL -> 1;
+            case UNEQUAL -> Math.pow(3, (benchmark + 5) % 11 / 5.0 - 1);
+            case HEAVY_TAILS -> 1 / Math.sqrt(random.nextExponential() + random.nextExponential());
+          };
+      return 0.05 * scale * random.nextGaussian();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldRarelyFailASteadySuite(Noise noise) {
+    assertTrue(failing("steady", noise, 3, 27, _ -> 1) <= 0.05);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldFailOneLossAmongManyWithinThreeNights(Noise noise) {
+    assertTrue(failing("step", noise, 3, 3, _ -> 0.7) >= 0.85);
+    assertTrue(failing("step", noise, 6, 3, _ -> 0.7) >= 0.95);
+    assertTrue(failing("step", noise, 27, 3, _ -> 0.7) >= 0.95);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldFailOneSlowDriftAmongMany(Noise noise) {
+    assertTrue(failing("drift", noise, 5, 30, n -> Math.pow(0.99, n)) >= 0.95);
+  }
+
+  @Test
+  void shouldFailAtOnceOnlyWhatNoOutlierExplains() {
+    Job job = new Job(0, Noise.NORMAL, 12);
+    assertEquals(Outcome.INCONCLUSIVE, job.night(0.6, 10).outcome());
+    assertEquals(Outcome.INCONCLUSIVE, job.night(0.88, 10).outcome());
+    assertEquals(Outcome.REGRESSED, new Job(0, Noise.NORMAL, 12).night(0.1, 10).outcome());
+  }
+
+  @Test
+  void shouldNameAMarginThatANoisySuiteSupports() {
+    Job job = new Job(0, Noise.NORMAL, 12);
+    String advice = job.night(1, 10).notes().getLast();
+    int margin = Integer.parseInt(advice.replaceAll(".*--margin |%", ""));
+    assertTrue(job.passing(margin) >= 7, advice);
+    assertTrue(job.passing(margin / 2) <= 3, advice);
+    assertFalse(job.night(1, 2 * margin).notes().toString().contains("--margin"));
+  }
+
+  /**
+   * Returns the share of series that fail. After the steady nights the first benchmark has the
+   * given speed; if it is slower, only its own failure counts.
+   */
+  private static double failing(
+      String name, Noise noise, int steady, int nights, IntToDoubleFunction speed) {
+    Map<Integer, Integer> failedIn = new TreeMap<>();
+    for (int series = 0; series < SERIES; series++) {
+      Job job = new Job(series, noise, steady);
+      for (int n = 1; n <= nights; n++) {
+        Comparison night = job.night(speed.applyAsDouble(n), 10);
+        if (fails(
+            speed.applyAsDouble(n) < 1 ? night.judged().getFirst().outcome() : night.outcome())) {
+          failedIn.merge(n, 1, Integer::sum);
+          break;
+        }
+      }
+    }
+    int failed = failedIn.values().stream().mapToInt(Integer::intValue).sum();
+    System.out.printf(
+        "seed %s, %s, %s after %s nights: %s of %s series fail, by night %s%n",
+        SEED, noise, name, steady, failed, SERIES, failedIn);
+    return failed / (double) SERIES;
+  }
+
+  private static boolean fails(Outcome outcome) {
+    return outcome.compareTo(Outcome.INCONCLUSIVE) < 0;
+  }
+
+  /** Gates each night, and promotes it unless it fails. */
+  private static final class Job {
+    private final List<Point> points =
+        IntStream.range(0, BENCHMARKS)
+            .mapToObj(i -> Point.ofJmh("S.b" + i, "S.b" + i + " thrpt", "thrpt", 1))
+            .toList();
+    private final List<StoredRun> promoted = new ArrayList<>();
+    private final Night calendar = new Night();
+    private final Random random;
+    private final Noise noise;
+
+    Job(int series, Noise noise, int steadyNights) {
+      this.random = new Random(new Random(SEED * 1_000_000 + series).nextLong());
+      this.noise = noise;
+      for (int n = 0; n < steadyNights; n++) {
+        promoted.add(run(1));
+      }
+    }
+
+    Comparison night(double speed, int marginPercent) {
+      StoredRun run = run(speed);
+      Margins margins = Margins.all(new Margin(marginPercent, "test"));
+      Comparison comparison = SeriesComparison.of(promoted, 0, run, margins, "");
+      if (!fails(comparison.outcome())) {
+        promoted.add(run);
+      }
+      return comparison;
+    }
+
+    /** Returns how many of ten steady nights pass. */
+    long passing(int marginPercent) {
+      return IntStream.range(0, 10)
+          .filter(_ -> night(1, marginPercent).outcome() == Outcome.SAME)
+          .count();
+    }
+
+    private StoredRun run(double speed) {
+      StoredRun empty = calendar.next();
+      List<Observation> observations = new ArrayList<>();
+      for (int i = 0; i < BENCHMARKS; i++) {
+        double rate = (i == 0 ? speed : 1) * Math.exp(noise.next(random, i));
+        observations.add(
+            Observation.of(points.get(i), 0, i)
+                .time(calendar.now(), 1)
+                .metric("operationsPerSecond", rate)
+                .ok());
+      }
+      Run run = empty.run().withProfile(JsonNodeFactory.instance.objectNode().put("jmhFile", ""));
+      return new StoredRun(empty.path(), run, empty.environment(), observations, false);
+    }
+  }
+}
