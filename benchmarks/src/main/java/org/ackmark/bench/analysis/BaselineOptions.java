@@ -9,6 +9,7 @@ import org.ackmark.results.baseline.BaselineGate;
 import org.ackmark.results.baseline.BaselineStore;
 import org.ackmark.results.ci.GateResult;
 import org.ackmark.results.compare.Comparison;
+import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 import picocli.CommandLine.Option;
 
@@ -19,7 +20,7 @@ final class BaselineOptions {
       paramLabel = "DIR",
       description =
           "Compare the run with the baselines in this directory (see ackmark baseline), or with"
-              + " this JSON file of JMH; without this option, the builds measured within the run"
+              + " these results of JMH; without this option, the builds measured within the run"
               + " are compared.")
   private Path baselines;
 
@@ -42,12 +43,19 @@ final class BaselineOptions {
 
   GateResult judge(StoredRun candidate, Comparisons comparisons) {
     // A missing directory is normal in the first night, but a missing file is a mistake.
-    if (!Files.isDirectory(baselines)
-        && (Files.exists(baselines) || baselines.toString().endsWith(".json"))) {
+    if (Files.isDirectory(baselines)
+        ? candidate.fromJmh() && holdsOnlyJmh()
+        : Files.exists(baselines) || baselines.toString().matches(".*\\.(json|s?csv)")) {
       Comparison files = comparisons.runs(StoredRun.oneOrAllUnder(baselines), List.of(candidate));
       return GateResult.of(candidate.run().profileName(), candidate.environment(), List.of(files));
     }
     return new BaselineGate(baselines, name)
         .judge(candidate, comparisons.margins(candidate), Instant.now());
+  }
+
+  /** Any other subdirectory may be a baseline, which a stray file must not replace. */
+  private boolean holdsOnlyJmh() {
+    List<Path> below = RunDirectory.entries(baselines, Files::isDirectory);
+    return below.isEmpty() ? StoredRun.isJmh(baselines) : below.stream().allMatch(StoredRun::isJmh);
   }
 }

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
       "",
       "If one run measured both builds (run --against), their results are paired by measurement"
           + " round. For runs made at different times, a verdict requires several base runs from"
-          + " several days. Two files from JMH's -rf json need at least 3 forks each."
+          + " several days. With fewer than 3 forks, results of JMH fail only on large losses."
     })
 final class CompareCommand extends AckmarkCommand {
   @Mixin private ComparisonOptions options;
@@ -46,7 +46,7 @@ final class CompareCommand extends AckmarkCommand {
       paramLabel = "RUN",
       description =
           "Specify one run that measured several builds, or two paths: the base, then the"
-              + " candidate. Each of the two is a run, a JSON file of JMH, or a directory of"
+              + " candidate. Each of the two is a run, a JSON or CSV file of JMH, or a directory of"
               + " either.")
   private List<Path> runs = new ArrayList<>();
 
@@ -69,7 +69,7 @@ final class CompareCommand extends AckmarkCommand {
               .formatted(runs.size()));
     }
     List<Comparison> comparisons = compared();
-    options.show(comparisons, terminal);
+    options.show(comparisons, verbose, terminal);
     options.write(comparisons, runs.size() == 1 ? runs.getFirst() : null, terminal);
     return across != null ? ExitCode.OK : ComparisonOptions.exitCode(Outcome.worst(comparisons));
   }

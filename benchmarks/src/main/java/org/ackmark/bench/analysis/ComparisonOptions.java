@@ -88,13 +88,13 @@ public final class ComparisonOptions {
     }
   }
 
-  public void show(List<Comparison> comparisons, Terminal terminal) {
+  public void show(List<Comparison> comparisons, boolean all, Terminal terminal) {
     if (json) {
       terminal.out().print(tree(comparisons));
       return;
     }
     for (Comparison comparison : comparisons) {
-      terminal.out().println(ComparisonTable.document(comparison).render(terminal.style()));
+      terminal.out().println(ComparisonTable.document(comparison, all).render(terminal.style()));
     }
   }
 

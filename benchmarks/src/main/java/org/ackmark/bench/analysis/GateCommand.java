@@ -1,6 +1,5 @@
 package org.ackmark.bench.analysis;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.ackmark.bench.command.AckmarkCommand;
 import org.ackmark.bench.command.CrashesOption;
@@ -48,7 +47,7 @@ final class GateCommand extends AckmarkCommand {
 
   @Parameters(
       paramLabel = "RUN",
-      description = "The directory of the run to check, or a JSON file of JMH.")
+      description = "The directory of the run to check, or results of JMH.")
   private Path run;
 
   @Option(
@@ -101,11 +100,11 @@ final class GateCommand extends AckmarkCommand {
     if (result.problem() != null) {
       terminal.error((result.outcome() == Outcome.BROKEN ? "BROKEN: " : "") + result.problem());
     } else {
-      options.show(result.comparisons(), terminal);
+      options.show(result.comparisons(), verbose, terminal);
     }
     surfaces.show(result, System.getenv(), terminal);
     if (result.problem() == null) {
-      options.write(result.comparisons(), Files.isDirectory(run) ? run : null, terminal);
+      options.write(result.comparisons(), StoredRun.isJmh(run) ? null : run, terminal);
     }
   }
 }

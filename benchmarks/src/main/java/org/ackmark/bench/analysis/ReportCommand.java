@@ -10,6 +10,7 @@ import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.results.Labelled;
 import org.ackmark.results.export.Format;
+import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.report.Report;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -61,6 +62,10 @@ final class ReportCommand extends AckmarkCommand {
     }
     if (runs.isEmpty()) {
       runs = List.of(LatestRun.in(Checkout.runs(), terminal));
+    }
+    if (form == Form.HTML && runs.stream().anyMatch(StoredRun::isJmh)) {
+      throw new UsageException(
+          "results of JMH have no HTML report; add --format text, or use ackmark compare");
     }
     if (form != Form.HTML) {
       new ExportTarget(runs, Format.valueOf(form.name()), out, terminal).print(verbose);

@@ -508,7 +508,7 @@ public class RunCommand extends RecordingCommand {
     options.write(comparisons, results, terminal);
     if (!json) {
       terminal.out().println();
-      options.show(comparisons, terminal);
+      options.show(comparisons, verbose, terminal);
     }
   }
 }

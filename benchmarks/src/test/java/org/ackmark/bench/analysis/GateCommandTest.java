@@ -53,6 +53,27 @@ class GateCommandTest {
     assertSays(2, "no crash.json", "run", "smoke", "--dry-run", "--crashes", folder);
   }
 
+  @Test
+  void shouldTakeAFileForEachClassAsOneRun() throws IOException {
+    Path before = classes("before", 100, "Codec", "Index", "Cache");
+    Path after = classes("after", 101, "Codec", "Index", "Cache");
+    assertSays(0, "SAME", "compare", before, after);
+    assertSays(0, "SAME", "gate", "--baseline", before, after);
+    assertSays(0, "Saved", "baseline", "promote", after, "--to", folder.resolve("store"));
+    assertSays(5, "FAILED: Cache", "compare", before, classes("fewer", 99, "Codec", "Index"));
+    assertSays(2, "--format text", "report", after);
+    assertSays(0, "Index.get", "report", after, "--format", "text");
+  }
+
+  private Path classes(String side, double rate, String... names) throws IOException {
+    Files.createDirectory(folder.resolve(side));
+    for (String name : names) {
+      Path file = jmh(side + "/" + name, rate);
+      Files.writeString(file, Files.readString(file).replace("Maps", name));
+    }
+    return folder.resolve(side);
+  }
+
   private static String assertSays(int code, String text, Object... words) {
     Invocation call =
         Invocation.of(Arrays.stream(words).map(Object::toString).toArray(String[]::new));

@@ -1,9 +1,11 @@
 package org.ackmark.results.compare;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Columns;
@@ -18,15 +20,30 @@ import org.ackmark.results.text.Tone;
 public final class ComparisonTable {
   private static final int MAX_NAMED = 5;
 
+  /** With more rows than this, the table and its notes would not fit one screen. */
+  private static final int MAX_ROWS = 8;
+
   private final Comparison comparison;
+  private final List<Effect> ordered;
+  private final List<Effect> judged;
+  private final boolean brief;
   private final Document text = new Document(2);
 
-  private ComparisonTable(Comparison comparison) {
+  private ComparisonTable(Comparison comparison, boolean all) {
     this.comparison = comparison;
+    this.ordered = EffectCells.ordered(comparison.effects());
+    this.judged = ordered.stream().filter(Effect::primary).toList();
+    this.brief = !all && judged.size() > (ordered.size() > MAX_ROWS ? 1 : 2);
   }
 
+  /** Returns a summary of one screen, which begins with the largest changes. */
   public static Document document(Comparison comparison) {
-    return new ComparisonTable(comparison).all();
+    return document(comparison, false);
+  }
+
+  /** Returns all rows and notes, or else the summary. */
+  public static Document document(Comparison comparison, boolean all) {
+    return new ComparisonTable(comparison, all).all();
   }
 
   private Document all() {
@@ -40,13 +57,15 @@ public final class ComparisonTable {
     Groups.by(comparison.dropped(), d -> d.reason(), d -> "block " + (d.block() + 1))
         .forEach((reason, blocks) ->
             text.warning("excluded for all arms: " + counted(blocks, ", ") + ": " + reason));
-    if (comparison.judged().stream().anyMatch(e -> e.detectablePercent() != null)) {
+    if (!brief && judged.stream().anyMatch(e -> e.detectablePercent() != null)) {
       text.faint(detectable());
     }
     if (!comparison.controls().isEmpty()) {
       text.faint(control());
     }
-    comparison.notes().forEach(note -> text.paragraph("note: " + note));
+    // Notes that begin with the same four words say one thing of many benchmarks.
+    Groups.by(comparison.notes(), it -> brief ? Stream.of(it.split(" ")).limit(4).toList() : it)
+        .forEach((_, alike) -> text.paragraph("note: " + counted(alike, "; ")));
     if (comparison.guarantee() != null) {
       text.paragraph(comparison.guarantee().about("guarantee"));
     }
@@ -83,28 +102,34 @@ public final class ComparisonTable {
   }
 
   private void addRows() {
-    List<Effect> ordered = EffectCells.ordered(comparison.effects());
     if (ordered.isEmpty()) {
       text.paragraph("No benchmark can run with both the base and the candidate build.");
       return;
     }
-    Columns<Effect> whole = EffectCells.columns(ordered, false);
-    text.fitted(room -> new Document().table(EffectCells.columns(ordered, !room.fits(whole))));
+    List<Effect> rows = brief ? judged.stream().limit(MAX_NAMED).toList() : ordered;
+    Columns<Effect> whole = EffectCells.columns(rows, false);
+    List<Effect> folded = brief ? rows.stream().limit(3).toList() : rows; // of 2 or 3 lines each
+    text.fitted(
+        it -> new Document().table(it.fits(whole) ? whole : EffectCells.columns(folded, true)));
+    if (brief) {
+      List<String> counts = new ArrayList<>();
+      Groups.by(judged, Effect::outcome).forEach((it, all) -> counts.add(all.size() + " " + it));
+      text.faint(String.join(", ", counts).toLowerCase(Locale.ROOT) + "; --verbose shows all");
+    }
     List<Effect> noted =
-        ordered.stream()
-            .filter(e -> e.primary() && e.note() != null && e.failure() == null)
-            .toList();
-    Groups.by(noted, Effect::note, EffectCells::title)
-        .forEach((note, points) -> text.paragraph(counted(points, ", ") + ": " + note));
+        judged.stream().filter(e -> e.note() != null && e.failure() == null).toList();
+    Groups.by(noted, Effect::note, EffectCells::title).entrySet().stream()
+        .limit(brief && judged.size() > 2 ? 1 : noted.size())
+        .forEach(it -> text.paragraph(counted(it.getValue(), ", ") + ": " + it.getKey()));
   }
 
-  private static String counted(List<String> parts, String separator) {
-    return Phrases.first(MAX_NAMED, separator, parts);
+  private String counted(List<String> parts, String separator) {
+    return Phrases.first(brief && judged.size() > 2 ? 1 : MAX_NAMED, separator, parts);
   }
 
   private String detectable() {
     List<String> parts =
-        comparison.judged().stream()
+        judged.stream()
             .filter(e -> e.detectablePercent() != null)
             .map(e -> EffectCells.title(e) + " " + Quantities.percent(e.detectablePercent()))
             .toList();
@@ -144,7 +169,7 @@ public final class ComparisonTable {
     return switch (comparison.verdict()) {
       case REGRESSED -> "REGRESSED: " + named(ChangeKind.REGRESSED);
       case IMPROVED -> "IMPROVED: " + named(ChangeKind.IMPROVED);
-      case SAME -> "SAME: no primary metric changed by more than its margin";
+      case SAME -> "SAME: no primary metric is worse by more than its margin";
       case INCONCLUSIVE -> {
         String named = named(ChangeKind.INCONCLUSIVE);
         yield "INCONCLUSIVE: " + (named.isEmpty() ? "see the notes" : named);
@@ -157,7 +182,7 @@ public final class ComparisonTable {
   }
 
   private String listed(Predicate<Effect> which, Function<Effect, String> sentence) {
-    return counted(comparison.judged().stream().filter(which).map(sentence).toList(), "; ");
+    return counted(judged.stream().filter(which).map(sentence).toList(), "; ");
   }
 
   private String sentence(Effect effect) {

@@ -1,12 +1,12 @@
 package org.ackmark.results.compare;
 
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
+import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.Tone;
@@ -18,17 +18,22 @@ public final class EffectCells {
 
   private EffectCells() {}
 
-  /** Sorts the effects by point, with each point's primary metric first. */
+  /** Sorts the points by verdict and then by size of change, each with its primary metric first. */
   static List<Effect> ordered(List<Effect> effects) {
-    Map<Point, Integer> places = new HashMap<>();
-    effects.stream()
-        .filter(Effect::primary)
-        .forEach(e -> places.putIfAbsent(e.point(), places.size()));
+    Map<Point, List<Effect>> ofPoint = Groups.by(effects, Effect::point);
+    Comparator<Effect> unknownLast = Comparator.comparing(e -> e.effectPercent() == null);
     return effects.stream()
-        .sorted(
-            Comparator.comparingInt((Effect e) -> places.getOrDefault(e.point(), -1))
-                .thenComparing(e -> !e.primary()))
+        .filter(Effect::primary)
+        .sorted(unknownLast.thenComparing(Effect::outcome).thenComparingDouble(e -> -size(e)))
+        .flatMap(
+            e -> ofPoint.get(e.point()).stream().sorted(Comparator.comparing(it -> !it.primary())))
         .toList();
+  }
+
+  /** Half and double are equally large. Among open verdicts, the losses matter most. */
+  private static double size(Effect e) {
+    double size = e.effectPercent() == null ? 0 : Math.abs(Math.log1p(e.effectPercent() / 100));
+    return e.verdict() == ChangeKind.INCONCLUSIVE && !e.worse() ? -size : size;
   }
 
   static String title(Effect effect) {

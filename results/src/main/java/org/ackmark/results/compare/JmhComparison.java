@@ -4,28 +4,33 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Point;
-import org.ackmark.results.Quantities;
 import org.ackmark.results.Run;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.jmh.JmhRun;
 import org.ackmark.results.jmh.JmhSettings;
 import org.ackmark.results.stats.Interval;
 import org.ackmark.results.stats.SessionSpread;
+import org.ackmark.results.summary.Groups;
 
 /**
  * Compares result files of JMH by Student's t test on logarithms. Each fork is one sample. If the
- * base has enough files to show the noise between runs, each file is one sample instead. Pure.
+ * base has enough files to show the noise between runs, each file is one sample instead. Too few
+ * forks are judged by {@link ForkNoise}. Pure.
  */
 public final class JmhComparison {
   /** With two forks on each side, the interval would rest on two degrees of freedom. */
   private static final int MIN_FORKS = 3;
 
   private static final int JMH_DEFAULT_FORKS = 5;
+
+  /** With JMH's defaults, this is over half an hour for each benchmark. */
+  private static final int MAX_ADVISED_FORKS = 20;
 
   private final JmhForks base;
   private final JmhForks candidate;
@@ -66,7 +71,11 @@ public final class JmhComparison {
   private Comparison comparison(Design design, String noVerdict) {
     Set<Point> points = new LinkedHashSet<>(base.latestPoints());
     points.addAll(candidate.points());
-    List<LogEffect> estimates = points.stream().map(point -> estimate(point, points)).toList();
+    ForkNoise noise = new ForkNoise(points.stream().mapToDouble(this::changeOfFewForks));
+    Map<String, List<String>> methods =
+        Groups.by(List.copyOf(points), Point::variant, Point::benchmark);
+    List<LogEffect> estimates =
+        points.stream().map(it -> estimate(it, distinct(it, methods), noise)).toList();
     Family family = new Family(design);
     List<Effect> effects =
         noVerdict == null ? family.judged(estimates) : family.shown(estimates, true);
@@ -86,28 +95,39 @@ public final class JmhComparison {
         .build();
   }
 
-  private LogEffect estimate(Point point, Set<Point> all) {
+  private double changeOfFewForks(Point point) {
+    double[] before = base.forks(point);
+    double[] after = candidate.forks(point);
+    return few(Math.min(before.length, after.length))
+        ? Reference.mean(after) - Reference.mean(before)
+        : 0;
+  }
+
+  private LogEffect estimate(Point point, Point named, ForkNoise noise) {
     Metric metric = point.jmhMetric().orElseThrow();
     double[] before = byFile ? base.files(point) : base.forks(point);
     double[] after = byFile ? candidate.files(point) : candidate.forks(point);
     Gaps gaps = new Gaps(candidate.lacking(point), baseLacks(point, before.length));
     Margin margin = margins.of(point, metric);
     if (before.length == 0 || after.length == 0) {
-      return LogEffect.none(distinct(point, all), metric, before, after, margin, null, gaps);
+      return LogEffect.none(named, metric, before, after, margin, null, gaps);
     }
     int samples = Math.min(before.length, after.length);
     boolean enough = byFile ? before.length >= SessionComparison.MIN_RUNS : samples >= MIN_FORKS;
+    double change = Reference.mean(after) - Reference.mean(before);
     return new LogEffect(
-        distinct(point, all),
+        named,
         metric,
         Math.exp(Reference.mean(before)),
         Math.exp(Reference.mean(after)),
         samples,
-        Reference.mean(after) - Reference.mean(before),
+        change,
         enough
             ? SessionSpread.effect(before, after, Rules.STANDARD.confidence())
-            : Interval.unbounded(),
-        enough ? SessionSpread.pValue(before, after) : 1,
+            : byFile ? Interval.unbounded() : noise.interval(point, change, before, after),
+        enough
+            ? SessionSpread.pValue(before, after)
+            : byFile ? 1 : ForkNoise.pValue(point, change, before, after),
         Math.hypot(
                 Spread.standardDeviation(before), Spread.standardDeviation(byFile ? before : after))
             / Math.sqrt(2),
@@ -127,13 +147,8 @@ public final class JmhComparison {
   }
 
   /** Adds the package to the name if another package has a benchmark of the same name. */
-  private static Point distinct(Point point, Set<Point> all) {
-    boolean ambiguous =
-        all.stream()
-            .anyMatch(other ->
-                other.variant().equals(point.variant())
-                    && !other.benchmark().equals(point.benchmark()));
-    return ambiguous ? point.withJmhPackage() : point;
+  private static Point distinct(Point point, Map<String, List<String>> methods) {
+    return Set.copyOf(methods.get(point.variant())).size() > 1 ? point.withJmhPackage() : point;
   }
 
   private List<String> changes(Set<Point> points) {
@@ -148,37 +163,36 @@ public final class JmhComparison {
   private List<String> notes(List<Effect> effects, List<String> changes) {
     List<String> notes = new ArrayList<>();
     JmhSettings.note(changes).ifPresent(notes::add);
-    notes.add(
-        JmhRun.CAVEAT
-            + (byFile
-                ? "; the verdict assumes one machine"
-                : "; n counts forks, which do not show the noise between runs, so the verdict"
-                    + " assumes one quiet machine or interleaved runs"));
-    if (byFile) {
+    String machine = byFile ? "one machine" : "one quiet machine, and n counts forks";
+    notes.add(JmhRun.CAVEAT + "; the verdict assumes " + machine);
+    SupportedMargin.note(effects).ifPresent(notes::add);
+    List<Effect> open =
+        effects.stream()
+            .filter(e -> e.verdict() == ChangeKind.INCONCLUSIVE && e.samples() > 0)
+            .toList();
+    if (byFile || open.isEmpty()) {
       return notes;
     }
-    if (!base.hasRawData() || !candidate.hasRawData()) {
-      notes.add("a result without raw data counts as one fork; do not set jmh.json.rawData=false");
-    }
-    effects.stream()
-        .map(JmhComparison::neededForks)
-        .filter(Objects::nonNull)
-        .max(Integer::compare)
-        .ifPresent(
-            forks -> notes.add("for a verdict, run JMH with -f " + forks + " on both sides"));
+    open.stream()
+        .filter(e -> few(e.samples()))
+        .limit(1)
+        .map(e -> ForkNoise.factor(e.point(), effects.size()))
+        .forEach(it -> notes.add("with so few forks, noise explains up to a factor of " + it));
+    int forks = open.stream().mapToInt(JmhComparison::neededForks).max().orElseThrow();
+    int most = Math.max(MAX_ADVISED_FORKS, open.getFirst().samples());
+    String raw = base.hasRawData() && candidate.hasRawData() ? "" : " -rf json (with raw data)";
+    String options = forks > most ? most + raw + " and longer iterations (-w, -r)" : forks + raw;
+    notes.add("for a finer verdict, run JMH with -f " + options + " on both sides");
     return notes;
   }
 
-  private static boolean hasTooFewForks(Effect e) {
-    return e.verdict() != null && e.failure() == null && e.samples() > 0 && e.samples() < MIN_FORKS;
+  private static boolean few(int forks) {
+    return forks > 0 && forks < MIN_FORKS;
   }
 
-  /** Returns null if more forks are not needed, or would not help. */
-  private static Integer neededForks(Effect e) {
-    if (hasTooFewForks(e)) {
-      return JMH_DEFAULT_FORKS;
-    }
-    return e.moreSamples() == null ? null : Integer.valueOf(e.samples() + e.moreSamples());
+  private static int neededForks(Effect e) {
+    int more = Objects.requireNonNullElse(e.moreSamples(), MAX_ADVISED_FORKS);
+    return few(e.samples()) ? JMH_DEFAULT_FORKS : e.samples() + more;
   }
 
   /** Removes the advice to make more runs, because the samples are forks. */
@@ -186,11 +200,6 @@ public final class JmhComparison {
     return e.with()
         .detectablePercent(e.samples() < MIN_FORKS ? null : e.detectablePercent())
         .moreSamples(null)
-        .note(
-            hasTooFewForks(e)
-                ? "a verdict needs %s forks on each side, and one side has %s"
-                    .formatted(MIN_FORKS, Quantities.count(e.samples(), "fork"))
-                : e.note())
         .build();
   }
 }

@@ -75,15 +75,15 @@ final class JmhForks {
   /** Describes the missing results of a benchmark; null if there are none. */
   String lacking(Point point) {
     long without = files.stream().filter(file -> !file.containsKey(point)).count();
-    if (without > 0) { // JMH leaves a benchmark that failed out of its file
+    if (without > 0) { // JMH leaves a benchmark that failed at once out of its file
       return "the %s has no result of this benchmark%s"
           .formatted(name, without == files.size() ? "" : " in " + without + " of its files");
     }
-    long failed = observations(point).filter(fork -> fork.status() != Status.OK).count();
-    return failed == 0
-        ? null
-        : "the %s has no score above 0 in %s of %s forks"
-            .formatted(name, failed, observations(point).count());
+    return observations(point)
+        .filter(fork -> fork.status() != Status.OK)
+        .findFirst()
+        .map(fork -> "in the " + name + ", " + fork.why())
+        .orElse(null);
   }
 
   private Stream<Observation> observations(Point point) {

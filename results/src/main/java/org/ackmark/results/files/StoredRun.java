@@ -2,6 +2,7 @@ package org.ackmark.results.files;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.results.Observation;
@@ -48,25 +49,30 @@ public record StoredRun(
   }
 
   /**
-   * Reads the directory of a run, or a JSON file of JMH. The latter is converted into a temporary
+   * Reads the directory of a run, or results of JMH. The latter are converted into a temporary
    * directory, so that {@link #path} is always the directory of a run.
    *
    * @throws ResultsException if there is no run, or a file can't be read
    */
   public static StoredRun read(Path path) {
-    return Files.isRegularFile(path) ? TemporaryRun.of(inPlace(path)) : inPlace(path);
+    return isJmh(path) ? TemporaryRun.of(inPlace(path)) : inPlace(path);
   }
 
   /** Like {@link #read}, but writes nothing, so that {@link #path} may be a file of JMH. */
   public static StoredRun inPlace(Path path) {
-    boolean partOfRun =
-        path.endsWith(RunDirectory.RUN)
-            && Files.exists(path.resolveSibling(RunDirectory.OBSERVATIONS));
-    if (!Files.isRegularFile(path) || partOfRun) {
-      return inDirectory(path);
+    if (Files.isDirectory(path) || !isJmh(path)) {
+      return isJmh(path) ? JmhFolder.read(path) : inDirectory(path);
     }
     JmhRun jmh = JmhRun.read(path, Redactor.standard());
     return new StoredRun(path, jmh.run(), JmhRun.environment(jmh.run()), jmh.observations(), false);
+  }
+
+  /** Returns whether a path is meant to be a file of JMH, or a directory of such files. */
+  public static boolean isJmh(Path path) {
+    boolean partOfRun =
+        path.endsWith(RunDirectory.RUN)
+            && Files.exists(path.resolveSibling(RunDirectory.OBSERVATIONS));
+    return Files.isRegularFile(path) ? !partOfRun : JmhFolder.holdsFiles(path);
   }
 
   private static StoredRun inDirectory(Path directory) {
@@ -97,15 +103,6 @@ public record StoredRun(
     }
   }
 
-  /** Returns whether an entry of a directory of runs is meant to be a JSON file of JMH. */
-  public static boolean isJmhFile(Path entry) {
-    String name = entry.getFileName().toString();
-    return Files.isRegularFile(entry)
-        && name.endsWith(".json")
-        && !name.startsWith(".")
-        && !name.equals(ANNOTATIONS);
-  }
-
   /**
    * Returns the run at a path, or else the runs in its subdirectories, or else the files of JMH in
    * it, oldest first. Other entries are skipped; an unreadable run is an error.
@@ -121,10 +118,11 @@ public record StoredRun(
             directory,
             entry -> Files.exists(entry.resolve(RunDirectory.RUN)) && !ofCrashesOnly(entry));
     if (runs.isEmpty()) {
-      runs = RunDirectory.entries(directory, StoredRun::isJmhFile);
-    }
-    if (runs.isEmpty()) {
-      throw new ResultsException(directory, "holds no run");
+      List<StoredRun> jmh = JmhFolder.entries(directory).stream().map(StoredRun::inPlace).toList();
+      if (jmh.isEmpty()) {
+        throw new ResultsException(directory, "holds no run");
+      }
+      return JmhFolder.runs(directory, jmh, new HashSet<>());
     }
     return runs.stream()
         .map(StoredRun::inPlace)

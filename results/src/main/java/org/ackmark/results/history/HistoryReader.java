@@ -18,15 +18,17 @@ import org.ackmark.results.Point;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.files.JmhFolder;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.jmh.JmhSettings;
+import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.watch.WatchResult;
 
 /**
- * Reads a directory of benchmark runs into time series. Each run is a subdirectory or a JSON file
- * of JMH. If a run cannot be used, the reason is recorded. Other files, hidden directories and the
+ * Reads a directory of benchmark runs into time series. Each run is a subdirectory or a file of
+ * JMH. If a run cannot be used, the reason is recorded. Other files, hidden directories and the
  * results of {@code ackmark crash} and {@code ackmark watch} are silently ignored. Not thread-safe.
  */
 final class HistoryReader {
@@ -53,7 +55,7 @@ final class HistoryReader {
     for (StoredRun run : runs) {
       reader.add(
           run,
-          idsDiffer && !Files.isRegularFile(run.path())
+          idsDiffer && Files.exists(run.path().resolve(RunDirectory.RUN))
               ? run.run().id()
               : run.path().getFileName().toString());
     }
@@ -67,10 +69,12 @@ final class HistoryReader {
   /** Returns the runs that can be used, oldest first. */
   private List<StoredRun> runs(Path folder) {
     List<StoredRun> runs = new ArrayList<>();
-    for (Path entry : entries(folder)) {
+    List<StoredRun> jmh = new ArrayList<>();
+    Set<Path> ofJmh = new HashSet<>(JmhFolder.entries(folder));
+    for (Path entry : entries(folder, ofJmh)) {
       try {
-        if (Files.isRegularFile(entry)) {
-          runs.add(StoredRun.inPlace(entry));
+        if (ofJmh.contains(entry)) {
+          jmh.add(StoredRun.inPlace(entry));
         } else if (!Files.exists(entry.resolve(RunDirectory.RUN))) {
           leaveOut(entry, "has no " + RunDirectory.RUN);
         } else if (RunDirectory.open(entry).run().status() == RunStatus.INTERRUPTED) {
@@ -82,13 +86,17 @@ final class HistoryReader {
         leaveOut(entry, e.shortMessage());
       }
     }
+    Set<Path> unordered = new HashSet<>();
     runs.sort(
         Comparator.comparing((StoredRun run) -> run.run().startedAt())
             .thenComparing(run -> run.run().id()));
+    runs.addAll(JmhFolder.runs(folder, jmh, unordered));
     Set<String> seen = new HashSet<>();
     List<StoredRun> distinct = new ArrayList<>();
     for (StoredRun run : runs) {
-      if (seen.add(run.identity())) {
+      if (unordered.contains(run.path())) {
+        leaveOut(run.path(), "as old as other files; put a date or number in its name");
+      } else if (seen.add(run.identity())) {
         distinct.add(run);
       } else {
         leaveOut(run.path(), "the directory contains this run twice");
@@ -101,7 +109,7 @@ final class HistoryReader {
     leftOut.add(new LeftOut(entry.getFileName().toString(), null, reason));
   }
 
-  private static List<Path> entries(Path folder) {
+  private static List<Path> entries(Path folder, Set<Path> ofJmh) {
     if (!Files.isDirectory(folder)) {
       throw new ResultsException(
           folder, Files.exists(folder) ? "not a directory" : "no such directory");
@@ -114,7 +122,7 @@ final class HistoryReader {
         RunDirectory.entries(
             folder,
             entry ->
-                StoredRun.isJmhFile(entry)
+                ofJmh.contains(entry)
                     || (Files.isDirectory(entry)
                         && !entry.getFileName().toString().startsWith(".")
                         && !StoredRun.ofCrashesOnly(entry)
@@ -134,13 +142,12 @@ final class HistoryReader {
       leftOut.add(new LeftOut(name, null, "its profile is too short to measure performance"));
       return;
     }
-    for (Summary summary : Summary.of(own)) {
-      String variant = summary.point().variant();
-      add(stored, name, summary, asked == null ? stored.run().primaryMetric(variant) : asked);
-    }
+    Groups.by(own, Observation::point).values().forEach(blocks -> add(stored, name, blocks));
   }
 
-  private void add(StoredRun stored, String name, Summary summary, Metric metric) {
+  private void add(StoredRun stored, String name, List<Observation> blocks) {
+    Summary summary = Summary.of(blocks).getFirst();
+    Metric metric = asked == null ? stored.run().primaryMetric(summary.point()) : asked;
     Run run = stored.run();
     OptionalDouble value = metric.of(summary.cost(), summary.latency(), summary.metrics());
     if (value.isEmpty()) {
@@ -158,7 +165,7 @@ final class HistoryReader {
     profileNames.put(key, run.profileName());
     String note =
         summary.point().jmhMode().isPresent()
-            ? changedSettings(stored, summary.point())
+            ? changedSettings(blocks.getFirst().knobs(), summary.point())
             : note(run, summary);
     sessions
         .computeIfAbsent(key, _ -> new ArrayList<>())
@@ -166,13 +173,7 @@ final class HistoryReader {
   }
 
   /** Returns what has changed since the last run of a JMH benchmark, such as the JDK; or null. */
-  private String changedSettings(StoredRun run, Point point) {
-    Parameters now =
-        run.observations().stream()
-            .filter(o -> o.point().equals(point))
-            .findFirst()
-            .orElseThrow()
-            .knobs();
+  private String changedSettings(Parameters now, Point point) {
     Parameters before = jmhSettings.put(point, now);
     List<String> changes = before == null ? List.of() : JmhSettings.changes(before, now);
     return changes.isEmpty() ? null : String.join("; ", changes);

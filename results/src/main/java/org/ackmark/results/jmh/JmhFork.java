@@ -1,8 +1,12 @@
 package org.ackmark.results.jmh;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ackmark.results.Metric;
@@ -13,8 +17,9 @@ import org.ackmark.results.Metric;
  *
  * @param value the mean over the fork, in operations per second or in nanoseconds per operation
  * @param durationNs the time of its measured iterations, as configured
+ * @param failure why the value can't be used; null if it can
  */
-record JmhFork(Metric metric, double value, long durationNs) {
+record JmhFork(Metric metric, double value, long durationNs, String failure) {
   private static final Map<String, Double> UNIT_NS =
       Map.of("ns", 1.0, "us", 1e3, "ms", 1e6, "s", 1e9, "min", 60e9, "hr", 3600e9, "day", 86400e9);
   private static final Pattern RATE = Pattern.compile("ops/(\\w+)");
@@ -38,24 +43,46 @@ record JmhFork(Metric metric, double value, long durationNs) {
         };
     JsonNode primary = result.path("primaryMetric");
     double factor = factor(metric, primary.path("scoreUnit").asText());
-    return scores(primary).stream()
-        .map(score -> new JmhFork(metric, score * factor, durationNs(result, score * factor)))
-        .toList();
+    JsonNode raw = rawData(result);
+    List<JmhFork> forks = new ArrayList<>();
+    for (int i = 0; i < Math.max(1, raw.size()); i++) {
+      double value = factor * (raw.isEmpty() ? number(primary.path("score")) : mean(raw.get(i)));
+      String cut = cutShort(raw.path(i), result.path("measurementIterations"), "iterations");
+      String failure = Double.isFinite(value) && value > 0 ? cut : "JMH recorded no score above 0";
+      forks.add(new JmhFork(metric, value, durationNs(result, value), failure));
+    }
+    Optional.ofNullable(cutShort(raw, result.path("forks"), "forks"))
+        .ifPresent(failure -> forks.add(new JmhFork(metric, Double.NaN, 1, failure)));
+    return forks;
   }
 
-  /** Returns whether a result has the values of each fork. */
-  static boolean hasRawData(JsonNode result) {
+  /** If a benchmark throws, JMH keeps what it has measured until then, and exits with 0. */
+  private static String cutShort(JsonNode found, JsonNode declared, String what) {
+    String kept = "JMH recorded only %s of %s %s".formatted(found.size(), declared, what);
+    boolean whole = found.isEmpty() || found.size() >= declared.asInt();
+    return whole ? null : kept + "; with -foe true it stops at the cause";
+  }
+
+  /** Replaces the samples of each iteration by the mean of its fork, to save their memory. */
+  static ObjectNode withoutSamples(ObjectNode result) {
+    for (JsonNode fork : result.at("/primaryMetric/rawDataHistogram")) {
+      double mean = mean(fork);
+      for (int i = 0; fork instanceof ArrayNode iterations && i < fork.size(); i++) {
+        iterations.set(i, mean);
+      }
+    }
+    return result;
+  }
+
+  /** Returns the iterations of each fork; empty if the result has only a score. */
+  static JsonNode rawData(JsonNode result) {
     JsonNode primary = result.path("primaryMetric");
-    return !primary.path("rawData").isEmpty() || !primary.path("rawDataHistogram").isEmpty();
-  }
-
-  boolean usable() {
-    return Double.isFinite(value) && value > 0;
+    return primary.path(primary.path("rawData").isEmpty() ? "rawDataHistogram" : "rawData");
   }
 
   private static double factor(Metric metric, String unit) {
     boolean rate = metric == Metric.OPERATIONS_PER_SECOND;
-    Matcher parts = (rate ? RATE : TIME).matcher(unit);
+    Matcher parts = (rate ? RATE : TIME).matcher(unit.replace("sec", "s"));
     Double ns = parts.matches() ? UNIT_NS.get(parts.group(1)) : null;
     if (ns == null) {
       throw new IllegalArgumentException(
@@ -65,18 +92,10 @@ record JmhFork(Metric metric, double value, long durationNs) {
     return rate ? 1e9 / ns : ns;
   }
 
-  private static List<Double> scores(JsonNode primary) {
-    if (!primary.path("rawData").isEmpty()) {
-      return primary.path("rawData").valueStream().map(JmhFork::mean).toList();
-    }
-    if (!primary.path("rawDataHistogram").isEmpty()) {
-      return primary.path("rawDataHistogram").valueStream().map(JmhFork::meanOfSamples).toList();
-    }
-    return List.of(number(primary.path("score")));
-  }
-
   private static double mean(JsonNode iterations) {
-    return iterations.valueStream().mapToDouble(JmhFork::number).average().orElse(Double.NaN);
+    return iterations.path(0).isArray()
+        ? meanOfSamples(iterations)
+        : iterations.valueStream().mapToDouble(JmhFork::number).average().orElse(Double.NaN);
   }
 
   /** Each iteration is a list of pairs: a time, and how often it was sampled. */

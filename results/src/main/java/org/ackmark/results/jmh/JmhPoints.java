@@ -1,7 +1,9 @@
 package org.ackmark.results.jmh;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,31 @@ final class JmhPoints {
       words.add("batchSize=" + batch);
     }
     return Point.ofJmh(benchmark, String.join(" ", words), mode, result.path("threads").asInt(1));
+  }
+
+  /**
+   * Returns a result and, for a {@code @Group}, one for each method. JMH lists methods among the
+   * {@code @AuxCounters}, of which more need not be better. But methods have threads of their own,
+   * and make up the group's score.
+   */
+  static List<ObjectNode> withMethods(ObjectNode result) {
+    List<ObjectNode> all = new ArrayList<>(List.of(result));
+    DoubleSummaryStatistics parts = new DoubleSummaryStatistics();
+    JsonNode primary = result.path("primaryMetric");
+    for (var it : result.path("secondaryMetrics").properties()) {
+      boolean alike = primary.path("scoreUnit").equals(it.getValue().path("scoreUnit"));
+      if (alike && it.getKey().chars().allMatch(Character::isJavaIdentifierPart)) {
+        String name = result.path("benchmark").asText() + ":" + it.getKey();
+        all.add(result.deepCopy().put("benchmark", name).set("primaryMetric", it.getValue()));
+        parts.accept(it.getValue().path("score").asDouble());
+      }
+    }
+    double score = primary.path("score").asDouble();
+    boolean sum = Math.abs(parts.getSum() - score) <= 0.02 * score; // of rates
+    boolean mean = parts.getMin() <= score && score <= parts.getMax(); // of times
+    boolean whole = result.path("mode").asText().equals("thrpt") ? sum : mean;
+    boolean threads = parts.getCount() > 1 && parts.getCount() <= result.path("threads").asInt();
+    return whole && threads ? all : List.of(result);
   }
 
   private static String withoutPackage(String benchmark) {

@@ -4,9 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.json.JsonReader;
 import org.ackmark.results.summary.Groups;
@@ -22,6 +27,9 @@ public final class JmhResults {
   /** The fields that viewers ignore when they identify a result. */
   private static final List<String> NOT_IN_KEY =
       List.of("forks", "jvm", "jvmArgs", "primaryMetric", "secondaryMetrics");
+
+  /** It also fits JMH's text table, which is then refused without a parser's message. */
+  private static final String CSV = "(?s)\\W*Benchmark.*";
 
   private JmhResults() {}
 
@@ -42,15 +50,31 @@ public final class JmhResults {
    * @throws ResultsException if it is not what JMH writes
    */
   public static List<ObjectNode> read(Path file) {
-    JsonNode tree = JsonReader.tree(file);
-    if (!tree.isArray()) {
-      throw new ResultsException(file, 1, "not a list of JMH results");
+    return read(file, UnaryOperator.identity());
+  }
+
+  /** Reads JSON or CSV, and keeps only what {@code kept} makes of each result of JSON. */
+  static List<ObjectNode> read(Path file, UnaryOperator<ObjectNode> kept) {
+    if (start(file).matches(CSV)) {
+      return JmhCsv.read(file);
     }
-    List<ObjectNode> results = new ArrayList<>();
-    for (JsonNode element : tree) {
-      results.add(checked(file, results.size(), element));
+    List<ObjectNode> all = new ArrayList<>();
+    JsonReader.elements(
+        file, "JMH results", it -> all.add(kept.apply(checked(file, all.size(), it))));
+    return all;
+  }
+
+  /** Returns whether a file begins like JMH's JSON or CSV. */
+  public static boolean areIn(Path file) {
+    return start(file).matches(CSV + "|.*\"benchmark\".*\"mode\".*");
+  }
+
+  private static String start(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(4096), StandardCharsets.UTF_8);
+    } catch (IOException _) {
+      return ""; // reading it will report the error
     }
-    return List.copyOf(results);
   }
 
   private static ObjectNode checked(Path file, int index, JsonNode element) {

@@ -4,19 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,16 +33,17 @@ import org.ackmark.results.environment.Fingerprint;
 import org.ackmark.results.environment.Jdk;
 import org.ackmark.results.environment.Kernel;
 import org.ackmark.results.environment.Memory;
+import org.ackmark.results.json.JsonReader;
 import org.ackmark.results.json.Redactor;
 
 /**
- * The JSON result file of any JMH benchmarks, as a run with one observation for each fork.
- * Secondary metrics are ignored. All text is redacted already. Immutable.
+ * The results of any JMH benchmarks, as a run with one observation for each fork. Of the secondary
+ * metrics, only the methods of a group are kept. All text is redacted already. Immutable.
  */
 public record JmhRun(Run run, List<Observation> observations) {
   /** What a reader of such results must be told. */
   public static final String CAVEAT =
-      "JMH's JSON records no machine, disk, commit or date, and says nothing about durability";
+      "JMH records no machine or date, and nothing about durability; profilers are ignored";
 
   /** The profile's field that describes the file. */
   private static final String FILE = "jmhFile";
@@ -67,20 +68,23 @@ public record JmhRun(Run run, List<Observation> observations) {
    */
   public static JmhRun read(Path file, Redactor redactor) {
     List<ObjectNode> results = results(file);
-    Instant date = date(file);
+    Instant date = dateIn(file).orElse(Instant.ofEpochMilli(file.toFile().lastModified()));
     JmhPoints points = new JmhPoints(redactor);
     Map<Point, Integer> forks = new HashMap<>();
     Map<String, String> metrics = new LinkedHashMap<>();
+    Map<Parameters, Parameters> shared = new HashMap<>();
     List<Observation> observations = new ArrayList<>();
     for (int i = 0; i < results.size(); i++) {
       try {
-        Point point = points.of(results.get(i));
-        Parameters settings = settings(results.get(i), redactor);
-        for (JmhFork fork : JmhFork.of(results.get(i))) {
-          int block = forks.merge(point, 1, Integer::sum) - 1;
-          metrics.put(point.variant(), fork.metric().label());
-          observations.add(
-              observation(Observation.of(point, block, i).knobs(settings), fork, date));
+        Parameters settings = shared.computeIfAbsent(settings(results.get(i), redactor), it -> it);
+        for (ObjectNode result : JmhPoints.withMethods(results.get(i))) {
+          Point point = points.of(result);
+          for (JmhFork fork : JmhFork.of(result)) {
+            int block = forks.merge(point, 1, Integer::sum) - 1;
+            metrics.put(point.variant(), fork.metric().label());
+            observations.add(
+                observation(Observation.of(point, block, i).knobs(settings), fork, date));
+          }
         }
       } catch (IllegalArgumentException e) {
         throw new ResultsException(
@@ -88,6 +92,21 @@ public record JmhRun(Run run, List<Observation> observations) {
       }
     }
     return new JmhRun(run(file, profile(results, metrics), date), observations);
+  }
+
+  /**
+   * Joins the parts of a run, such as a file for each class. Their directory names and dates it.
+   */
+  public static Run joined(Path folder, List<Run> parts) {
+    ObjectNode profile = parts.getFirst().profile().deepCopy();
+    ArrayNode variants = profile.putArray("variants");
+    parts.forEach(part -> part.profile().path("variants").forEach(variants::add));
+    String digests = parts.stream().map(JmhRun::digest).sorted().collect(Collectors.joining());
+    ObjectNode file = profile.withObjectProperty(FILE);
+    file.put(DIGEST, parts.size() == 1 ? digests : Fingerprint.hash(digests));
+    file.put(RAW_DATA, parts.stream().allMatch(JmhRun::hasRawData));
+    Instant latest = Collections.max(parts.stream().map(Run::startedAt).toList());
+    return run(folder.toAbsolutePath().normalize(), profile, dateIn(folder).orElse(latest));
   }
 
   /** Returns whether a run with this profile was read from JMH's JSON. */
@@ -129,7 +148,9 @@ public record JmhRun(Run run, List<Observation> observations) {
 
   private static List<ObjectNode> results(Path file) {
     try {
-      List<ObjectNode> results = JmhResults.read(file);
+      // Stored baselines know a smaller file by the digest of all its samples.
+      boolean large = file.toFile().length() > JsonReader.MAX_BYTES;
+      List<ObjectNode> results = JmhResults.read(file, large ? JmhFork::withoutSamples : it -> it);
       if (results.isEmpty()) {
         throw new ResultsException(file, "holds no benchmark");
       }
@@ -138,19 +159,16 @@ public record JmhRun(Run run, List<Observation> observations) {
       if (e.getCause() instanceof FileSystemException) {
         throw e;
       }
-      throw new ResultsException(
-          file,
-          e.line().orElse(0),
-          e.problem() + "; specify the directory of a run, or a file from JMH's -rf json",
-          e);
+      String advice = "; specify the directory of a run, or a file from JMH's -rf json";
+      throw new ResultsException(file, e.line().orElse(0), e.problem() + advice, e);
     }
   }
 
   private static Observation observation(ObservationBuilder builder, JmhFork fork, Instant date) {
     builder.time(date, fork.durationNs());
-    return fork.usable()
+    return fork.failure() == null
         ? builder.metric(fork.metric().label(), fork.value()).ok()
-        : builder.failed("JMH recorded no score above 0");
+        : builder.failed(fork.failure());
   }
 
   /** Returns what JMH records of how a benchmark ran. Old versions of JMH record less. */
@@ -173,7 +191,7 @@ public record JmhRun(Run run, List<Observation> observations) {
     ObjectNode profile = JsonNodeFactory.instance.objectNode();
     ObjectNode file = profile.putObject(FILE);
     file.put(DIGEST, Fingerprint.hash(results.toString()));
-    file.put(RAW_DATA, results.stream().allMatch(JmhFork::hasRawData));
+    file.put(RAW_DATA, results.stream().noneMatch(it -> JmhFork.rawData(it).isEmpty()));
     for (String field : List.of("jdkVersion", "vmName")) {
       file.put(field, results.getFirst().path(field).asText(UNKNOWN));
     }
@@ -186,28 +204,24 @@ public record JmhRun(Run run, List<Observation> observations) {
   /** The id ends in a hash, because every night's file may have the same name. */
   private static Run run(Path file, ObjectNode profile, Instant date) {
     String name =
-        file.getFileName()
-            .toString()
-            .replaceAll("^\\.+|\\.json$", "")
+        String.valueOf(file.getFileName())
+            .replaceAll("^\\.+|\\.(json|s?csv)$", "")
             .replaceAll("[^A-Za-z0-9._-]+", "-");
     String id = name + "-" + profile.path(FILE).path(DIGEST).asText().substring(0, ID_DIGITS);
     return Run.started(id, METHOD_VERSION, UNKNOWN, "jmh", profile, 0, List.of(), null, date)
         .ended(RunStatus.COMPLETE, null, date);
   }
 
-  private static Instant date(Path file) {
-    Matcher named = DATE.matcher(file.getFileName().toString());
+  /** Returns the date in the name of a file or directory. */
+  public static Optional<Instant> dateIn(Path path) {
+    Matcher named = DATE.matcher(String.valueOf(path.getFileName()));
     while (named.find()) {
       try {
-        return LocalDate.parse(named.group()).atStartOfDay(ZoneOffset.UTC).toInstant();
+        return Optional.of(LocalDate.parse(named.group()).atStartOfDay(ZoneOffset.UTC).toInstant());
       } catch (DateTimeParseException _) {
         // some other number
       }
     }
-    try {
-      return Files.getLastModifiedTime(file).toInstant();
-    } catch (IOException e) {
-      throw ResultsException.unreadable(file, e);
-    }
+    return Optional.empty();
   }
 }

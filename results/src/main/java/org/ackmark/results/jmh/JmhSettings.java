@@ -18,9 +18,8 @@ public final class JmhSettings {
 
   /** Returns a sentence with the first few of the {@link #changes}; empty if there are none. */
   public static Optional<String> note(List<String> changes) {
-    return changes.isEmpty()
-        ? Optional.empty()
-        : Optional.of("the settings changed: " + Phrases.first(MAX_NAMED, "; ", changes));
+    String note = "the settings changed: " + Phrases.first(MAX_NAMED, "; ", changes);
+    return changes.isEmpty() ? Optional.empty() : Optional.of(note);
   }
 
   /** Returns phrases such as {@code jdkVersion from 21.0.2 to 25}; none if all is equal. */
@@ -48,7 +47,7 @@ public final class JmhSettings {
     List<String> parts = new ArrayList<>();
     only(after, before).forEach(argument -> parts.add("with " + argument));
     only(before, after).forEach(argument -> parts.add("without " + argument));
-    return ARGUMENTS + " now " + (parts.isEmpty() ? "in another order" : String.join(", ", parts));
+    return "jvmArgs now " + (parts.isEmpty() ? "in another order" : Phrases.first(2, ", ", parts));
   }
 
   private static Stream<String> only(String in, String notIn) {

@@ -1,7 +1,11 @@
 package org.ackmark.results.json;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.SchemaVersion;
 
@@ -23,7 +28,7 @@ public final class JsonReader {
    * The size limit of a JSON file or of one line: a hundred times the usual size. The parsed value
    * may take twenty times as much memory.
    */
-  static final long MAX_BYTES = 32L << 20;
+  public static final long MAX_BYTES = 32L << 20;
 
   /** The size limit of a file with one value per line: about 250,000 observations. */
   static final long MAX_BYTES_OF_LINES = 256L << 20;
@@ -48,6 +53,29 @@ public final class JsonReader {
     }
     KnownFields any = KnownFields.of(JsonNode.class);
     return new JsonReader(SchemaVersion.CURRENT).value(file, 0, text, JsonNode.class, any);
+  }
+
+  /** Passes on each element of a list, so that the file may be of any size. */
+  public static void elements(Path file, String what, Consumer<JsonNode> action) {
+    ObjectReader one =
+        Mapping.JSON.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    try (JsonParser parser = Mapping.JSON.createParser(Files.newInputStream(file))) {
+      if (parser.nextToken() == null) {
+        throw new ResultsException(file, "empty");
+      }
+      boolean list = parser.hasToken(JsonToken.START_ARRAY);
+      while (list && parser.nextToken() != JsonToken.END_ARRAY) {
+        action.accept(one.readTree(parser));
+      }
+      if (!list || parser.nextToken() != null) {
+        String problem = list ? "unexpected text after the list of " : "not a list of ";
+        throw new ResultsException(file, parser.currentLocation().getLineNr(), problem + what);
+      }
+    } catch (JsonProcessingException e) {
+      throw Problem.in(file, 0, new byte[0], e);
+    } catch (IOException e) {
+      throw ResultsException.unreadable(file, e);
+    }
   }
 
   /**

@@ -104,7 +104,7 @@ public record Printout(String name, Document document, List<?> rows) {
       results.forEach(result -> text.apart(LossTable.document(result)));
       return new Printout(name, text, results.stream().flatMap(it -> it.rows().stream()).toList());
     }
-    if (Files.isRegularFile(path)) {
+    if (StoredRun.isJmh(path)) {
       return ofJmh(name, StoredRun.inPlace(path).observations());
     }
     RunView view = RunReader.read(path);
@@ -165,7 +165,8 @@ public record Printout(String name, Document document, List<?> rows) {
               .distinct()
               .toList();
     }
-    view.comparisons().forEach(comparison -> text.apart(ComparisonTable.document(comparison)));
+    view.comparisons()
+        .forEach(comparison -> text.apart(ComparisonTable.document(comparison, verbose)));
     if (!sections.rivals().isEmpty()) {
       text.faint("For what third-party logs lose, see ackmark systems.");
     }

@@ -31,7 +31,7 @@ class ComparisonTableTest {
   @Test
   void shouldSayWhyItIsInconclusiveAndWhatWouldDecide() {
     String text = rendered(0.93, 120).replaceAll("\\s+", " ");
-    assertTrue(text.contains("partly within the margin of -9.1 to +10.0 %"), text);
+    assertTrue(text.contains("partly beyond the margin; a margin of 20 % would pass"), text);
     assertTrue(text.contains(" more blocks needed for a verdict"), text);
     assertFalse(text.contains("SAME"), text);
   }

@@ -56,7 +56,7 @@ class JmhComparisonTest {
 
   @Test
   void shouldNotJudgeByTheIterationsOfTooFewForks() {
-    for (double score : new double[] {10.001, 20}) {
+    for (double score : new double[] {10.001, 12}) {
       Comparison few = compare(file(time("get", around(10))), file(time("get", score, score)));
       assertEquals(Outcome.INCONCLUSIVE, few.outcome());
       assertTrue(text(few).contains("-f 5"), text(few));
@@ -147,5 +147,105 @@ class JmhComparisonTest {
 
     assertEquals(Outcome.INCONCLUSIVE, JmhComparison.of(noisy, slow, FIVE).outcome());
     assertEquals(Outcome.REGRESSED, JmhComparison.of(steady, slow, FIVE).outcome());
+  }
+
+  /** The last benchmark is slower by a factor. The others alternate by up to {@code noise}. */
+  private Comparison oneFork(int size, double noise, double factor) {
+    ObjectNode[] before = new ObjectNode[size];
+    ObjectNode[] after = new ObjectNode[size];
+    for (int i = 0; i < size; i++) {
+      before[i] = time("case" + i, 100);
+      after[i] = time("case" + i, 100 * (i == size - 1 ? factor : 1 + noise * Math.cos(i)));
+    }
+    return compare(file(before), file(after));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, 0, 1.5, REGRESSED",
+    "30, 0.01, 1.5, INCONCLUSIVE",
+    "30, 0.01, 2.5, REGRESSED",
+    "500, 0.01, 10, REGRESSED",
+    "1, 0, 0.5, IMPROVED",
+    "30, 0.01, 1.01, SAME",
+    "30, 0.04, 1.01, INCONCLUSIVE",
+    "5, 0.01, 1.01, INCONCLUSIVE",
+    "30, 0, 1.01, INCONCLUSIVE"
+  })
+  void shouldJudgeOneForkOnlyBeyondItsNoise(
+      int size, double noise, double factor, Outcome outcome) {
+    assertEquals(outcome, oneFork(size, noise, factor).outcome());
+  }
+
+  @Test
+  void shouldNotIgnoreThatTwoForksDisagree() {
+    StoredRun base = file(time("get", 10, 10.1));
+    assertEquals(Outcome.INCONCLUSIVE, compare(base, file(time("get", 10, 40))).outcome());
+    assertEquals(Outcome.REGRESSED, compare(base, file(time("get", 20, 20.1))).outcome());
+  }
+
+  @Test
+  void shouldNotBuryTheLargestLossInALongTable() {
+    Comparison many = oneFork(200, 0.1, 2);
+    List<String> lines = ComparisonTable.document(many).lines(new TableStyle(false, true, 80));
+    assertTrue(lines.size() <= 30, String.join("\n", lines));
+    String text = text(many);
+    assertEquals(text.indexOf("Maps.case"), text.indexOf("Maps.case199"), text);
+    assertTrue(text.contains("INCONCLUSIVE: Maps.case199") && text.contains("--margin "), text);
+    assertTrue(ComparisonTable.document(many, true).lines(TableStyle.plain()).size() > 200);
+  }
+
+  @Test
+  void shouldNotAdviseHundredsOfForks() {
+    String text = text(compare(file(time("get", 8, 10, 12)), file(time("get", 8.1, 10, 12))));
+    assertTrue(text.contains("-f 20 and longer iterations"), text);
+  }
+
+  @Test
+  void shouldPassAGainAsLargeAsTheMargin() {
+    StoredRun base = file(time("get", around(10.5)));
+    StoredRun faster = file(time("get", around(10)));
+    assertEquals(Outcome.SAME, compare(base, faster).outcome());
+    assertEquals(Outcome.INCONCLUSIVE, compare(faster, base).outcome());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "avgt, forks, 5",
+    "avgt, measurementIterations, 20",
+    "sample, measurementIterations, 20"
+  })
+  void shouldNotPassABenchmarkThatThrewHalfway(String mode, String field, int found) {
+    StoredRun base = file(result("get", mode, "ns/op", around(10)));
+    ObjectNode next = result("get", mode, "ns/op", around(10.01));
+    assertEquals(Outcome.SAME, compare(base, file(next.put(field, found))).outcome());
+    StoredRun cut = file(next.put(field, found + 1));
+    assertEquals(Outcome.FAILED, compare(base, cut).outcome());
+    assertEquals(Outcome.INCONCLUSIVE, compare(cut, base).outcome());
+    assertTrue(text(compare(cut, base)).contains("-foe true"));
+  }
+
+  private StoredRun group(int threads, double get, double put) {
+    ObjectNode group = result("mixed", "thrpt", "ops/s", around(get + put)).put("threads", threads);
+    ObjectNode methods = group.withObjectProperty("secondaryMetrics");
+    methods.set("get", result("", "thrpt", "ops/s", around(get)).get("primaryMetric"));
+    methods.set("put", result("", "thrpt", "ops/s", around(put)).get("primaryMetric"));
+    return file(group);
+  }
+
+  @Test
+  void shouldNotHideAStarvedMethodInItsGroup() {
+    String text = text(compare(group(4, 9000, 1000), group(4, 13000, 10)));
+    assertTrue(text.contains("REGRESSED: Maps.mixed:put"), text);
+    // One thread has no group, so these are counters.
+    assertEquals(Outcome.IMPROVED, compare(group(1, 9000, 1000), group(1, 13000, 10)).outcome());
+  }
+
+  @Test
+  void shouldAllowASingleShotMoreNoise() {
+    StoredRun base = file(result("get", "ss", "ms/op", 1));
+    assertEquals(
+        Outcome.INCONCLUSIVE, compare(base, file(result("get", "ss", "ms/op", 2))).outcome());
+    assertEquals(Outcome.REGRESSED, compare(base, file(result("get", "ss", "ms/op", 5))).outcome());
   }
 }

@@ -12,6 +12,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import org.ackmark.results.Observation;
@@ -46,6 +48,8 @@ class JmhRunTest {
   @CsvSource({
     "thrpt, ops/ms, operationsPerSecond, 3000",
     "thrpt, ops/min, operationsPerSecond, 0.05",
+    "thrpt, ops/sec, operationsPerSecond, 3",
+    "avgt, sec/op, operationNs, 3e9",
     "avgt, ns/op, operationNs, 3",
     "sample, us/op, operationNs, 3000",
     "ss, s/op, operationNs, 3e9"
@@ -139,5 +143,77 @@ class JmhRunTest {
         history.leftOut().stream().map(LeftOut::run).sorted().toList());
     String text = HistoryTable.document(history).render(TableStyle.plain());
     assertTrue(text.contains("2.00 ns") && text.contains("records no machine"), text);
+  }
+
+  @Test
+  void shouldNotRefuseALargeFileOfSamples() throws IOException {
+    Path file = JmhFile.write(folder.resolve("large.json"), result("get", "sample", "ns/op", 3, 6));
+    List<String> small = scores(StoredRun.inPlace(file));
+    Files.writeString(file, " ".repeat(33 << 20), StandardOpenOption.APPEND);
+    assertEquals(small, scores(StoredRun.inPlace(file)));
+    Files.writeString(file, "[]", StandardOpenOption.APPEND);
+    assertThrows(ResultsException.class, () -> StoredRun.inPlace(file));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {",|2.500000", ",|\"2,500000\"", ";|2,500000"})
+  void shouldReadTheCsvOfAnyLocale(String separator, String score) throws IOException {
+    String csv =
+        """
+        "Benchmark"|"Mode"|"Threads"|"Samples"|"Score"|"Score Error (99,9%)"|"Unit"|"Param: key"
+        "a.Maps.get"|"avgt"|1|5|SCORE|NaN|"us/op"|"x,y"
+        "a.Maps.get:gc.count"|"avgt"|1|5|0.000000|NaN|"counts"|"x,y"
+        "a.Maps.put"|"avgt"|1|5|SCORE|NaN|"ns/op"|
+        """
+            .replace("|", separator)
+            .replace("\n", "\r\n");
+    Path file = Files.writeString(folder.resolve("result.csv"), csv.replace("SCORE", score));
+    assertEquals(
+        List.of("Maps.get avgt key=x,y [2500.0]", "Maps.put avgt [2.5]"),
+        scores(StoredRun.inPlace(file)));
+    Files.writeString(file, csv.replace("SCORE", "\"2,500\""));
+    assertEquals(
+        2, assertThrows(ResultsException.class, () -> StoredRun.inPlace(file)).line().orElse(0));
+  }
+
+  private static List<String> scores(StoredRun run) {
+    return run.observations().stream()
+        .map(o -> o.point().variant() + " " + o.metrics().values())
+        .toList();
+  }
+
+  /** Writes the runs in reverse order, so many seconds apart, and returns the order of history. */
+  private List<String> order(int seconds, String... names) throws IOException {
+    for (int i = 0; i < names.length; i++) {
+      Path file =
+          JmhFile.write(folder.resolve(names[i] + ".json"), result("get", "ss", "s/op", i + 1));
+      Files.setLastModifiedTime(file, FileTime.fromMillis(1000L * seconds * (100 - i)));
+    }
+    return History.read(folder, null).series().stream()
+        .flatMap(it -> it.sessions().stream())
+        .map(it -> it.run().replace(".json", ""))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"build-2, build-9, build-10", "v1.2, v1.2.1, v1.10", "9-f3a, 10-c1d, 11-0b2"})
+  void shouldNotTakeTheOrderOfACheckout(String a, String b, String c) throws IOException {
+    assertEquals(List.of(a, b, c), order(1, a, b, c));
+    assertEquals(List.of(c, b, a), order(60, a, b, c));
+  }
+
+  @Test
+  void shouldNotGuessTheOrderOfCommitHashes() throws IOException {
+    assertEquals(List.of(), order(0, "3c41991", "1212907f", "63a94d8b"));
+    assertEquals(3, order(60, "3c41991", "1212907f", "63a94d8b").size());
+  }
+
+  @Test
+  void shouldDateARunByItsFolder() throws IOException {
+    assertEquals(
+        List.of("2026-01-01T03.17", "2026-01-01T15.17", "2026-01-02"),
+        order(60, "2026-01-01T03.17/jvm", "2026-01-01T15.17/jvm", "2026-01-02/jvm"));
   }
 }
