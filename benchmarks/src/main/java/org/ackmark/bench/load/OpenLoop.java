@@ -28,14 +28,9 @@ final class OpenLoop {
   }
 
   /**
-   * Sends the records that are due from {@code startNs} to {@code endNs}. Those that are still due
-   * {@code timeoutNs} after the end are given up.
+   * Sends the records that are due from {@code startNs} to an end that may move, but never into the
+   * past. Those that are still due {@code timeoutNs} after the end are given up.
    */
-  void run(LongSupplier arrivals, long startNs, long endNs, long timeoutNs) throws IOException {
-    run(arrivals, startNs, () -> endNs, timeoutNs);
-  }
-
-  /** Does the same with an end that may move, but never into the past. */
   void run(LongSupplier arrivals, long startNs, LongSupplier end, long timeoutNs)
       throws IOException {
     long nextNs = startNs + arrivals.getAsLong();

@@ -13,7 +13,6 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -21,6 +20,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.Plugin;
 import org.ackmark.bench.process.PluginLoader;
+import org.ackmark.results.environment.Fingerprint;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.spi.LogProvider;
 
@@ -88,7 +88,7 @@ final class CodeVersion {
   }
 
   private static String hash(List<String> parts) {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Fingerprint.sha256();
     parts.forEach(part -> digest.update((part + '\0').getBytes(StandardCharsets.UTF_8)));
     return HexFormat.of().formatHex(digest.digest(), 0, SHOWN_BYTES);
   }
@@ -115,7 +115,7 @@ final class CodeVersion {
     try (Stream<Path> all = Files.walk(classes)) {
       files = all.filter(f -> f.toString().endsWith(".class")).sorted().toList();
     }
-    MessageDigest digest = sha256();
+    MessageDigest digest = Fingerprint.sha256();
     for (Path file : files) {
       digest.update(classes.relativize(file).toString().getBytes(StandardCharsets.UTF_8));
       try (InputStream in = Files.newInputStream(file)) {
@@ -129,13 +129,5 @@ final class CodeVersion {
     return CODE_ONLY.transformClass(
         CODE_ONLY.parse(compiled),
         ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL));
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
   }
 }

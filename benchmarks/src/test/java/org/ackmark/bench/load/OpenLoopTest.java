@@ -43,7 +43,7 @@ class OpenLoopTest {
   @Test
   void shouldSendEachRecordAtItsTime() throws IOException {
     OpenLoop loop = loop(-1, 0);
-    loop.run(every(10), 100, 150, 0);
+    loop.run(every(10), 100, () -> 150, 0);
     assertEquals(List.of(100L, 110L, 120L, 130L, 140L), intended);
     assertEquals(intended, sentAt);
     assertEquals(5, loop.offered());
@@ -52,7 +52,7 @@ class OpenLoopTest {
 
   @Test
   void shouldSendAtOnceWhatFellDueWhileItWasBlockedAndShiftNothing() throws IOException {
-    loop(120, 25).run(every(10), 100, 180, 0);
+    loop(120, 25).run(every(10), 100, () -> 180, 0);
     assertEquals(List.of(100L, 110L, 120L, 130L, 140L, 150L, 160L, 170L), intended);
     assertEquals(List.of(100L, 110L, 120L, 145L, 145L, 150L, 160L, 170L), sentAt);
   }
@@ -60,7 +60,7 @@ class OpenLoopTest {
   @Test
   void shouldSendWhatWasDueInTheWindowAfterItsEnd() throws IOException {
     OpenLoop loop = loop(110, 50);
-    loop.run(every(10), 100, 130, 1000);
+    loop.run(every(10), 100, () -> 130, 1000);
     assertEquals(List.of(100L, 110L, 120L), intended);
     assertEquals(List.of(100L, 110L, 160L), sentAt);
     assertEquals(3, loop.offered());
@@ -70,7 +70,7 @@ class OpenLoopTest {
   @Test
   void shouldCountRecordsThatAreUnsentAtTheTimeout() throws IOException {
     OpenLoop loop = loop(110, 50);
-    loop.run(every(10), 100, 150, 5);
+    loop.run(every(10), 100, () -> 150, 5);
     assertEquals(List.of(100L, 110L), intended);
     assertEquals(List.of(120L, 130L, 140L), givenUp);
     assertEquals(5, loop.offered(), "what was given up was offered");
@@ -84,7 +84,8 @@ class OpenLoopTest {
     inFlight.begin(() -> 1000, 0);
     IOException e =
         assertThrows(
-            IOException.class, () -> new OpenLoop(ticker, inFlight).run(every(10), 100, 1000, 0));
+            IOException.class,
+            () -> new OpenLoop(ticker, inFlight).run(every(10), 100, () -> 1000, 0));
     assertEquals("the log failed: no space left on device", e.getMessage());
   }
 }

@@ -103,7 +103,7 @@ class StalledLogTest {
     long startNs = ticker.nowNs();
     inFlight.begin(() -> startNs + WINDOW_NS, 0);
     OpenLoop loop = new OpenLoop(ticker, inFlight);
-    loop.run(arrival.at(RATE, SEED), startNs, startNs + WINDOW_NS, SECOND);
+    loop.run(arrival.at(RATE, SEED), startNs, () -> startNs + WINDOW_NS, SECOND);
     inFlight.drain();
     service = flight.take(Timing.SERVICE);
     response = flight.take(Timing.RESPONSE);

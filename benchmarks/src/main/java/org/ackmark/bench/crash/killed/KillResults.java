@@ -18,10 +18,6 @@ final class KillResults {
   private long count; // guarded by this
   private Gap obstacle; // guarded by this; null if there was none
 
-  KillResults(TestedLog subject) {
-    this(subject, new CrashTally());
-  }
-
   KillResults(TestedLog subject, CrashTally tally) {
     this.tally = tally;
     this.subject = subject;

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
+import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.Failures;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
@@ -42,7 +43,8 @@ class KillLabIT {
 
   private List<KillResults> kill(List<TestedLog> subjects, Failures failures, LongPredicate enough)
       throws Exception {
-    List<KillResults> kills = subjects.stream().map(KillResults::new).toList();
+    List<KillResults> kills =
+        subjects.stream().map(it -> new KillResults(it, new CrashTally())).toList();
     lab().killAll(kills, failures, enough);
     return kills;
   }
@@ -118,7 +120,7 @@ class KillLabIT {
         InterruptedException.class,
         () ->
             lab.killAll(
-                List.of(new KillResults(small(Variant.BUFFERED))),
+                List.of(new KillResults(small(Variant.BUFFERED), new CrashTally())),
                 new Failures(folder.resolve("failed")),
                 count -> {
                   caller.interrupt();
