@@ -25,7 +25,7 @@ jobs:
       - name: Measure both builds side by side # the lock waits for the jobs of other repositories
         run: |
           mkdir -p "$TARGET_DIR"
-          TMPDIR=$RUNNER_TEMP flock "$TARGET_DIR" ./ackmark run gate --against HEAD^1 --dir "$TARGET_DIR" --out out
+          TMPDIR=$RUNNER_TEMP flock "$TARGET_DIR" ./ackmark run gate --against HEAD^1 --time 25m --dir "$TARGET_DIR" --out out
       # 1 (regressed), 2 (unreadable) and 5 (a benchmark failed or is missing) fail the build. 3 (nothing can be concluded)
       # warns, and fails at the third time in a row on this machine: by then the gate guards nothing.
       - name: Verdict

@@ -112,7 +112,7 @@ public final class Trial implements AutoCloseable {
   public void warmUpReplicas(Load load) throws IOException, InterruptedException {
     boolean cold = replicas != null && rules.warmUp().automatic() && warmer.isCold();
     for (int i = 0;
-        cold && i < MAX_EXTRA_ITERATIONS && !log.hasWritten(1 - 2 * rules.lastByteShare());
+        cold && i < MAX_EXTRA_ITERATIONS && !log.hasWritten(1 - 2 * warmer.lastByteShare());
         i++) {
       cold = measure(load, EXTRA_ITERATION_NS, true).warmth().compilerWorked();
     }
@@ -126,7 +126,7 @@ public final class Trial implements AutoCloseable {
     warmth = warmer.warmth();
     outage = replicas == null || warmUp ? null : replicas.outage(durationNs).orElse(null);
     meter.begin(
-        warmUp && !rules.compatible() ? limit.times(rules.lastByteShare()) : limit,
+        warmUp && !rules.compatible() ? limit.times(warmer.lastByteShare()) : limit,
         durationNs,
         outage != null);
     if (rules.warmUp().automatic()

@@ -65,14 +65,6 @@ public record TrialRules(
     return of(WarmUp.NONE, log.recycles() && log.syncs()).withCompatible(true);
   }
 
-  /**
-   * Returns the share of the warm-up's bytes that is left for its last, metered iteration. In
-   * turns, it should reach each recycled segment.
-   */
-  double lastByteShare() {
-    return warmsInTurns && cleans ? 0.35 : 0.15;
-  }
-
   /** Returns a copy whose windows are extended until they have a 99th percentile. */
   public TrialRules withP99() {
     return withMinOperations(Quantile.P99.minCount());

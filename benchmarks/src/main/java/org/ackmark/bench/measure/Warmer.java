@@ -28,6 +28,12 @@ import org.ackmark.results.Metric;
  */
 final class Warmer {
 
+  /** The share of the warm-up's bytes that may be written before its last, metered iteration. */
+  private static final double BYTE_SHARE = 0.85;
+
+  /** The turns should reach each recycled segment. Replicas have enough bytes anyway. */
+  private static final double SHARE_BEFORE_TURNS = 0.65;
+
   /** Across a long link, small groups make fewer commits than the real load. */
   private static final long MAX_SMALL_GROUPS_NS = 10_000_000_000L;
 
@@ -55,7 +61,10 @@ final class Warmer {
     LogSpec log = assignment.log().spec();
     this.assignment = assignment;
     this.rules = rules;
-    this.byteShare = 1 - rules.lastByteShare();
+    this.byteShare =
+        rules.warmsInTurns() && rules.cleans() && log.replication().isEmpty()
+            ? SHARE_BEFORE_TURNS
+            : BYTE_SHARE;
     this.opener = opener;
     this.kind = kind;
     this.watchdog = watchdog;
@@ -100,6 +109,10 @@ final class Warmer {
         throw e;
       }
     }
+  }
+
+  double lastByteShare() {
+    return 1 - byteShare;
   }
 
   /** Returns whether this is the first such load in its JVM. */

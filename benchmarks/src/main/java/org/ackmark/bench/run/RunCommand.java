@@ -362,7 +362,7 @@ public class RunCommand extends RecordingCommand {
     }
     boolean fixed =
         overrides(name).stream().anyMatch(change -> change.key().equals("blocks"))
-            || (time == null && isFile(profile) && ProfileReader.fixesBlocks(name))
+            || (isFile(profile) && ProfileReader.fixesBlocks(name))
             || !plan.profile().showsResults()
             || plan.profile().finalists() > 0;
     if (fixed) {

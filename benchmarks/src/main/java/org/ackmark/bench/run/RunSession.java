@@ -280,7 +280,7 @@ sealed class RunSession implements Experiment permits CostAndLoss {
             open.stream().map(PlannedObservation::resultPoint).collect(Collectors.toSet()))) {
       return open;
     }
-    progress.note("the time is up; a longer --time or a wider --margin may decide");
+    progress.note("stopped at the time limit, which --time sets");
     return List.of();
   }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.ackmark.bench.analysis.ComparisonOptions;
+import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Status;
 import org.ackmark.results.compare.Effect;
@@ -18,6 +19,9 @@ import org.ackmark.results.files.StoredRun;
  * verdict yet, while there is time. A resumed run has the whole time again. Not thread-safe.
  */
 final class StoppingRule {
+  /** A benchmark without a valid value in so many blocks is given up. */
+  private static final int MAX_USELESS_BLOCKS = 6;
+
   private final LongSupplier clockNs;
   private final long endNs;
   private final Map<Point, Long> lastNs = new HashMap<>();
@@ -48,11 +52,13 @@ final class StoppingRule {
     List<Effect> effects =
         new ComparisonOptions()
             .compareArms(soFar).stream().flatMap(each -> each.judged().stream()).toList();
+    long blocks = soFar.observations().stream().map(Observation::block).distinct().count();
     Set<Point> decided = new HashSet<>();
     effects.forEach(effect -> decided.add(effect.point()));
     effects.stream()
         .filter(effect ->
             Outcome.of(effect.verdict()) == Outcome.INCONCLUSIVE && effect.failure() == null)
+        .filter(effect -> effect.samples() > 0 || blocks < MAX_USELESS_BLOCKS)
         .forEach(effect -> decided.remove(effect.point()));
     soFar.observations().stream()
         .filter(each -> each.status() != Status.OK && each.status() != Status.DISTURBED)

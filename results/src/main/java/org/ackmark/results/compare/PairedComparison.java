@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -220,7 +219,7 @@ public final class PairedComparison {
     Stream<Observation> controls =
         run.arms(Arm.Role.CONTROL).stream()
             .map(arm -> blocks.valid(base.point(), arm.name()).get(base.block()))
-            .filter(Objects::nonNull);
+            .filter(control -> control != null && (base.cold() || !control.cold()));
     return Math.exp(
         Stream.concat(Stream.of(base), controls)
             .flatMapToDouble(each -> metric.of(each).stream())

@@ -9,6 +9,7 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.ackmark.results.Arm;
+import org.ackmark.results.GateQuestion;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
@@ -37,7 +38,10 @@ final class RunValues {
         new Coverage(
             side,
             blocks,
-            blocks.stream()
+            runs.stream()
+                .filter(
+                    run -> !GateQuestion.of(run.run()).isSequential()) // it omits what is decided
+                .flatMap(run -> blocks(run).stream())
                 .filter(block ->
                     block.stream().noneMatch(o -> o.status() == Status.DISTURBED && !o.cold()))
                 .toList(),
