@@ -142,10 +142,11 @@ final class HistoryReader {
       leftOut.add(new LeftOut(name, null, "its profile is too short to measure performance"));
       return;
     }
-    Groups.by(own, Observation::point).values().forEach(blocks -> add(stored, name, blocks));
+    String hash = stored.profileHash(); // once, because a profile lists every benchmark
+    Groups.by(own, Observation::point).values().forEach(blocks -> add(stored, name, hash, blocks));
   }
 
-  private void add(StoredRun stored, String name, List<Observation> blocks) {
+  private void add(StoredRun stored, String name, String hash, List<Observation> blocks) {
     Summary summary = Summary.of(blocks).getFirst();
     Metric metric = asked == null ? stored.run().primaryMetric(summary.point()) : asked;
     Run run = stored.run();
@@ -154,14 +155,8 @@ final class HistoryReader {
       leftOut.add(new LeftOut(name, summary.point().title(), why(summary, metric)));
       return;
     }
-    Key key =
-        new Key(
-            stored.environment().fingerprint(),
-            run.methodVersion(),
-            stored.profileHash(),
-            summary.point(),
-            metric);
-
+    String machine = stored.environment().fingerprint();
+    Key key = new Key(machine, run.methodVersion(), hash, summary.point(), metric);
     profileNames.put(key, run.profileName());
     String note =
         summary.point().jmhMode().isPresent()
