@@ -108,7 +108,7 @@ def main() -> int:
         git(repository, "add", ".")
         git(repository, "commit", "-qm", "The example project")
         os.environ.update(ACKMARK_HOME=str(home), DATA=f"{scratch}/data", BASELINES=f"{scratch}/baselines",
-                          STATE_DIR=f"{scratch}/state")
+                          STATE_DIR=f"{scratch}/state", GITHUB_REF_NAME="main")
         if options.short:
             os.environ.update(RUN_OPTIONS=SHORT, STATES="30")
         names = options.jobs or list(CHANGES)

@@ -30,8 +30,8 @@ jobs:
           mkdir -p "$TARGET_DIR"
           # shellcheck disable=SC2086 # several words
           TMPDIR=$RUNNER_TEMP flock "$TARGET_DIR" ackmark/ackmark $RUN --dir "$TARGET_DIR" --out out
-      # 1 (regressed, also slowly or after an update), 2 (unreadable), 5 (a benchmark failed, is missing, or was
-      # inconclusive ten times in a row) and 6 (a broken guarantee) fail the job. 3 (nothing can be concluded) warns: so
+      # 1 (regressed, also slowly or after an update), 2 (unreadable), 5 (a benchmark failed, is missing, or had
+      # no valid value ten times in a row) and 6 (a broken guarantee) fail the job. 3 (nothing can be concluded) warns: so
       # it is until there are three runs of two days to compare with. A run that did not fail joins them, but never
       # lowers their level. To accept a worse level, run the command that the gate prints. See
       # benchmarks/docs/baselines.md.

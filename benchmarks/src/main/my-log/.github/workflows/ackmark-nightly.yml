@@ -23,7 +23,7 @@ jobs:
       - uses: actions/checkout@v7
       - if: inputs.accept
         run: ./ackmark-ci accept
-      - if: ${{ !inputs.accept }} # 3 is inconclusive, as in the first nights; the gate fails if that goes on
+      - if: ${{ !inputs.accept }} # 3 is inconclusive, as in the first nights, or if the margin is below the noise
         run: ./ackmark-ci nightly || [ $? = 3 ]
       - if: always()
         uses: actions/upload-artifact@v7

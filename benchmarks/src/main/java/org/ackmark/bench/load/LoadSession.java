@@ -28,6 +28,9 @@ import org.ackmark.results.verdict.SyncDoubts;
 public final class LoadSession extends RateExperiment {
   private static final int METHOD_VERSION = 5;
 
+  /** The version with bursts. The next change of method takes a number above both. */
+  private static final int BURSTS_METHOD_VERSION = 6;
+
   private final LoadPlan plan;
   private final List<VariantOutcome> variants = new ArrayList<>();
   private List<Finding> findings = List.of();
@@ -53,7 +56,8 @@ public final class LoadSession extends RateExperiment {
 
   @Override
   public Identity identity() {
-    return new Identity(METHOD_VERSION, LoadMetrics.BENCHMARK, plan.resolvedTree(), plan.seed());
+    int version = plan.scenario().bursts() == null ? METHOD_VERSION : BURSTS_METHOD_VERSION;
+    return new Identity(version, LoadMetrics.BENCHMARK, plan.resolvedTree(), plan.seed());
   }
 
   @Override

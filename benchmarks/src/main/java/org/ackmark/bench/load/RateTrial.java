@@ -59,8 +59,11 @@ public record RateTrial(Observation observation, boolean disturbed) {
     SizeMix mix = SizeMix.parse(sizes.toString(), SizeMix.OF_RECORDS);
     // If five are expected, 99 of 100 loads draw one.
     double seconds = 5 * mix.totalWeight() / mix.sizes().getLast().weight() / ratePerSecond();
-    String why = "no record of the largest size was sent, which needs a load of %s s";
-    return Optional.of(new Gap(why.formatted((long) Math.ceil(seconds)), "increase --time"));
+    String why =
+        "no record of the largest size was sent, which needs a load of "
+            + (long) Math.ceil(seconds)
+            + " s";
+    return Optional.of(new Gap(why, "increase --time"));
   }
 
   /** Returns a metric of the observation; 0 if it has none of that name. */

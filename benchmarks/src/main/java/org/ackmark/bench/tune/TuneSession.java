@@ -42,6 +42,10 @@ import org.ackmark.wal.io.PosixDisk;
  */
 final class TuneSession extends RateExperiment {
   private static final int METHOD_VERSION = 4;
+
+  /** The version with bursts. The next change of method takes a number above both. */
+  private static final int BURSTS_METHOD_VERSION = 5;
+
   private static final String PROFILE = "tune";
   private static final int GROUP_BYTES = 4096;
 
@@ -71,7 +75,8 @@ final class TuneSession extends RateExperiment {
 
   @Override
   public Identity identity() {
-    return new Identity(METHOD_VERSION, PROFILE, plan.tree(), plan.seed());
+    int version = plan.scenario().bursts() == null ? METHOD_VERSION : BURSTS_METHOD_VERSION;
+    return new Identity(version, PROFILE, plan.tree(), plan.seed());
   }
 
   @Override

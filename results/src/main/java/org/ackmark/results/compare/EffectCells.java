@@ -40,7 +40,10 @@ public final class EffectCells {
     Point point = effect.point();
     return point.jmhMode().isPresent()
         ? point.title()
-        : point.variant() + Replication.labelOf(point) + " " + point.writersLabel();
+        : point.variant()
+            + Replication.labelOf(point)
+            + (point.benchmark().equals("commit") ? " " : " " + point.benchmark() + " ")
+            + point.writersLabel();
   }
 
   /**

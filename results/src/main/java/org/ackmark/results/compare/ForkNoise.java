@@ -15,13 +15,14 @@ final class ForkNoise {
   private static final double CRITICAL = SHAPE.inverseSurvivalProbability(TAIL);
 
   private final double suiteReach;
+  private final double[] sizes; // ascending
 
   /**
    * Takes the changes of all such benchmarks in a suite. Real changes only add to the noise, so
    * their percentile is an upper bound of it. A change of exactly 0 is a copied result.
    */
   ForkNoise(DoubleStream changes) {
-    double[] sizes = changes.map(Math::abs).filter(size -> size > 0).sorted().toArray();
+    sizes = changes.map(Math::abs).filter(size -> size > 0).sorted().toArray();
     int rank = (int) Math.ceil(Rules.STANDARD.confidence() * (sizes.length + 1));
     suiteReach = rank <= sizes.length ? sizes[rank - 1] : Double.POSITIVE_INFINITY;
   }
@@ -32,10 +33,21 @@ final class ForkNoise {
     return new Interval(change - reach, change + reach);
   }
 
-  /** Ignores the suite: it can't tell its one unsteady benchmark from one that has changed. */
-  static double pValue(Point point, double change, double[] before, double[] after) {
+  /**
+   * A quiet suite can't tell its one unsteady benchmark from one that has changed. But a change
+   * that most of the suite shares is one event, so it is spared the correction for their number.
+   */
+  double pValue(Point point, double change, double[] before, double[] after) {
     double error = Math.max(scale(point), ownError(before, after));
-    return 2 * SHAPE.survivalProbability(Math.abs(change) / error);
+    double alone = 2 * SHAPE.survivalProbability(Math.abs(change) / error);
+    if (sizes.length == 0) {
+      return alone;
+    }
+    double shared =
+        2
+            * SHAPE.survivalProbability(
+                Math.min(Math.abs(change), sizes[(sizes.length - 1) / 2]) / error);
+    return shared > 2 * TAIL ? alone : Math.min(alone, shared / sizes.length);
   }
 
   /** Returns the factor that noise explains in the worst of so many benchmarks. */

@@ -127,7 +127,7 @@ public final class JmhComparison {
             : byFile ? Interval.unbounded() : noise.interval(point, change, before, after),
         enough
             ? SessionSpread.pValue(before, after)
-            : byFile ? 1 : ForkNoise.pValue(point, change, before, after),
+            : byFile ? 1 : noise.pValue(point, change, before, after),
         Math.hypot(
                 Spread.standardDeviation(before), Spread.standardDeviation(byFile ? before : after))
             / Math.sqrt(2),

@@ -125,6 +125,10 @@ public final class SeriesComparison {
   }
 
   private Effect judged(LogEffect own) {
+    if (own.candidate() == null && own.base() != null && hasLongLackedValues(own)) {
+      String why = "no valid value in the last " + WINDOWS.getLast() + " runs";
+      return shown(own, why).with().failure(why).build();
+    }
     ChangeKind verdict = verdict(own);
     if (verdict != ChangeKind.INCONCLUSIVE || own.samples() == 0) {
       return shown(own, own.note());
@@ -138,6 +142,14 @@ public final class SeriesComparison {
       }
     }
     return shown(own, doubt(own));
+  }
+
+  /**
+   * Jobs tolerate an inconclusive night, so nobody would notice that nothing is judged any more.
+   */
+  private boolean hasLongLackedValues(LogEffect e) {
+    double[] all = values.byRun(e.point(), e.metric());
+    return since(Math.max(0, all.length - WINDOWS.getLast() + 1), all).length == 0;
   }
 
   private ChangeKind verdict(LogEffect e) {

@@ -56,7 +56,8 @@ final class JmhPoints {
     JsonNode primary = result.path("primaryMetric");
     for (var it : result.path("secondaryMetrics").properties()) {
       boolean alike = primary.path("scoreUnit").equals(it.getValue().path("scoreUnit"));
-      if (alike && it.getKey().chars().allMatch(Character::isJavaIdentifierPart)) {
+      boolean counted = it.getValue().path("score").asDouble() > 0; // a method always runs
+      if (alike && counted && it.getKey().chars().allMatch(Character::isJavaIdentifierPart)) {
         String name = result.path("benchmark").asText() + ":" + it.getKey();
         all.add(result.deepCopy().put("benchmark", name).set("primaryMetric", it.getValue()));
         parts.accept(it.getValue().path("score").asDouble());

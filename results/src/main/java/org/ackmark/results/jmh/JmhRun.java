@@ -43,7 +43,8 @@ import org.ackmark.results.json.Redactor;
 public record JmhRun(Run run, List<Observation> observations) {
   /** What a reader of such results must be told. */
   public static final String CAVEAT =
-      "JMH records no machine or date, and nothing about durability; profilers are ignored";
+      "JMH records no machine or date, and nothing about durability; counters and profilers are"
+          + " ignored";
 
   /** The profile's field that describes the file. */
   private static final String FILE = "jmhFile";

@@ -29,6 +29,9 @@ public record NightlyNoise(double deviation, double degrees) {
   /** One or two runs may be outliers, so they are tested against heavy tails: t with 3 or 6. */
   private static final int DEGREES_PER_LONE_RUN = 3;
 
+  /** After so many runs a lone reference is believed, or a loss just after it would never fail. */
+  private static final int LASTING_RUNS = 5;
+
   /** No outlier is believed beyond so many deviations, however large the suite. */
   private static final double MAX_OUTLIER = 25;
 
@@ -91,7 +94,8 @@ public record NightlyNoise(double deviation, double degrees) {
   /** Returns the two-sided p value of a difference between the means of so many runs. */
   public double pValue(double difference, int before, int after) {
     int runs = Math.min(before, after);
-    boolean lone = runs <= 2 && Math.abs(difference) < MAX_OUTLIER * deviation;
+    boolean lone =
+        runs <= 2 && after < LASTING_RUNS && Math.abs(difference) < MAX_OUTLIER * deviation;
     double error = deviation * weight(before, after);
     double tails = DEGREES_PER_LONE_RUN * runs;
     // Such tails have widened the estimated deviation, so their own scale is somewhat smaller.

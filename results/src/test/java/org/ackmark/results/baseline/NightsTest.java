@@ -209,6 +209,13 @@ class NightsTest {
   }
 
   @Test
+  void shouldFailTheTenthNightWithoutAValue() {
+    steady();
+    night.observation = (log, _) -> Observation.of(log, 0, 0).time(night.now(), 1).ok();
+    assertEquals(10, firstFailure(12, _ -> 1), said);
+  }
+
+  @Test
   void shouldNeitherPassNorFailALevelAtTheMargin() {
     steady();
     for (int i = 0; i < 12; i++) {

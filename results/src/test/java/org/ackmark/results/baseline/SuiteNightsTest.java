@@ -76,6 +76,13 @@ class SuiteNightsTest {
   }
 
   @Test
+  void shouldFailALastingLossThatFollowsTheFirstNight() {
+    Job job = new Job(0, Noise.NORMAL, 1);
+    job.promoted.addAll(List.of(job.run(0.6), job.run(0.6)));
+    assertTrue(IntStream.range(0, 12).anyMatch(_ -> fails(job.night(0.6, 10).outcome())));
+  }
+
+  @Test
   void shouldFailAtOnceOnlyWhatNoOutlierExplains() {
     Job job = new Job(0, Noise.NORMAL, 12);
     assertEquals(Outcome.INCONCLUSIVE, job.night(0.6, 10).outcome());

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.DoubleFunction;
+import java.util.stream.IntStream;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.jmh.JmhFile;
 import org.ackmark.results.text.TableStyle;
@@ -175,6 +177,18 @@ class JmhComparisonTest {
   void shouldJudgeOneForkOnlyBeyondItsNoise(
       int size, double noise, double factor, Outcome outcome) {
     assertEquals(outcome, oneFork(size, noise, factor).outcome());
+  }
+
+  @Test
+  void shouldFailALossOfAllBenchmarksThatNoiseWouldExplainInOne() {
+    DoubleFunction<StoredRun> suite =
+        ns ->
+            file(
+                IntStream.range(0, 100)
+                    .mapToObj(i -> time("case" + i, ns))
+                    .toArray(ObjectNode[]::new));
+    assertEquals(Outcome.REGRESSED, compare(suite.apply(100), suite.apply(200)).outcome());
+    assertEquals(Outcome.INCONCLUSIVE, oneFork(100, 0.1, 2).outcome());
   }
 
   @Test
