@@ -211,7 +211,8 @@ class NightsTest {
   @Test
   void shouldFailTheTenthNightWithoutAValue() {
     steady();
-    night.observation = (log, _) -> Observation.of(log, 0, 0).time(night.now(), 1).ok();
+    night.observation =
+        (log, _) -> Observation.of(log, 0, 0).time(night.now(), 1).metric("other", 1.0).ok();
     assertEquals(10, firstFailure(12, _ -> 1), said);
   }
 

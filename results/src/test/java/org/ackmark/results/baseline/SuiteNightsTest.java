@@ -76,9 +76,9 @@ class SuiteNightsTest {
   }
 
   @Test
-  void shouldFailALastingLossThatFollowsTheFirstNight() {
-    Job job = new Job(0, Noise.NORMAL, 1);
-    job.promoted.addAll(List.of(job.run(0.6), job.run(0.6)));
+  void shouldFailALastingLossThatFollowsAnAcceptance() {
+    Job job = new Job(0, Noise.NORMAL, 12);
+    job.accepted = 11;
     assertTrue(IntStream.range(0, 12).anyMatch(_ -> fails(job.night(0.6, 10).outcome())));
   }
 
@@ -139,6 +139,7 @@ class SuiteNightsTest {
     private final Night calendar = new Night();
     private final Random random;
     private final Noise noise;
+    private int accepted;
 
     Job(int series, Noise noise, int steadyNights) {
       this.random = new Random(new Random(SEED * 1_000_000 + series).nextLong());
@@ -151,7 +152,7 @@ class SuiteNightsTest {
     Comparison night(double speed, int marginPercent) {
       StoredRun run = run(speed);
       Margins margins = Margins.all(new Margin(marginPercent, "test"));
-      Comparison comparison = SeriesComparison.of(promoted, 0, run, margins, "");
+      Comparison comparison = SeriesComparison.of(promoted, accepted, run, margins, "");
       if (!fails(comparison.outcome())) {
         promoted.add(run);
       }
