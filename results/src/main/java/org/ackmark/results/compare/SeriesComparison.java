@@ -93,11 +93,15 @@ public final class SeriesComparison {
     String noVerdict = sessions.obstaclesInSeries();
     List<String> notes = changes();
     if (noVerdict != null) {
-      return sessions.withoutVerdict(Design.TWO_RUNS, List.of(), noVerdict, notes);
+      Comparison shown = sessions.withoutVerdict(Design.TWO_RUNS, List.of(), noVerdict, notes);
+      return shown.withEffects(shown.effects().stream().map(this::failedIfLongUnmeasured).toList());
     }
     Contrast.Estimator alone = (point, metric) -> effect(point, metric, 1);
     List<Effect> judged =
-        sessions.contrast().effects(true, alone).stream().map(this::judged).toList();
+        sessions.contrast().effects(true, alone).stream()
+            .map(this::judged)
+            .map(this::failedIfLongUnmeasured)
+            .toList();
     boolean acceptable =
         judged.stream().anyMatch(e -> e.verdict() == ChangeKind.REGRESSED || e.failure() != null);
     if (acceptable && candidate.failure().isEmpty()) {
@@ -125,10 +129,7 @@ public final class SeriesComparison {
   }
 
   private Effect judged(LogEffect own) {
-    if (own.candidate() == null && own.base() != null && hasLongLackedValues(own)) {
-      String why = "no valid value in the last " + WINDOWS.getLast() + " runs";
-      return shown(own, why).with().failure(why).build();
-    }
+
     ChangeKind verdict = verdict(own);
     if (verdict != ChangeKind.INCONCLUSIVE || own.samples() == 0) {
       return shown(own, own.note());
@@ -147,9 +148,13 @@ public final class SeriesComparison {
   /**
    * Jobs tolerate an inconclusive night, so nobody would notice that nothing is judged any more.
    */
-  private boolean hasLongLackedValues(LogEffect e) {
-    double[] all = values.byRun(e.point(), e.metric());
-    return since(Math.max(0, all.length - WINDOWS.getLast() + 1), all).length == 0;
+  private Effect failedIfLongUnmeasured(Effect e) {
+    if (!e.primary() || e.base() == null || e.candidate() != null || e.failure() != null) {
+      return e;
+    }
+    double[] all = values.byRun(e.point(), primary(e.point()));
+    boolean lacking = since(Math.max(0, all.length - WINDOWS.getLast() + 1), all).length == 0;
+    return lacking ? e.withFailure("no valid value in the last " + WINDOWS.getLast() + " runs") : e;
   }
 
   private ChangeKind verdict(LogEffect e) {
