@@ -34,8 +34,13 @@ final class QueueOfRecords implements GroupedLog.Store {
   QueueOfRecords(Path directory, SyncMode mode) {
     this.mode = mode;
     queue = SingleChronicleQueueBuilder.binary(directory).syncMode(mode).build();
-    records = queue.entryCount();
-    appender = queue.createAppender();
+    try {
+      records = queue.entryCount();
+      appender = queue.createAppender();
+    } catch (RuntimeException e) {
+      queue.close();
+      throw e;
+    }
     appender.singleThreadedCheckDisabled(true); // threads take turns
   }
 

@@ -1,5 +1,6 @@
 package org.ackmark.bench.crash.power;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.FileSystemException;
@@ -13,6 +14,7 @@ import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.crash.lab.TooSlowException;
 import org.ackmark.bench.machine.device.MemoryDevice;
 import org.ackmark.bench.machine.device.MountedFileSystem;
 import org.ackmark.bench.machine.device.PagedImage;
@@ -23,9 +25,13 @@ import org.ackmark.wal.Variant;
  * time. Not thread-safe; use one instance per thread.
  */
 final class RecoveryLane implements AutoCloseable {
+  /** Each abandoned device keeps its memory until this process ends. */
+  private static final int MAX_ABANDONED = 8;
+
   private final TestedFileSystem testedFs;
-  private final MemoryDevice device;
   private final Path folder;
+  private MemoryDevice device;
+  private int abandoned;
 
   /** Creates a lane that mounts at {@code folder}, which must not exist. */
   RecoveryLane(TestedFileSystem testedFs, Path folder) throws IOException {
@@ -97,7 +103,8 @@ final class RecoveryLane implements AutoCloseable {
   /** Mounts a state, and unmounts it after the visit. */
   <T> T visit(PagedImage state, Visit<T> visit) throws IOException {
     device.load(state);
-    try (MountedFileSystem volume = mount()) {
+    MountedFileSystem volume = mount();
+    try (Closeable _ = () -> unmount(volume)) {
       Files.deleteIfExists(volume.folder().resolve(TestedFileSystem.FILLER));
       return visit.at(volume.folder().resolve(TestedFileSystem.DIRECTORY));
     }
@@ -111,6 +118,18 @@ final class RecoveryLane implements AutoCloseable {
       return true;
     }
     return testedFs.type().isDamaged(device.path());
+  }
+
+  /** A log whose recovery fails may leave a file open for good, and with it the device. */
+  private void unmount(MountedFileSystem volume) throws IOException {
+    if (!volume.unmount()) {
+      device = MemoryDevice.open(folder.getFileName().toString(), testedFs.empty().sizeBytes());
+      if (++abandoned > MAX_ABANDONED) {
+        throw new TooSlowException(
+            "its files stay open or mapped after a recovery",
+            "release them when it closes or fails to open");
+      }
+    }
   }
 
   private MountedFileSystem mount() throws IOException {

@@ -32,6 +32,7 @@ public final class MountedFileSystem implements AutoCloseable {
   /** Other processes inspect new mounts briefly. A longer use is an error of the caller. */
   private static final int BUSY_TIMEOUT_MS = 10_000;
 
+  private static final int FIRST_WAIT_MS = 20;
   private static final int POLL_INTERVAL_NS = 100_000;
 
   private final Path device;
@@ -68,9 +69,11 @@ public final class MountedFileSystem implements AutoCloseable {
     // A child process holds this one's descriptors until it has started its program, also the one
     // with which LoopDevice.dropCache had the device to itself.
     int result =
-        whileBusy(() ->
-            SystemCalls.mount(
-                device.toString(), folder.toString(), type, options.flags(), options.data()));
+        whileBusy(
+            BUSY_TIMEOUT_MS,
+            () ->
+                SystemCalls.mount(
+                    device.toString(), folder.toString(), type, options.flags(), options.data()));
     if (result == -SystemCalls.EBUSY) {
       throw new FileSystemException(
           device.toString(), null, "the device is in use by another process");
@@ -79,10 +82,10 @@ public final class MountedFileSystem implements AutoCloseable {
   }
 
   /** Repeats a system call that fails with EBUSY, for a limited time. Returns its last result. */
-  private static int whileBusy(IntSupplier call) {
+  private static int whileBusy(int timeoutMs, IntSupplier call) {
     AwakeClock clock = new AwakeClock();
     int result = call.getAsInt();
-    while (result == -SystemCalls.EBUSY && clock.elapsedNs() < BUSY_TIMEOUT_MS * 1_000_000L) {
+    while (result == -SystemCalls.EBUSY && clock.elapsedNs() < timeoutMs * 1_000_000L) {
       LockSupport.parkNanos(POLL_INTERVAL_NS);
       result = call.getAsInt();
     }
@@ -118,12 +121,25 @@ public final class MountedFileSystem implements AutoCloseable {
    */
   @Override
   public void close() throws IOException {
-    int result = whileBusy(() -> SystemCalls.unmount(folder.toString(), 0));
+    if (!unmount()) {
+      SystemCalls.checked(-SystemCalls.EBUSY, "unmount " + device + " from " + folder);
+    }
+  }
+
+  /** Like {@link #close}, but returns false if its files are still in use. */
+  public boolean unmount() throws IOException {
+    IntSupplier unmount = () -> SystemCalls.unmount(folder.toString(), 0);
+    int result = whileBusy(FIRST_WAIT_MS, unmount);
+    for (int ms = FIRST_WAIT_MS; result == -SystemCalls.EBUSY && ms < BUSY_TIMEOUT_MS; ms *= 2) {
+      System.gc(); // nothing else unmaps a MappedByteBuffer, or closes a forgotten file
+      result = whileBusy(ms, unmount);
+    }
     if (result == -SystemCalls.EBUSY) {
       SystemCalls.unmount(folder.toString(), MNT_DETACH);
     }
     LeftoverMounts.removeFolder(folder);
-    SystemCalls.checked(result, "unmount " + device + " from " + folder);
+    return result != -SystemCalls.EBUSY
+        && SystemCalls.checked(result, "unmount " + device + " from " + folder) == 0;
   }
 
   /**

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,6 +70,23 @@ class PowerLabIT {
       assertEquals(CrashVerdict.KEPT, row.verdict(), () -> row + " seed=" + seed);
     }
     assertFalse(Files.exists(work), "it left something");
+  }
+
+  @Test
+  void shouldGoOnAfterARecoveryThatLeavesAFileMapped() throws Exception {
+    TestedFileSystem testedFs = TestedFileSystem.make(EXT4, folder.resolve("empty"));
+    try (RecoveryLane lane = new RecoveryLane(testedFs, folder.resolve("lane"))) {
+      for (int i = 0; i < 10; i++) { // more than a lane may abandon
+        assertEquals(1, lane.<Integer>visit(testedFs.empty(), at -> mapped(at).capacity()));
+      }
+    }
+  }
+
+  private static MappedByteBuffer mapped(Path directory) throws IOException {
+    try (RandomAccessFile file =
+        new RandomAccessFile(directory.resolveSibling("mapped").toFile(), "rw")) {
+      return file.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, 1);
+    }
   }
 
   /** A kept state fails again, and drops no more writes than the failure needs. */
