@@ -105,14 +105,13 @@ public final class AcknowledgementTimes implements VictimListener {
   }
 
   /**
-   * Counts a new log as empty if it refuses to open after a crash during its very first opening. It
-   * had promised nothing, and can be created again.
+   * Counts a new log as empty if it refuses to open after a crash before its very first
+   * acknowledgement. It had promised nothing, and can be created again.
    */
   public synchronized RecoveryFinding excusingCreation(RecoveryFinding found, long atNs) {
     boolean creating =
-        count() > 0
-            && incarnations.getFirst().foundLsn() == 0
-            && atNs - incarnations.get(1).fromNs() < 0;
+        incarnations.getFirst().foundLsn() == 0
+            && commits.stream().allMatch(commit -> atNs - commit.ackedNs() < 0);
     if (!creating || found.fault() != RecoveryFinding.ContentFault.REFUSED) {
       return found;
     }
