@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.ackmark.wal.AckListener;
 
 /**
@@ -37,12 +38,32 @@ final class CallbackLoad implements Load {
   }
 
   @Override
-  public void start(long durationNs) throws IOException {
+  public void start(long durationNs) {
     outstanding.set(slots.size());
-    for (Slot slot : slots) {
-      ByteBuffer record = firstRecords.next();
-      slot.size = firstRecords.lastSize();
-      slot.submit(record);
+    if (durationNs == 0) {
+      submitFirstRecords(() -> true);
+    } else {
+      // If appends block, listeners may starve this thread, and the caller must end the load in
+      // time.
+      Thread.ofPlatform()
+          .daemon()
+          .name("ackmark-caller")
+          .start(() -> submitFirstRecords(group::isOpen));
+    }
+  }
+
+  private void submitFirstRecords(BooleanSupplier wanted) {
+    int started = 0;
+    try {
+      for (; started < slots.size() && (started == 0 || wanted.getAsBoolean()); started++) {
+        ByteBuffer record = firstRecords.next();
+        slots.get(started).size = firstRecords.lastSize();
+        slots.get(started).submit(record);
+      }
+    } catch (IOException | RuntimeException | Error e) {
+      group.fail(e);
+    } finally {
+      outstanding.addAndGet(started - slots.size());
     }
   }
 

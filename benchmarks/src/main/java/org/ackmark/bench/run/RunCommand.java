@@ -146,7 +146,7 @@ public class RunCommand extends RecordingCommand {
       names = "--time",
       description =
           "With two builds, measure until the gate is decided, but at most this long (default:"
-              + " about 10m for each log). -p blocks=N measures exactly N blocks instead.")
+              + " about 20 blocks). -p blocks=N measures exactly N blocks instead.")
   @Within(min = "1s", max = "24h")
   private Long time;
 

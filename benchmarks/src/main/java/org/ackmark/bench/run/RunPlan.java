@@ -14,6 +14,7 @@ import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.probe.Setting;
+import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.IdleChanges;
@@ -147,7 +148,8 @@ record RunPlan(
   }
 
   private long blockNs() {
-    return estimate().timeNs() / profile.blocks();
+    long turnsNs = WarmUp.IN_TURNS_NS * schedule.blocks().getFirst().size();
+    return estimate(schedule, CostModel.TYPICAL).timeNs() / profile.blocks() + turnsNs;
   }
 
   /**
@@ -251,6 +253,12 @@ record RunPlan(
         .flatMap(point -> point.log().missing().stream())
         .distinct()
         .forEach(why -> notes.add("skipped: " + why));
+    if (question.isSequential() && question.timeLimitNs() < SequentialMean.MIN_VALUES * blockNs()) {
+      notes.add(
+          "--time may be too short: a verdict takes about "
+              + Quantities.duration(SequentialMean.MIN_VALUES * blockNs())
+              + " or more");
+    }
     if (profile.rehearsalNs() > 0 && reuse().rehearsalNs() == 0) {
       notes.add(
           "observation.rehearsal has no effect, because these builds or replicas can't keep their"

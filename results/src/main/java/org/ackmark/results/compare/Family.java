@@ -140,6 +140,9 @@ final class Family {
       String samples = Quantities.count(e.samples(), paired ? "block" : "run");
       return samples + (e.samples() == 1 ? " is" : " are") + " too few for a confidence interval";
     }
+    if (!paired) { // SupportedMargin advises one margin for the whole suite
+      return "the confidence interval lies partly beyond the margin";
+    }
     double worst = Math.max(loss(e, e.interval().low()), loss(e, e.interval().high()));
     return String.format(
         Locale.ROOT,
