@@ -95,11 +95,12 @@ public final class WriterGroup {
     open = false;
   }
 
+  /** Throws in the log's own words, as if the writer that failed had run on this thread. */
   public void throwIfFailed() throws IOException {
     Throwable cause = failure.get();
     if (cause != null) {
       throw new IOException(
-          "the load has failed: " + Objects.requireNonNullElse(cause.getMessage(), cause), cause);
+          Objects.requireNonNullElse(cause.getMessage(), cause.toString()), cause);
     }
   }
 
