@@ -125,7 +125,7 @@ final class Acceptor {
     return answer(new LogRequest.Prepare(term), 0, reply -> {}, log()::await);
   }
 
-  /** Returns the reply; null when it is sent later, or never. */
+  /** Returns the reply; null when it is sent later. */
   synchronized LogReply answer(
       LogRequest request, long committedLsn, Replier replier, Replica.Waiting waiting) {
     LogReply refusal = refusal(request.term());
@@ -173,15 +173,22 @@ final class Acceptor {
     }
   }
 
+  /**
+   * Whether to drop a request from another node, which repeats it. The leader on this node asks
+   * only once, and would wait for ever.
+   */
+  boolean isTooBusyFor(LogRequest request) {
+    return (request instanceof LogRequest.Install || request instanceof LogRequest.Enrol)
+        && inBackground.get() >= MAX_IN_BACKGROUND;
+  }
+
   private void replyLater(Replier replier, ScopedValue.CallableOp<LogReply, IOException> work) {
-    if (inBackground.get() < MAX_IN_BACKGROUND) {
-      inBackground.incrementAndGet();
-      background.execute(() -> {
-        LogReply reply = failure().isEmpty() ? attempt(work) : new Failed(failure());
-        inBackground.decrementAndGet();
-        replier.reply(reply);
-      });
-    }
+    inBackground.incrementAndGet();
+    background.execute(() -> {
+      LogReply reply = failure().isEmpty() ? attempt(work) : new Failed(failure());
+      inBackground.decrementAndGet();
+      replier.reply(reply);
+    });
   }
 
   private LogReply prepare(LogRequest.Prepare request) throws IOException {

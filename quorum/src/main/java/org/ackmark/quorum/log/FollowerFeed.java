@@ -56,6 +56,11 @@ final class FollowerFeed {
     return adopted ? standing : null;
   }
 
+  /** Why the follower lacks a snapshot; empty unless a transfer has failed. */
+  String trouble() {
+    return shipping.trouble();
+  }
+
   long retainedLsn() {
     return retention.firstLsn();
   }
@@ -68,7 +73,9 @@ final class FollowerFeed {
       greet();
     } else if (sentLsn + 1 < lead.firstLsn()
         && !(live && adopted && lead.tail.holds(sentLsn + 1))) {
-      if (lead.own.keepsSnapshots()) {
+      if (shipping.isPaused()) {
+        retention.end();
+      } else if (lead.own.keepsSnapshots()) {
         retention.keepFrom(shipping.source().map(sent -> sent.lsn() + 1).orElse(lead.firstLsn()));
       }
       shipping.ship();
@@ -192,7 +199,7 @@ final class FollowerFeed {
     }
   }
 
-  void fail(String reason) {
+  private void fail(String reason) {
     if (!ended) {
       link.fail(reason);
     }
@@ -204,6 +211,11 @@ final class FollowerFeed {
     if (reply instanceof Wants wants && flight.request instanceof LogRequest.Install install) {
       shipping.wanted(install.part(), wants, elapsedNs);
       link.advanced(0, wants.offset());
+      return;
+    }
+    if (reply instanceof LogReply.Failed failed
+        && flight.request instanceof LogRequest.Install install) {
+      shipping.refused(install.part(), failed.reason());
       return;
     }
     ReplicaStatus reported = Stands.in(reply);
@@ -253,6 +265,7 @@ final class FollowerFeed {
    * The probe follows the earlier requests on the link, so its reply shows what became of them.
    */
   void tick(long heardNs) {
+    shipping.tick();
     shipping.source().ifPresent(retention::sending);
     if (retention.isExceeded()) {
       release();

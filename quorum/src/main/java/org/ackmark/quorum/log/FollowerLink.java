@@ -100,7 +100,8 @@ final class FollowerLink {
         new LogRequest.Addressed(session.id(), lead.lsnAt(Level.SYNCED), request),
         reply -> {
           switch (reply) {
-            case Failed failed -> fail(failed.reason());
+            case Failed failed when !(request instanceof LogRequest.Install) ->
+                fail(failed.reason());
             case Refused _, Description _ -> { // it has promised a higher term, or restarted
               fail("");
               describe();
@@ -271,7 +272,7 @@ final class FollowerLink {
     return session == null ? Long.MAX_VALUE : feed.retainedLsn();
   }
 
-  /** Why the follower does not acknowledge records; empty when it does. */
+  /** Why the follower does not acknowledge records, or lacks its snapshot; empty if all is well. */
   synchronized String trouble() {
     if (!answered) {
       return trouble.isEmpty() ? "no answer yet" : trouble;
@@ -284,6 +285,9 @@ final class FollowerLink {
     }
     if (!trouble.isEmpty()) {
       return trouble;
+    }
+    if (session != null && !feed.trouble().isEmpty()) {
+      return feed.trouble();
     }
     if (session != null && !session.counts()) {
       return session.trouble();

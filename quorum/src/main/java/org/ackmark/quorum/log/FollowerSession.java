@@ -52,9 +52,13 @@ final class FollowerSession {
     if (counts) {
       return "";
     }
-    return keeper.isConfirmed(admission)
-        ? admission.finding().reason()
-        : "it has lost data, and too few other replicas answer to readmit it";
+    if (keeper.isConfirmed(admission)) {
+      return admission.finding().reason();
+    }
+    String lost = keeper.lostQuorum();
+    return lost.isEmpty()
+        ? "it has lost data, and too few other replicas answer to readmit it"
+        : lost;
   }
 
   /**

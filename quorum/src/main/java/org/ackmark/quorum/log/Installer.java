@@ -5,18 +5,18 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.ackmark.quorum.log.LogReply.Wants;
 import org.ackmark.wal.Wal;
-import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.NoSpaceException;
-import org.ackmark.wal.store.CorruptSnapshotException;
 import org.ackmark.wal.store.SnapshotCopies;
 
 /**
  * Reads and installs snapshots for a lagging replica. A replica needs a snapshot when the log
  * records that it lacks have already been deleted. Snapshots exist only if the log backs a
- * key-value store. For any other log, the replica simply skips the deleted records. Thread-safe; a
- * copy is written and checked under this object's monitor, which appends do not need.
+ * key-value store. For any other log, also one that expects snapshots but never had one, the
+ * replica simply skips the deleted records. Thread-safe; a copy is received under this object's
+ * monitor, which appends do not need.
  */
 final class Installer {
   /** The result of {@link #replacedLsn} without a store: every record may be deleted. */
@@ -24,15 +24,18 @@ final class Installer {
 
   private final Wal log;
   private final Optional<SnapshotCopies> copies;
+  private final IncomingSnapshot incoming;
   private volatile long snapshotLsn;
-  private boolean closed; // guarded by this, like the next two
-  private long takingLsn; // LSN of the copy being received
-  private long takenBytes; // bytes of it so far
+  private volatile String trouble = "";
+  private boolean closed; // guarded by this, like the next
+  private boolean madeRoom;
 
-  Installer(Disk disk, Wal log, boolean snapshots) throws IOException {
+  Installer(Wal log, Optional<SnapshotCopies> copies, IncomingSnapshot incoming)
+      throws IOException {
     this.log = log;
-    this.copies = snapshots ? Optional.of(new SnapshotCopies(disk)) : Optional.empty();
-    this.snapshotLsn = snapshots ? copies.get().newestLsn() : 0;
+    this.copies = copies;
+    this.incoming = incoming;
+    this.snapshotLsn = newestLsn();
   }
 
   boolean keepsSnapshots() {
@@ -47,7 +50,8 @@ final class Installer {
   /** Reads the directory again, because a store in it may have taken a new snapshot. */
   long newestLsn() throws IOException {
     if (copies.isPresent()) {
-      snapshotLsn = copies.get().newestLsn();
+      // A listing can miss both the new snapshot and the one that it replaces.
+      snapshotLsn = Math.max(snapshotLsn, copies.get().newestLsn());
     }
     return snapshotLsn;
   }
@@ -79,47 +83,86 @@ final class Installer {
     }
   }
 
-  /** Throws {@link NoSuchFileException} when a newer snapshot has replaced this one. */
-  Source open(long lsn) throws IOException {
-    if (copies.isEmpty()) {
-      return new Source(log.firstLsn() - 1, 0, Optional.empty());
+  /**
+   * Opens what replaces the deleted records; throws {@link NoSuchFileException} if nothing does.
+   */
+  Source openNewest() throws IOException {
+    long deletedLsn = log.firstLsn() - 1; // first, because a store takes its snapshot first
+    long lsn = newestLsn();
+    if (lsn == 0) {
+      return new Source(deletedLsn, 0, Optional.empty());
+    } else if (lsn < deletedLsn) {
+      throw new NoSuchFileException(
+          "no snapshot holds the deleted records from lsn=%s to %s".formatted(lsn + 1, deletedLsn));
     }
-    long sizeBytes = copies.get().sizeBytes(lsn);
+    return open(lsn);
+  }
+
+  private Source open(long lsn) throws IOException {
+    long sizeBytes = copies.orElseThrow().sizeBytes(lsn);
     return new Source(lsn, sizeBytes, Optional.of(copies.get().open(lsn)));
   }
 
   LogReply read(LogRequest.FetchSnapshot request, int maxBytes) throws IOException {
-    long lsn = request.offset() == 0 ? newestLsn() : request.lsn();
     try {
-      Source source = open(lsn);
+      Source source =
+          request.offset() == 0 || copies.isEmpty() ? openNewest() : open(request.lsn());
       try (Closeable _ = source::close) {
         return new LogReply.FetchedSnapshot(source.part(request.offset(), maxBytes));
       }
     } catch (NoSuchFileException e) {
-      return new LogReply.Failed("snapshot lsn=" + lsn + " is gone: a newer one has replaced it");
+      return new LogReply.Failed("the snapshot is gone: " + e.getMessage());
     }
   }
 
   /**
-   * Writes a part, and seals the copy after the last one. Blocks on disk I/O.
+   * Writes a part, and seals the copy after the last one. Blocks on disk I/O. If the copy fails, it
+   * is deleted, and the replica goes on with records.
    *
    * @return the reply; empty when the copy is sealed
    */
   synchronized Optional<LogReply> receive(LogRequest.Part part) throws IOException {
     if (closed) {
       return Optional.of(new LogReply.Failed("the replica is closed"));
+    } else if (copies.isEmpty()) {
+      return Optional.empty();
     }
     try {
-      if (take(part) && part.last()) {
-        return seal(part.lsn());
-      }
+      OptionalLong needed = take(part);
+      return needed.isEmpty()
+          ? Optional.empty()
+          : Optional.of(new Wants(part.lsn(), needed.getAsLong()));
     } catch (NoSpaceException e) {
-      if (!log.releaseSpares()) {
-        throw e;
-      }
-      takingLsn = 0; // it may have been a sync that failed, so the copy begins again
+      madeRoom = !madeRoom && log.releaseSpares(); // one more try, and one for each later copy
+      return Optional.of(
+          madeRoom ? new Wants(part.lsn(), 0) : refuse(part, "the disk is full; free some space"));
+    } catch (IOException e) {
+      return Optional.of(refuse(part, e.getMessage()));
     }
-    return Optional.of(new Wants(part.lsn(), part.lsn() == takingLsn ? takenBytes : 0));
+  }
+
+  private OptionalLong take(LogRequest.Part part) throws IOException {
+    if (!part.last() || part.offset() > 0 || part.bytes().hasRemaining()) {
+      return incoming.take(part);
+    } else if (snapshotLsn > 0) {
+      throw new IOException("the sender has none, although this replica holds a store");
+    }
+    incoming.discard(); // the sender has no store, so there is nothing to publish
+    return OptionalLong.empty();
+  }
+
+  private LogReply refuse(LogRequest.Part part, String why) {
+    trouble = "the snapshot of lsn=%s can't be stored: %s".formatted(part.lsn(), why);
+    return new LogReply.Failed(trouble);
+  }
+
+  /** Why the last copy has failed; empty if it has not, or is no longer wanted. */
+  String trouble() {
+    return trouble;
+  }
+
+  void forgetTrouble() {
+    trouble = "";
   }
 
   /** Waits for a part that is being written, and refuses later ones. */
@@ -127,48 +170,12 @@ final class Installer {
     closed = true;
   }
 
-  /**
-   * Writes a part if it is the next one; returns whether it was. The snapshots of one LSN are equal
-   * on all replicas, so a copy goes on when its sender begins again.
-   */
-  private boolean take(LogRequest.Part part) throws IOException {
-    if (part.offset() != (part.lsn() == takingLsn ? takenBytes : 0)) {
-      return false;
-    }
-    try {
-      if (copies.isPresent()) {
-        copies.get().write(part.lsn(), part.offset(), part.bytes());
-      }
-    } catch (NoSuchFileException e) { // deleted by the store of a deposed leader on this node
-      takingLsn = 0;
-      takenBytes = 0;
-      return false;
-    }
-    takingLsn = part.lsn();
-    takenBytes = part.offset() + part.bytes().remaining();
-    return true;
-  }
-
-  /** Makes the copy durable, under a name that no store reads; returns why it can't be used. */
-  private Optional<LogReply> seal(long lsn) throws IOException {
-    takingLsn = 0;
-    takenBytes = 0;
-    try {
-      if (copies.isPresent()) {
-        copies.get().seal(lsn);
-      }
-      return Optional.empty();
-    } catch (CorruptSnapshotException | NoSuchFileException e) { // the next copy may be complete
-      return Optional.of(
-          new LogReply.Failed("the copy of snapshot lsn=" + lsn + " can't be used: " + e));
-    }
-  }
-
   /** Gives the sealed copy its final name, durably. */
   void publish(long lsn) throws IOException {
     if (copies.isPresent()) {
       copies.get().publish(lsn);
-      snapshotLsn = Math.max(snapshotLsn, lsn);
+      var _ = newestLsn();
+      forgetTrouble();
     }
   }
 

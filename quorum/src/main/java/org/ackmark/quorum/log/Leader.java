@@ -282,6 +282,7 @@ final class Leader implements Acknowledgements.Source {
 
   /** Appends a record that no thread changes any more; blocks while there is no space. */
   long append(ByteBuffer record) throws IOException {
+    requireWorking().requireQuorumLeft();
     return gate.append(record);
   }
 

@@ -75,13 +75,18 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
     outcome.whenComplete((_, failure) -> ended(failure));
     steps.take(() -> {
       progressed();
-      if (cut.isEmpty() || !cut.get().keepsAll()) { // the callers of a serving log have deadlines
+      if (!isRenewal()) { // the callers of a serving log have deadlines
         giveUpIfStalled();
       }
       attempt();
       tickLater();
     });
     return steps.outcome();
+  }
+
+  @Override
+  public boolean isRenewal() {
+    return cut.isPresent() && cut.get().keepsAll();
   }
 
   private void ended(Throwable failure) {

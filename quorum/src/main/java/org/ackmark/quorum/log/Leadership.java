@@ -67,6 +67,7 @@ final class Leadership {
   private final Cleaner cleaner;
   private volatile long wantedFirstLsn; // above the log's own while records are kept for a follower
   private volatile long firstLsn; // of its own log, while it held the highest promise
+  private volatile String lostQuorum = ""; // why no write can ever be acknowledged
   private volatile boolean serving;
   private volatile boolean stopped;
   private volatile Timer.Pending nextTick = () -> {};
@@ -108,6 +109,7 @@ final class Leadership {
       wantAcknowledged();
       noteProgress();
       keeper.tick();
+      lostQuorum = keeper.lostQuorum();
       links.forEach(FollowerLink::tick);
       update();
       cleanReleased();
@@ -192,6 +194,14 @@ final class Leadership {
   /** The LSN up to which W replicas have reached the level. */
   long lsnAt(Level level) {
     return marks.lsnAt(level);
+  }
+
+  /** Throws if so many members have lost their data that waiting for them is of no use. */
+  void requireQuorumLeft() throws TooFewReplicasException {
+    String why = lostQuorum;
+    if (!why.isEmpty()) {
+      throw new TooFewReplicasException("the record was not appended", why);
+    }
   }
 
   long unwantedBytes() {
@@ -292,6 +302,7 @@ final class Leadership {
           "snapshots=false: the followers would delete records without getting the store's"
               + " snapshot");
     }
+    own.noteSnapshot();
     try {
       if (lsn - 1 > own.log().durableLsn()) { // the local log may be among the last to sync
         Uninterrupted.run(() -> own.log().await(lsn - 1, Level.SYNCED));

@@ -35,6 +35,9 @@ final class Promises {
     void stoppedBy(NodeId node, LogReply reply);
 
     boolean abandon(IOException how);
+
+    /** Whether callers are being served, who would rather wait for an operator than fail. */
+    boolean isRenewal();
   }
 
   private final LogCluster cluster;
@@ -157,13 +160,17 @@ final class Promises {
     IdentityCheck.Finding own = survey.check().of(self, survey.description(self));
     if (own.role() == IdentityCheck.Role.BEHIND) {
       return Optional.of(
-          self + " can't lead until it has caught up as a follower: " + own.reason());
+          self
+              + " can't lead until it has caught up as a follower: "
+              + own.reason()
+              + (mayHaveWitnesses() ? "" : survey.wayOut()));
     }
     if (own.role() == IdentityCheck.Role.MISMATCH) {
       return Optional.of(self + " can't lead: " + own.reason() + survey.objectors());
     }
     return cluster.quorum().n() - survey.mismatches() < rules.promisesNeeded(cluster.quorum())
-        ? Optional.of("too few replicas match the leader's log: " + survey.troubles())
+        ? Optional.of(
+            "too few replicas match the leader's log: " + survey.troubles() + survey.wayOut())
         : Optional.empty();
   }
 
@@ -179,20 +186,35 @@ final class Promises {
     }
   }
 
+  private boolean mayHaveWitnesses() {
+    List<NodeId> matching = survey.matching();
+    int unfit = survey.mismatches() + matching.size() - survey.members(matching).size();
+    return cluster.quorum().n() - unfit >= rules.witnessesNeeded(cluster.quorum());
+  }
+
   private void chooseIfEnough() {
-    IdentityCheck check = survey.check();
     List<NodeId> matching = survey.matching().stream().filter(promises::containsKey).toList();
-    List<NodeId> members = // the leader is first, and so preferred to others that are equally good
-        matching.stream()
-            .filter(node ->
-                check.of(node, promises.get(node).description()).role()
-                    == IdentityCheck.Role.MEMBER)
-            .toList();
-    if (over
-        || matching.size() < rules.promisesNeeded(cluster.quorum())
-        || members.size() < rules.witnessesNeeded(cluster.quorum())) {
+    if (over || matching.size() < rules.promisesNeeded(cluster.quorum())) {
       return;
     }
+    List<NodeId> members = survey.members(matching);
+    if (members.size() >= rules.witnessesNeeded(cluster.quorum())) {
+      choose(members);
+    }
+    // Only after its promise does a replica's state stand still, so that a loss is certain.
+    if (!over
+        && !start.isRenewal()
+        && matching.size() + survey.mismatches() == cluster.quorum().n()) {
+      over = true;
+      start.abandon(
+          new TooFewReplicasException(
+              "the leader can't start, because too many replicas have lost data",
+              troubles() + survey.wayOut()));
+    }
+  }
+
+  /** The leader is the first of {@code members}, and so preferred to others that are as good. */
+  private void choose(List<NodeId> members) {
     NodeId best =
         members.stream()
             .reduce((one, next) -> rules.better(promises.get(next), promises.get(one)) ? next : one)

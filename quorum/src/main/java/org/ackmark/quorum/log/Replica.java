@@ -22,6 +22,7 @@ import org.ackmark.wal.io.FailStopDisk;
 import org.ackmark.wal.io.ReplicaDirectory;
 import org.ackmark.wal.store.Backup;
 import org.ackmark.wal.store.LogOpener;
+import org.ackmark.wal.store.SnapshotCopies;
 
 /**
  * One replica of a replicated log, consisting of a local write-ahead log and a persistent record of
@@ -33,9 +34,9 @@ import org.ackmark.wal.store.LogOpener;
  *
  * <p>Thread-safe; requests are handled one after another. Term changes and truncations block on
  * disk I/O. Appends do not block; the replica replies when the records reach the requested
- * durability level. Snapshots are written on the workers' background thread. After an I/O error,
- * the replica and its log stay in a failed state. An invalid request gets an error reply and has no
- * other effect.
+ * durability level. Snapshots are written on the workers' background thread; if that fails, records
+ * go on. After any other I/O error, the replica and its log stay in a failed state. An invalid
+ * request gets an error reply and has no other effect.
  */
 public final class Replica implements Service, Closeable {
   private final TermedLog copy;
@@ -78,11 +79,18 @@ public final class Replica implements Service, Closeable {
   static Replica open(Disk disk, LogOpener opener, boolean snapshots, Workers workers, Rules rules)
       throws IOException {
     Disk shared = new FailStopDisk(disk);
-    Wal log = ReplicaDirectory.asReplica(() -> opener.open(shared, 0)); // takes the lock
+    SnapshotCopies copies = new SnapshotCopies(shared);
+    IncomingSnapshot incoming = new IncomingSnapshot(copies);
+    Disk preferred = snapshots ? incoming.givingWay(shared) : shared;
+    Wal log = ReplicaDirectory.asReplica(() -> opener.open(preferred, 0)); // takes the lock
     try {
       TermFile.Content stored = ReplicaFiles.load(shared, log, snapshots, rules);
-      Installer installer = new Installer(shared, log, snapshots);
-      TermedLog copy = TermedLog.open(shared, log, stored, installer, workers.background());
+      Installer installer =
+          new Installer(log, Optional.of(copies).filter(_ -> snapshots), incoming);
+      TermedLog copy = TermedLog.open(preferred, log, stored, installer, workers.background());
+      if (snapshots && log.level() != Level.RECEIVED) { // an in-memory log has taken no lock
+        incoming.discard(); // what a crash has left of a copy only takes space
+      }
       return new Replica(shared, copy, installer, workers, rules);
     } catch (IOException | RuntimeException | Error e) {
       try (log) {
@@ -117,11 +125,13 @@ public final class Replica implements Service, Closeable {
     Backup.restore(backup, target, restored -> ReplicaFiles.markRestored(target, restored));
   }
 
-  /** This replica's LSNs, and why it serves no requests, if so. Does not block. */
+  /**
+   * This replica's LSNs, and why it serves no requests or lacks a snapshot, if so. Does not block.
+   */
   public ReplicaState state() {
     String problem = acceptor.failure();
-    if (problem.isEmpty() && leaderIsOutdated) {
-      problem = "the leader " + Description.UPGRADE;
+    if (problem.isEmpty()) {
+      problem = leaderIsOutdated ? "the leader " + Description.UPGRADE : installer.trouble();
     }
     return ReplicaState.of(acceptor.standing(), Optional.of(Duration.ZERO), problem);
   }
@@ -154,6 +164,11 @@ public final class Replica implements Service, Closeable {
     return installer.keepsSnapshots();
   }
 
+  /** Notes a snapshot that the store on this node has taken. Blocks on disk I/O. */
+  void noteSnapshot() throws IOException {
+    var _ = installer.newestLsn();
+  }
+
   /** Whether a store relies on snapshots that this log does not copy. Blocks on disk I/O. */
   boolean hasUncopiedSnapshot() throws IOException {
     return !keepsSnapshots() && ReplicaFiles.holdsSnapshot(disk);
@@ -169,13 +184,12 @@ public final class Replica implements Service, Closeable {
 
   /** Opens the newest snapshot. Blocks on disk I/O. */
   Installer.Source openSnapshot() throws IOException {
-    return installer.open(installer.newestLsn());
+    return installer.openNewest();
   }
 
   /** Whether that replica still needs a snapshot in place of records that this one has deleted. */
   boolean owesSnapshot(ReplicaStatus other) {
-    return installer.replacedLsn() != Installer.NOTHING_TO_REPLACE
-        && other.snapshotLsn() < log().firstLsn() - 1;
+    return other.snapshotLsn() < Math.min(installer.snapshotLsn(), log().firstLsn() - 1);
   }
 
   /**
@@ -194,6 +208,7 @@ public final class Replica implements Service, Closeable {
    * @return a promise of that term, or the reason why there is none
    */
   LogReply promiseAbove(Term highest, NodeId leader) {
+    installer.forgetTrouble(); // a leader's store takes its own snapshots
     return acceptor.promiseAbove(highest, leader);
   }
 
@@ -234,6 +249,8 @@ public final class Replica implements Service, Closeable {
           case LogRequest.Addressed addressed -> {
             if (addressed.session() != session && rules.guards(Guard.OTHER_SESSION)) {
               yield describe();
+            } else if (acceptor.isTooBusyFor(addressed.request())) {
+              yield null;
             }
             yield acceptor.answer(addressed.request(), addressed.committedLsn(), replier, waiting);
           }

@@ -12,8 +12,8 @@ import java.util.Optional;
  * @param snapshotLsn the LSN of its newest snapshot; 0 for none
  * @param sinceAnswer the time since the leader last heard from it; zero when a replica describes
  *     itself, and empty if it has not answered this leader
- * @param problem why the replica does not acknowledge records now, for people to read; empty when
- *     it does
+ * @param problem why the replica does not acknowledge records now, or can't store a snapshot, for
+ *     people to read; empty when all is well
  */
 public record ReplicaState(
     long receivedLsn,

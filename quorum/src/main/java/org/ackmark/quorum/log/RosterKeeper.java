@@ -1,6 +1,7 @@
 package org.ackmark.quorum.log;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -179,6 +180,24 @@ final class RosterKeeper {
   /** Whether every later leader will learn that the member's earlier directory no longer counts. */
   synchronized boolean isConfirmed(Admission admission) {
     return storers(admission.version) >= rules.confirmationsNeeded(cluster.quorum());
+  }
+
+  /** Says if too few members have kept their data to readmit the others; empty otherwise. */
+  synchronized String lostQuorum() {
+    List<NodeId> lost = cluster.others().stream().filter(this::awaitsConfirmation).toList();
+    return cluster.quorum().n() - lost.size() >= rules.confirmationsNeeded(cluster.quorum())
+        ? ""
+        : ("%s have lost data, and too few replicas are left to readmit them; back up the leader"
+                + " and make a new log from that with Replica.restore")
+            .formatted(lost);
+  }
+
+  private boolean awaitsConfirmation(NodeId node) {
+    Admission admission = admissions.get(node);
+    return admission != null
+        && admission.isBehind()
+        && !storedVersions.containsKey(node)
+        && !isConfirmed(admission);
   }
 
   private long storers(long wantedVersion) {

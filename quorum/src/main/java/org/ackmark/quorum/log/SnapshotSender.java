@@ -10,6 +10,9 @@ import org.ackmark.quorum.log.LogReply.Wants;
  * FollowerLink}'s monitor; the file is read and closed on the background thread, without that lock.
  */
 final class SnapshotSender {
+  /** The pause after a failed transfer doubles up to so many retry intervals: 26 s by default. */
+  private static final int MAX_PAUSE_TICKS = 128;
+
   private final Leadership lead;
   private final FollowerLink link;
   private final FollowerFeed feed;
@@ -20,6 +23,9 @@ final class SnapshotSender {
   private long offset;
   private boolean reading;
   private boolean inFlight;
+  private String trouble = ""; // of the last transfer
+  private int pauseTicks; // of the last pause
+  private int ticksLeft;
 
   SnapshotSender(Leadership lead, FollowerLink link, FollowerFeed feed) {
     this.lead = lead;
@@ -34,7 +40,7 @@ final class SnapshotSender {
   }
 
   void ship() {
-    if (!reading && !inFlight) {
+    if (!reading && !inFlight && !isPaused()) {
       reading = true;
       Installer.Source open = source;
       long present = transfer;
@@ -59,7 +65,9 @@ final class SnapshotSender {
     } catch (IOException e) {
       synchronized (link) {
         reading = false;
-        feed.fail("the leader can't read its snapshot: " + e);
+        if (present == transfer) {
+          pause("the leader can't read its snapshot: " + e.getMessage());
+        }
       }
     }
   }
@@ -92,7 +100,37 @@ final class SnapshotSender {
   void installed(LogRequest.Part part) {
     if (source != null && part.lsn() == source.lsn()) {
       end();
+      trouble = "";
+      pauseTicks = 0;
     }
+  }
+
+  /** The follower could not store the snapshot to which this part belongs. */
+  void refused(LogRequest.Part part, String reason) {
+    if (source != null && part.lsn() == source.lsn()) {
+      pause(reason);
+    }
+  }
+
+  /** Records go on meanwhile. Each attempt costs the link and both disks up to a whole snapshot. */
+  private void pause(String reason) {
+    end();
+    trouble = reason;
+    pauseTicks = Math.clamp(2L * pauseTicks, 1, MAX_PAUSE_TICKS);
+    ticksLeft = pauseTicks;
+  }
+
+  boolean isPaused() {
+    return ticksLeft > 0;
+  }
+
+  /** Called once in each retry interval. */
+  void tick() {
+    ticksLeft = Math.max(0, ticksLeft - 1);
+  }
+
+  String trouble() {
+    return trouble;
   }
 
   /** Sends the part without a reply once more. */

@@ -115,6 +115,23 @@ final class Survey {
         .toList();
   }
 
+  /** Those of the described nodes that have lost nothing. */
+  List<NodeId> members(List<NodeId> nodes) {
+    IdentityCheck check = check();
+    return nodes.stream()
+        .filter(node -> check.of(node, found.get(node)).role() == IdentityCheck.Role.MEMBER)
+        .toList();
+  }
+
+  /** A sentence to append if no node can lead these directories; the leader's own must match. */
+  String wayOut() {
+    NodeId best =
+        Collections.max(matching(), Comparator.comparing(node -> found.get(node).position()));
+    return (". If the right directories are lost, stop all nodes and make a new log with"
+            + " Replica.restore; the most complete directory that answered is that of %s")
+        .formatted(best);
+  }
+
   int mismatches() {
     return found.size() - matching().size();
   }

@@ -158,10 +158,11 @@
  *       snapshot is durable. The replicas' marks may differ safely, because the records below a
  *       replica's mark are in its snapshot.
  *   <li><b>Install a snapshot</b>. The received chunks go into a temporary file, which is not used
- *       until it is complete and synced. Then the installation is stored as pending. The replica
- *       advances its log to the end of the snapshot, renames the file, deletes older snapshots and
- *       stores the installation as complete. After a crash, the replica finishes a pending
- *       installation before it answers any request. Each of these steps can be repeated.
+ *       until it is complete and synced; a failure before that only deletes the file. Then the
+ *       installation is stored as pending. The replica advances its log to the end of the snapshot,
+ *       renames the file, deletes older snapshots and stores the installation as complete. After a
+ *       crash, the replica finishes a pending installation before it answers any request. Each of
+ *       these steps can be repeated.
  *   <li><b>Truncation by the caller</b> ({@code truncateAfter}). The leader starts again on the
  *       same node, and H is its own log up to the truncation. If that removes committed records,
  *       each replica first stores that its knowledge of them has ended. The truncation is permanent
@@ -175,7 +176,8 @@
  * before every operation on its disk. {@code TermFileTest}, {@code PromiseTest}, {@code
  * RestartTest}, {@code CatchUpTest} and {@code IncompleteWriteTest} test single steps. {@code
  * OperatorScheduleIT} adds an operator's mistakes, and removes each guard against them in turn;
- * {@code UpgradeTest} crashes the first start.
+ * {@code UpgradeTest} crashes the first start. {@code ServiceScheduleIT} checks that backups
+ * restore, and that enough sound replicas serve whatever the others do.
  *
  * <h2>Why simpler rules would be unsafe</h2>
  *

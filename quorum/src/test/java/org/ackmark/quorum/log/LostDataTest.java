@@ -8,8 +8,11 @@ import static org.ackmark.quorum.log.SimLogs.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.net.NodeId;
@@ -144,6 +147,39 @@ class LostDataTest {
     logs.settle();
     logs.stop(CYRENE);
     logs.putAll(log, "c");
+  }
+
+  @Test
+  void shouldRefuseAppendsAtOnceWhenTooManyDisksAreLost() {
+    QuorumWal log = logs.lead(ATHENS);
+    logs.putAll(log, "a");
+    logs.replace(BYZANTIUM);
+    logs.replace(CYRENE);
+    logs.settle();
+    String error =
+        assertThrows(TooFewReplicasException.class, () -> log.append(SimLogs.record("b")))
+            .getMessage();
+    assertSays("Replica.restore", error);
+    assertEquals(1, log.appendedLsn());
+  }
+
+  @Test
+  void shouldNameTheNewestOfThreeCopiesAtOnce() {
+    QuorumWal log = logs.lead(ATHENS);
+    List<SimDisk> copies = new ArrayList<>();
+    for (NodeId id : logs.members) {
+      logs.putAll(log, "for " + id);
+      logs.settle();
+      copies.add(SimLogs.copy(logs.node(id).disk("log")));
+    }
+    logs.members.forEach(id -> logs.mount(id, copies.get(id.number())));
+    for (NodeId id : logs.members) {
+      long sinceNs = logs.cluster.loop().nowNs();
+      String error = logs.refusal(logs.start(id));
+      assertSays(
+          "Replica.restore; the most complete directory that answered is that of cyrene", error);
+      assertTrue(logs.cluster.loop().nowNs() - sinceNs < SimLogs.TIMEOUT.toNanos() / 10);
+    }
   }
 
   @Test

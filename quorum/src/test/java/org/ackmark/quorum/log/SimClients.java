@@ -6,10 +6,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.ackmark.quorum.net.NodeId;
+import org.ackmark.wal.Wal;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.LogStore;
 
@@ -24,6 +26,7 @@ final class SimClients {
   private record Acknowledged(long lsn, String text, Term term) {}
 
   private final SimLogs logs;
+  private final boolean stores;
   private final SplittableRandom random;
   private final Consumer<String> lost;
   private final List<Lead> leads = new ArrayList<>();
@@ -32,6 +35,11 @@ final class SimClients {
   private long puts;
 
   SimClients(SimLogs logs, SplittableRandom random, Consumer<String> lost) {
+    this(logs, logs.snapshots, random, lost);
+  }
+
+  SimClients(SimLogs logs, boolean stores, SplittableRandom random, Consumer<String> lost) {
+    this.stores = stores;
     this.logs = logs;
     this.random = random;
     this.lost = lost;
@@ -55,7 +63,7 @@ final class SimClients {
 
   private Lead serves(NodeId node, Replica replica, QuorumWal log) {
     try {
-      Lead lead = new Lead(node, replica, log, logs.snapshots ? logs.store(node, log) : null);
+      Lead lead = new Lead(node, replica, log, stores ? logs.store(node, log) : null);
       leads.removeIf(other -> other.node.equals(node));
       leads.add(lead);
       check(lead);
@@ -68,19 +76,24 @@ final class SimClients {
 
   /** A leader of a higher term may have begun already, unknown to this one. */
   void check(Lead lead) throws IOException {
-    Map<Long, String> found = lead.store == null ? SimLogs.contents(lead.log) : Map.of();
+    missing(lead.log, lead.store, lead.log.term(), Long.MAX_VALUE)
+        .ifPresent(what ->
+            lost.accept("%s leads term=%s without %s".formatted(lead.node, lead.log.term(), what)));
+  }
+
+  /** Names a write up to that term and LSN which the store lacks, or the log if that is null. */
+  Optional<String> missing(Wal log, LogStore store, Term term, long lastLsn) throws IOException {
+    Map<Long, String> found = store == null ? SimLogs.contents(log) : Map.of();
     for (Acknowledged each : acknowledged) {
       boolean holds =
-          lead.store == null
-              ? each.lsn < lead.log.firstLsn() || each.text.equals(found.get(each.lsn))
-              : lead.store.get(Bytes.utf8(each.text)).isPresent();
-      if (!holds && !each.term.isAbove(lead.log.term())) {
-        lost.accept(
-            "%s leads term=%s without the acknowledged lsn=%s of term=%s"
-                .formatted(lead.node, lead.log.term(), each.lsn, each.term));
-        return;
+          store == null
+              ? each.lsn < log.firstLsn() || each.text.equals(found.get(each.lsn))
+              : store.get(Bytes.utf8(each.text)).isPresent();
+      if (!holds && !each.term.isAbove(term) && each.lsn <= lastLsn) {
+        return Optional.of("the acknowledged lsn=%s of term=%s".formatted(each.lsn, each.term));
       }
     }
+    return Optional.empty();
   }
 
   /** Writes to one of the leaders, which now and then discards its old records. */
@@ -118,7 +131,8 @@ final class SimClients {
     }
   }
 
-  private void clean(Lead lead) {
+  /** Takes a snapshot, or discards some records of a plain log. */
+  void clean(Lead lead) {
     try {
       if (lead.store != null && lead.store.visibleLsn() <= lead.log.durableLsn()) {
         lead.store.snapshot();

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.net.Message;
@@ -61,6 +62,8 @@ final class SimLogs implements AutoCloseable {
   private final Rules rules;
   final boolean snapshots;
   final Set<NodeId> withOtherSnapshotSetting = new HashSet<>(); // from their next start on
+  final Map<NodeId, AilingDisk> ailing = new HashMap<>(); // likewise
+  Consumer<NodeId> beforeBoot = _ -> {};
   private final UnaryOperator<Disk> disks;
   private final LogOptions options;
   private final Map<NodeId, SimHost> hosts = new HashMap<>(); // of the present incarnation
@@ -130,15 +133,18 @@ final class SimLogs implements AutoCloseable {
   }
 
   private Boot.Running boot(NodeId id, SimHost host) throws IOException {
+    beforeBoot.accept(id);
     hosts.put(id, host);
     boolean otherSetting = withOtherSnapshotSetting.contains(id);
+    AilingDisk ailments = ailing.get(id);
+    Disk disk = disks.apply(host.disk("log"));
     try {
       Replica replica =
           Replica.open(
-              disks.apply(host.disk("log")),
+              ailments == null ? disk : ailments.over(disk),
               host.logs(WalOptions.of(variant)),
               snapshots != otherSetting,
-              Workers.on(host.timer()),
+              ailments == null ? Workers.on(host.timer()) : ailments.workers(host.timer()),
               rules);
       replicas.put(id, replica);
       return new Boot.Running(replica, replica);
@@ -233,6 +239,13 @@ final class SimLogs implements AutoCloseable {
   void slowDisk(NodeId id, Duration sync) {
     node(id).speed(DiskSpeed.of(Duration.ZERO, sync));
     restart(id, CrashClass.PROCESS);
+  }
+
+  /** Restarts a node with a disk that can be made slow or tight for copies of snapshots. */
+  AilingDisk ailing(NodeId id) {
+    ailing.put(id, new AilingDisk(cluster.loop()));
+    restart(id, CrashClass.PROCESS);
+    return ailing.get(id);
   }
 
   void restart(NodeId id, CrashClass crashClass) {

@@ -24,6 +24,7 @@ public final class SnapshotCopies {
   private final Disk disk;
   private final SnapshotFiles files;
   private volatile long durablyNamedLsn;
+  private SnapshotReader checker; // has checked the beginning of the copy; null if none has
 
   /** Gives access to the snapshots in {@code disk}, including later ones. */
   public SnapshotCopies(Disk disk) {
@@ -109,8 +110,11 @@ public final class SnapshotCopies {
    * waits for the whole copy.
    */
   public void write(long lsn, long offset, ByteBuffer bytes) throws IOException {
+    if (checker != null && !checker.isBefore(lsn, offset)) {
+      checker = null; // checked bytes are overwritten
+    }
     if (offset == 0) {
-      files.deleteTemporaries();
+      discard();
       disk.create(SnapshotName.temporary(lsn), FileMethod.FDATASYNC).close();
     }
     try (Arena arena = Arena.ofConfined();
@@ -126,15 +130,48 @@ public final class SnapshotCopies {
   }
 
   /**
-   * Checks a copy, one chunk at a time, and makes it durable under its temporary name. Blocks on
-   * disk I/O.
+   * Checks the part of a copy that was written since the last call, so that {@link #seal} has
+   * little left to do. The parts must be written in order. Blocks on disk I/O.
+   *
+   * @throws CorruptSnapshotException when the copy is damaged
+   */
+  public void checkWritten(long lsn) throws IOException {
+    SnapshotReader reader = takeChecker(lsn);
+    try (LogFile file = disk.open(SnapshotName.temporary(lsn), FileMethod.FDATASYNC)) {
+      reader.readWritten(file);
+    }
+    checker = reader;
+  }
+
+  /** A reader that has failed is not used again. */
+  private SnapshotReader takeChecker(long lsn) {
+    SnapshotReader begun = checker;
+    checker = null;
+    return begun != null && begun.isBefore(lsn, Long.MAX_VALUE)
+        ? begun
+        : new SnapshotReader(SnapshotName.temporary(lsn), lsn, _ -> {});
+  }
+
+  /** Whether there is a copy of this snapshot that has not been published. */
+  public boolean holdsCopy(long lsn) throws IOException {
+    return disk.list().contains(SnapshotName.temporary(lsn));
+  }
+
+  /** Deletes every copy that has not been published. A crash may bring it back. */
+  public void discard() throws IOException {
+    checker = null;
+    files.deleteTemporaries();
+  }
+
+  /**
+   * Checks the rest of a copy, one chunk at a time, and makes it durable under its temporary name.
+   * Blocks on disk I/O.
    *
    * @throws CorruptSnapshotException when the copy is not a complete snapshot
    */
   public void seal(long lsn) throws IOException {
-    String name = SnapshotName.temporary(lsn);
-    try (LogFile file = disk.open(name, FileMethod.FDATASYNC)) {
-      SnapshotReader.verify(name, lsn, file);
+    try (LogFile file = disk.open(SnapshotName.temporary(lsn), FileMethod.FDATASYNC)) {
+      takeChecker(lsn).readRest(file);
       file.sync();
     }
     disk.sync();
@@ -145,9 +182,8 @@ public final class SnapshotCopies {
    * method returns. Idempotent.
    */
   public void publish(long lsn) throws IOException {
-    String unfinished = SnapshotName.temporary(lsn);
-    if (disk.list().contains(unfinished)) {
-      disk.rename(unfinished, SnapshotName.of(lsn));
+    if (holdsCopy(lsn)) {
+      disk.rename(SnapshotName.temporary(lsn), SnapshotName.of(lsn));
     }
     disk.sync();
     files.deleteOlder(lsn);

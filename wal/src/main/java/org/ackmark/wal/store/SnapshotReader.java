@@ -12,59 +12,90 @@ import java.util.zip.CRC32C;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * Reads a snapshot file and verifies each chunk's CRC before using its data. Not thread-safe. It
- * allocates memory only for the loaded entries and for a buffer that fits the longest chunk.
+ * Reads a snapshot file and verifies each chunk's CRC before using its data. It can follow a file
+ * that is still being written. Not thread-safe. It allocates memory only for the loaded entries and
+ * for a buffer that fits the longest chunk.
  */
-final class SnapshotReader implements AutoCloseable {
-  private final Arena arena = Arena.ofConfined();
+final class SnapshotReader {
   private final CRC32C crc = new CRC32C();
   private final String name;
-  private final LogFile file;
-  private final long sizeBytes;
+  private final long lsn;
   private final Consumer<byte[]> entries;
   private byte[] lastCell; // null before the first entry
+  private long expectedCount;
   private long count;
   private long fileOffset;
+  private boolean ended;
+
+  // valid only during one call of readOn
+  private Arena arena;
+  private LogFile file;
+  private long sizeBytes;
   private MemorySegment memory;
 
-  private SnapshotReader(String name, LogFile file, Consumer<byte[]> entries) throws IOException {
-    this.entries = entries;
+  SnapshotReader(String name, long lsn, Consumer<byte[]> entries) {
     this.name = name;
-    this.file = file;
-    this.sizeBytes = file.sizeBytes();
-    this.memory =
-        arena.allocate(Math.min(sizeBytes, SnapshotFormat.CHUNK_BYTES + SnapshotFormat.CRC_BYTES));
+    this.lsn = lsn;
+    this.entries = entries;
   }
 
   /** Throws {@link CorruptSnapshotException} with the offset at which the file is damaged. */
   static StoreState read(String name, long lsn, LogFile file) throws IOException {
     List<byte[]> cells = new ArrayList<>();
-    read(name, lsn, file, cells::add);
+    new SnapshotReader(name, lsn, cells::add).readRest(file);
     return new StoreState(lsn, 0, Table.ofSorted(cells));
   }
 
   /** Like {@link #read(String, long, LogFile)}, but keeps only one chunk in memory. */
   static void verify(String name, long lsn, LogFile file) throws IOException {
-    read(name, lsn, file, _ -> {});
+    new SnapshotReader(name, lsn, _ -> {}).readRest(file);
   }
 
-  private static void read(String name, long lsn, LogFile file, Consumer<byte[]> entries)
-      throws IOException {
-    try (SnapshotReader reader = new SnapshotReader(name, file, entries)) {
-      ByteBuffer header = reader.next(SnapshotFormat.HEADER_BYTES);
-      reader.crc.update(header.duplicate());
-      long count = SnapshotFormat.count(name, lsn, header);
-      while (reader.chunk()) {}
-      reader.checkEnd(count);
+  /** Whether this reader has read the snapshot of {@code ofLsn} at most up to {@code offset}. */
+  boolean isBefore(long ofLsn, long offset) {
+    return ofLsn == lsn && fileOffset <= offset;
+  }
+
+  /** Reads the chunks that the file has gained, and leaves an incomplete one for the next call. */
+  void readWritten(LogFile growing) throws IOException {
+    readOn(growing, /* whole= */ false);
+  }
+
+  /** Reads up to the end of the snapshot, which must be the end of the file. */
+  void readRest(LogFile complete) throws IOException {
+    readOn(complete, /* whole= */ true);
+    check(fileOffset == sizeBytes, fileOffset, "unexpected bytes after the end of the snapshot");
+    check(
+        count == expectedCount,
+        fileOffset,
+        "entries=" + count + ", but the header specifies " + expectedCount);
+  }
+
+  private void readOn(LogFile opened, boolean whole) throws IOException {
+    try (Arena confined = Arena.ofConfined()) {
+      arena = confined;
+      file = opened;
+      sizeBytes = file.sizeBytes();
+      memory = MemorySegment.NULL;
+      if (fileOffset == 0 && (whole || holds(SnapshotFormat.HEADER_BYTES))) {
+        ByteBuffer header = next(SnapshotFormat.HEADER_BYTES);
+        crc.update(header.duplicate());
+        expectedCount = SnapshotFormat.count(name, lsn, header);
+      }
+      while (fileOffset > 0 && !ended && (whole || holdsChunk())) {
+        ended = !chunk();
+      }
     }
   }
 
-  private void checkEnd(long expected) throws CorruptSnapshotException {
-    check(fileOffset == sizeBytes, fileOffset, "unexpected bytes after the end of the snapshot");
-    check(
-        count == expected,
-        fileOffset,
-        "entries=" + count + ", but the header specifies " + expected);
+  private boolean holds(long bytes) {
+    return sizeBytes - fileOffset >= bytes;
+  }
+
+  private boolean holdsChunk() throws IOException {
+    int frameBytes = SnapshotFormat.LENGTH_BYTES + SnapshotFormat.CRC_BYTES;
+    return holds(frameBytes)
+        && holds(frameBytes + (long) peek(SnapshotFormat.LENGTH_BYTES).getInt());
   }
 
   private void check(boolean holds, long offset, String otherwise) throws CorruptSnapshotException {
@@ -103,18 +134,18 @@ final class SnapshotReader implements AutoCloseable {
 
   /** Reads the next {@code bytes} bytes of the file; the buffer is valid until the next call. */
   private ByteBuffer next(int bytes) throws IOException {
-    check(sizeBytes - fileOffset >= bytes, fileOffset, "the file ends early");
-    if (memory.byteSize() < bytes) {
-      memory = arena.allocate(SnapshotFormat.MAX_CHUNK_BYTES + SnapshotFormat.CRC_BYTES);
+    ByteBuffer read = peek(bytes);
+    fileOffset += bytes;
+    return read;
+  }
+
+  private ByteBuffer peek(int bytes) throws IOException {
+    check(holds(bytes), fileOffset, "the file ends early");
+    if (memory.byteSize() < bytes) { // at least doubles, so that few buffers are left unused
+      memory = arena.allocate(Math.min(sizeBytes, Math.max(bytes, 2 * memory.byteSize())));
     }
     long read = file.read(memory, 0, bytes, fileOffset);
     check(read == bytes, fileOffset, "the file ends early");
-    fileOffset += bytes;
     return memory.asSlice(0, bytes).asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
-  }
-
-  @Override
-  public void close() {
-    arena.close();
   }
 }
