@@ -3,6 +3,7 @@ package org.ackmark.wal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
 
@@ -289,6 +290,24 @@ public interface Wal extends AutoCloseable {
    */
   default boolean releaseSpares() throws IOException {
     return false;
+  }
+
+  /**
+   * Returns the log's directory, where a backup looks for a store's snapshot; empty if unknown. A
+   * log that wraps another must pass this call on, or its backup lacks the snapshot.
+   */
+  default Optional<Disk> directory() {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns a number for the opening, truncation or leader's term after which a record was
+   * appended; 0 if unknown. While a log gives the same number for an LSN, no record up to that LSN
+   * was replaced, so a backup need not compare them. The record may have been discarded. Does not
+   * block.
+   */
+  default long originOf(long lsn) {
+    return 0;
   }
 
   /** Returns the operation counts since this log was opened. */

@@ -3,6 +3,7 @@ package org.ackmark.quorum.log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -22,6 +23,7 @@ import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.commit.Epoch;
+import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.store.Backup;
 import org.ackmark.wal.store.LogOpener;
 
@@ -246,6 +248,23 @@ public final class QuorumWal implements Wal, AcknowledgesByWatermark, Backup.Ide
   @Override
   public void requireCurrent() throws IOException {
     var _ = leader.requireWorking();
+  }
+
+  /** {@inheritDoc} That of this node's replica. */
+  @Override
+  public Optional<Disk> directory() {
+    return Optional.of(own.disk());
+  }
+
+  /** {@inheritDoc} Derived from the record's term, so all leaders give the same number. */
+  @Override
+  public long originOf(long lsn) {
+    List<TermRun> runs = own.copy().history().upTo(lsn).runs();
+    if (runs.isEmpty() || lsn < firstLsn() - 1) {
+      return 0;
+    }
+    Term term = runs.getLast().term();
+    return term.count() ^ Long.reverse(term.leader());
   }
 
   Term term() {

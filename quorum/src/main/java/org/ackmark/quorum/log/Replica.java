@@ -261,4 +261,8 @@ public final class Replica implements Service, Closeable {
       copy.close(working);
     }
   }
+
+  Disk disk() {
+    return disk;
+  }
 }

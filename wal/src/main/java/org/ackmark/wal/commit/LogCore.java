@@ -77,6 +77,11 @@ final class LogCore {
     return entries.segment().segments();
   }
 
+  /** Takes no lock. During a truncation it describes the log before or after it. */
+  long originOf(long lsn) {
+    return entries.segment().originOf(lsn);
+  }
+
   /** Takes no lock, so commits go on. The caller must prevent truncations meanwhile. */
   boolean releaseSpares() throws IOException {
     return entries.segment().releaseSpares();

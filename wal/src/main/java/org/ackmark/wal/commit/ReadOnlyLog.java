@@ -2,6 +2,7 @@ package org.ackmark.wal.commit;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
@@ -105,6 +106,16 @@ final class ReadOnlyLog implements Wal {
   public long follow(long fromLsn, Level level, RecordVisitor visitor)
       throws IOException, InterruptedException {
     return log.follow(fromLsn, level, visitor);
+  }
+
+  @Override
+  public Optional<Disk> directory() {
+    return log.directory();
+  }
+
+  @Override
+  public long originOf(long lsn) {
+    return log.originOf(lsn);
   }
 
   @Override

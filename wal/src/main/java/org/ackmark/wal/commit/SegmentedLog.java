@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.Optional;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.AcknowledgesByWatermark;
 import org.ackmark.wal.Guarantee;
@@ -29,6 +30,7 @@ import org.ackmark.wal.segment.Recovery;
 public final class SegmentedLog implements Wal, AcknowledgesByWatermark {
   private static final int MAX_CLOSING_ATTEMPTS = 100;
 
+  private final Disk disk;
   private final WalOptions options;
   private final Closeable lock;
   private final String closedMessage;
@@ -46,6 +48,7 @@ public final class SegmentedLog implements Wal, AcknowledgesByWatermark {
 
   private SegmentedLog(Disk disk, WalOptions options, Closeable lock, Recovery.Opened opened) {
     Recovery.Recovered recovered = opened.recovered();
+    this.disk = disk;
     this.options = options;
     this.lock = lock;
     this.closedMessage = "the log of directory=" + disk + " is closed";
@@ -89,10 +92,22 @@ public final class SegmentedLog implements Wal, AcknowledgesByWatermark {
               + options.variant()
               + ", because a mapped file can't grow");
     }
+    return open(disk, options, () -> Recovery.open(disk, options));
+  }
+
+  /** For backups only: opens a log just to append to it. See {@link Recovery#resume}. */
+  public static SegmentedLog resume(Disk disk, WalOptions options, long firstLsn, long lastLsn)
+      throws IOException {
+    return open(disk, options, () -> Recovery.resume(disk, options, firstLsn, lastLsn));
+  }
+
+  private static SegmentedLog open(
+      Disk disk, WalOptions options, ScopedValue.CallableOp<Recovery.Opened, IOException> recovery)
+      throws IOException {
     Closeable lock = disk.lock();
     Recovery.Opened opened = null;
     try {
-      opened = Recovery.open(disk, options);
+      opened = recovery.call();
       return new SegmentedLog(disk, options, lock, opened);
     } catch (Throwable e) {
       try (lock;
@@ -235,6 +250,16 @@ public final class SegmentedLog implements Wal, AcknowledgesByWatermark {
   @Override
   public long durableLsn() {
     return progress.durableLsn();
+  }
+
+  @Override
+  public Optional<Disk> directory() {
+    return Optional.of(disk);
+  }
+
+  @Override
+  public long originOf(long lsn) {
+    return core.originOf(lsn);
   }
 
   @Override

@@ -83,6 +83,16 @@ final class LogScan {
     return scan.found();
   }
 
+  /** Notes where these segments hold a range of records; throws if one of them is damaged. */
+  static void readEnd(Disk disk, List<Segment> segments, long fromLsn, long lastLsn)
+      throws IOException {
+    LogScan scan = new LogScan(disk, segments, lastLsn);
+    scan.readHeaders();
+    scan.expectedLsn = fromLsn;
+    scan.walkFrom(0, SegmentHeader.BYTES);
+    scan.refuseDamage();
+  }
+
   private void readHeaders() {
     for (Segment segment : segments) {
       SegmentHeader header = segment.header();

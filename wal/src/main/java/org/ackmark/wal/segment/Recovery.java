@@ -88,6 +88,47 @@ public final class Recovery {
     return recovery.opened(recovered);
   }
 
+  /**
+   * Like {@link #open}, but reads only the end of the log. The caller knows that the log was closed
+   * with these LSNs, and that its files are unchanged since. The writer lacks the earlier segments,
+   * so it serves only to append.
+   */
+  public static Opened resume(Disk disk, WalOptions options, long firstLsn, long lastLsn)
+      throws IOException {
+    SegmentFiles files = new SegmentFiles(disk, options, runAlignmentBytes(disk, options));
+    Recovery recovery = new Recovery(disk, options, files);
+    return recovery.opened(recovery.resume(firstLsn, lastLsn));
+  }
+
+  private Recovered resume(long firstLsn, long lastLsn) throws IOException {
+    List<String> names = disk.list();
+    List<Long> numbers = StoredLog.segmentNumbers(disk);
+    List<Segment> end =
+        readHeaders(
+            numbers.stream()
+                .skip(Math.max(0, numbers.size() - 3))
+                .map(SegmentName::segment)
+                .toList());
+    Segment seal = end.getLast();
+    boolean small = end.size() > 1 && fileBytes(end.get(end.size() - 2)) <= negligibleBytes();
+    if (fileBytes(seal) > SegmentHeader.BYTES + EntryHeader.BYTES || (small && end.size() == 2)) {
+      return recover(); // there was no room for the second seal, or there is little to read
+    }
+    // A small segment that began an epoch is taken over, or each opening would leave one.
+    boolean merges = small && end.get(0).header().epoch() != end.get(1).header().epoch();
+    List<Segment> tail = merges ? end.subList(1, 3) : List.of(seal);
+    LogScan.readEnd(disk, tail, 1 + (merges ? end.get(1).header().keptLsn() : lastLsn), lastLsn);
+    files.adopt(names);
+    files.lineage = Lineage.read(disk, seal).continuedAfter(lastLsn);
+    return newEpoch(tail, names, takeover(tail, firstLsn, lastLsn), firstLsn, Cut.nothing(lastLsn));
+  }
+
+  private long fileBytes(Segment segment) throws IOException {
+    try (LogFile file = disk.open(segment.name(), FileMethod.FDATASYNC)) {
+      return file.sizeBytes();
+    }
+  }
+
   private Recovered recover() throws IOException {
     List<String> names = disk.list();
     List<Segment> segments = readHeaders(names);
@@ -99,6 +140,7 @@ public final class Recovery {
     TailCopy takeover = takeover(prefix, found.lowWaterLsn(), found.lastLsn());
     rewriteAbove(takeover.staying(), found.durableLsn(), takeover.keptLsn());
     files.adopt(names);
+    files.lineage = Lineage.read(disk, segments.getLast()).continuedAfter(found.lastLsn());
     return newEpoch(
         segments,
         names,
@@ -127,6 +169,7 @@ public final class Recovery {
               + " records");
     }
     files.adopt(names);
+    files.lineage = Lineage.UNKNOWN.continuedAfter(0);
     SegmentHeader header = new SegmentHeader(UUID.randomUUID(), 1, 0, 1, 0, 1, runAlignmentBytes);
     List<Segment> segments = List.of(files.make(header, 0));
     return new Recovered(segments, 1, 0, Cut.nothing(0));
@@ -245,11 +288,13 @@ public final class Recovery {
       List<Segment> all, List<String> names, TailCopy takeover, long lowWaterLsn, Cut cut)
       throws IOException {
     List<Segment> staying = takeover.staying();
+    // Only after resume do records count that lie before all these segments.
+    long unread = takeover.keptLsn() < lowWaterLsn ? 0 : all.getFirst().header().previousNumber();
     SegmentHeader header =
         new SegmentHeader(
             all.getFirst().header().logId(),
             highestNumber(names) + 1,
-            staying.isEmpty() ? 0 : staying.getLast().number(),
+            staying.isEmpty() ? unread : staying.getLast().number(),
             1 + all.stream().mapToLong(s -> s.header().epoch()).max().orElse(0),
             takeover.keptLsn(),
             lowWaterLsn,
@@ -321,6 +366,7 @@ public final class Recovery {
       Disk disk, WalOptions options, SegmentWriter writer, long lsn, long lowWaterLsn)
       throws IOException {
     writer.abandon();
+    writer.files.lineage = writer.lineage.continuedAfter(lsn);
     Recovery recovery = new Recovery(disk, options, writer.files);
     return recovery.opened(recovery.cutAfter(writer.segments(), lsn, lowWaterLsn));
   }
@@ -333,6 +379,7 @@ public final class Recovery {
   public static Opened skipTo(Disk disk, WalOptions options, SegmentWriter writer, long lsn)
       throws IOException {
     writer.abandon();
+    writer.files.lineage = Lineage.UNKNOWN.continuedAfter(lsn - 1);
     Recovery recovery = new Recovery(disk, options, writer.files);
     Recovered recovered =
         recovery.newEpoch(

@@ -43,6 +43,7 @@ final class SegmentFiles {
   private final boolean commitsSync;
   final boolean copiesOnWrite; // asked once, because the answer takes a scan of all mounts
   final SpareMaker spareMaker = new SpareMaker(this);
+  volatile Lineage lineage = Lineage.UNKNOWN; // of the epoch whose segments are being made
   private final Deque<String> spares = new ArrayDeque<>(); // guarded by this, as are the next
   private long reservations;
   private boolean released; // the spares gave way to another file, and no segment was retired since
@@ -254,6 +255,7 @@ final class SegmentFiles {
           allocate(file, sizeBytes);
           try (Arena arena = Arena.ofConfined()) {
             MemorySegment first = head.of(segment, arena);
+            lineage.writeTo(first);
             file.write(first, 0, first.byteSize(), 0);
           }
         });

@@ -19,14 +19,15 @@ import org.ackmark.wal.io.NoSpaceException;
  * Tracks the active log segment and its write position, and switches to the next segment. Keeps
  * files with unsynced entries open so that they can be synced in order.
  *
- * <p>Any thread may call {@link #segments} and {@link #releaseSpares}. For all other methods, the
- * caller must hold the log's I/O lock.
+ * <p>Any thread may call {@link #segments}, {@link #originOf} and {@link #releaseSpares}. For all
+ * other methods, the caller must hold the log's I/O lock.
  */
 public final class SegmentWriter implements Closeable {
   /** The next segment must be ready when this fraction of the active one is left. */
   private static final int LAST_PART = 8;
 
   final SegmentFiles files;
+  final Lineage lineage;
   private final SegmentPreallocator supply;
   private final FileMethod method;
   private final CopyOnWriteArrayList<Segment> segments;
@@ -46,6 +47,7 @@ public final class SegmentWriter implements Closeable {
   SegmentWriter(SegmentFiles files, FileMethod method, Recovery.Recovered recovered)
       throws IOException {
     this.files = files;
+    this.lineage = files.lineage;
     this.method = method;
     this.segments = new CopyOnWriteArrayList<>(recovered.segments());
     this.lowWaterLsn = recovered.lowWaterLsn();
@@ -56,6 +58,11 @@ public final class SegmentWriter implements Closeable {
       supply.close();
       throw e;
     }
+  }
+
+  /** See {@link org.ackmark.wal.Wal#originOf}. */
+  public long originOf(long lsn) {
+    return lineage.originOf(lsn);
   }
 
   private void activate(Segment segment) throws IOException {

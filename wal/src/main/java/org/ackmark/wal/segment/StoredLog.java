@@ -20,8 +20,10 @@ import org.ackmark.wal.io.Disk;
 public final class StoredLog {
   private final LogScan.Found found;
   private final LogReader reader;
+  private final Lineage lineage;
 
-  private StoredLog(Disk disk, LogScan.Found found) {
+  private StoredLog(Disk disk, LogScan.Found found) throws IOException {
+    this.lineage = Lineage.read(disk, found.segments().getLast());
     this.found = found;
     this.reader = new LogReader(disk, found.segments().subList(0, found.endSegment() + 1));
   }
@@ -66,7 +68,7 @@ public final class StoredLog {
     return Optional.empty();
   }
 
-  private static List<Long> segmentNumbers(Disk disk) throws IOException {
+  static List<Long> segmentNumbers(Disk disk) throws IOException {
     return disk.list().stream()
         .flatMapToLong(name -> SegmentName.segmentNumber(name).stream())
         .sorted()
@@ -99,6 +101,11 @@ public final class StoredLog {
   /** LSN of the last record; {@code firstLsn() - 1} when there is none. */
   public long lastLsn() {
     return found.lastLsn();
+  }
+
+  /** See {@link org.ackmark.wal.Wal#originOf}. */
+  public long originOf(long lsn) {
+    return lineage.originOf(lsn);
   }
 
   /** Visits a range of records, which must be empty or lie within the log. */

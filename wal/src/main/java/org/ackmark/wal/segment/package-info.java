@@ -11,6 +11,7 @@
  *   EntryCursor     reads and searches the entries of one segment
  *   LogScan         finds the valid prefix, its end and the durable LSN in a directory
  *   TailCopy        copies the records of nearly empty segments into a new segment
+ *   Lineage         says which epoch appended which records, for backups
  *   Recovery        rejects corruption, or truncates a torn tail and starts an epoch
  * </pre>
  *

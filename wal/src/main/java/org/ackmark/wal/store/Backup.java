@@ -33,7 +33,7 @@ import org.ackmark.wal.io.UnfinishedCopy;
  *   <tr><td><td>the mark {@code *.unfinished}; then snapshot, records, and label or {@link Finish}
  *       <td>a refusal<td>a refusal
  *   <tr><td><td>the mark is removed<td>the whole copy<td>the whole copy
- *   <tr><td>later update<td>the label says "updating"<td>the old backup<td>the old backup
+ *   <tr><td>later update<td>the log is opened, then the label says "updating"<td>the old backup<td>the old backup
  *   <tr><td><td>a new snapshot within the old records<td>the old state<td>the old state
  *   <tr><td><td>a new snapshot beyond the old records<td>that snapshot, which is newer than the old
  *       backup<td>as a store, a refusal until the old records are discarded; then that snapshot
@@ -69,8 +69,8 @@ public final class Backup {
   }
 
   /**
-   * A {@link Wal} whose identity does not depend on its directory, such as a replicated log. A
-   * store's backup recognises any other log by the ID in its segment files.
+   * A {@link Wal} whose identity and origins do not depend on its directory, such as a replicated
+   * log. A backup recognises any other log by the ID in its segment files.
    */
   public interface Identified {
     /** Returns an ID that no other log has, and that a restore does not keep. */
@@ -85,24 +85,25 @@ public final class Backup {
   /**
    * Backs up a live log: fully into an empty directory, and incrementally into an earlier backup.
    * First syncs the source, so the backup holds every record that was acknowledged before the call.
-   * Other threads may append and discard records meanwhile. Records that the source has discarded
-   * stay in the backup.
+   * Other threads may append, take snapshots and discard records meanwhile. Records that the source
+   * has discarded stay in the backup. But if the log's {@linkplain Wal#directory directory} holds a
+   * store's snapshot, the backup is that of the store.
    *
-   * <p>Every record that both hold is compared, and there must be at least one. So the source must
-   * keep the record whose LSN the last update returned. A difference in records that the source has
-   * discarded is not detected.
+   * <p>If the source's ID and the {@linkplain Wal#originOf origin} of the backup's last record show
+   * that the backup is a prefix, the update reads little more than it adds; {@link #check} finds
+   * damage in the rest. Otherwise every record that both hold is compared, and there must be at
+   * least one. A difference in records that such a source has discarded is not detected.
    *
    * @return the LSN of the backup's last record
    * @throws BackupMismatchException when the target can't be shown to be a prefix of the source, is
    *     damaged, or holds something else; it is then unchanged
    * @throws org.ackmark.wal.CorruptLogException when the source is damaged
+   * @throws CorruptSnapshotException when a snapshot that the source needs is damaged or missing
    * @throws IllegalArgumentException when the source holds records only in memory
    * @throws IOException when the source can't be synced or read, or the target can't be written
    */
   public static long update(Wal source, Disk target) throws IOException {
-    try (BackupUpdate update = BackupUpdate.of(target)) {
-      return update.fromLog(source);
-    }
+    return BackupUpdate.run(BackupSource.of(source), target);
   }
 
   /** Like {@link #update(Wal, Disk)}. Creates the directory if it is missing. */
@@ -113,13 +114,12 @@ public final class Backup {
   /**
    * Backs up a live store: its newest snapshot and the records after it, with every write that was
    * visible before the call. Copies only what the target lacks, and discards there what the
-   * snapshot replaces. Writes and snapshots go on meanwhile, but the store keeps the files that are
-   * being copied until its first snapshot after the call.
+   * snapshot replaces; it checks the whole backup before that. Writes and snapshots go on
+   * meanwhile.
    *
-   * <p>The records and the snapshot that both hold are compared. If the store has discarded all of
-   * them, its state replaces the backup, provided that its log has the same ID as at the last
-   * update. That check refuses another store and one that {@link #restore} has made. It does not
-   * detect a store whose files were replaced by an older copy of themselves.
+   * <p>The backup is recognised as for a log. If the store has discarded all that could be
+   * compared, its state replaces the backup, provided that its log has the same ID as at the last
+   * update. That check refuses another store and one that {@link #restore} has made.
    *
    * @return the LSN of the backup's last write
    * @throws BackupMismatchException when the target can't be shown to be an earlier state of the
@@ -129,14 +129,45 @@ public final class Backup {
    * @throws IOException as for a log
    */
   public static long update(LogStore source, Disk target) throws IOException {
-    try (BackupUpdate update = BackupUpdate.of(target)) {
-      return source.backUp(update);
-    }
+    return BackupUpdate.run(source.backupSource(), target);
   }
 
   /** Like {@link #update(LogStore, Disk)}. Creates the directory if it is missing. */
   public static long update(LogStore source, Path target) throws IOException {
     return update(source, forBackup(target));
+  }
+
+  /**
+   * Reads a whole backup, and throws what {@link #restore} would throw because of it. The backup
+   * does not change.
+   *
+   * @return the LSN of the last record that a restore would give
+   */
+  public static long check(Disk backup) throws IOException {
+    requireFiles(backup);
+    try (Closeable _ = backup.lock()) {
+      return restorable(backup).completeLsn();
+    }
+  }
+
+  /** Like {@link #check(Disk)}. The backup may be write-protected. */
+  public static long check(Path backup) throws IOException {
+    return check(new BackupDirectory(backup));
+  }
+
+  /** Locking would leave a file in a directory that is not ours. */
+  private static void requireFiles(Disk backup) throws IOException {
+    if (backup.list().stream().noneMatch(CopyTarget::isOfLogOrStore)) {
+      throw noBackup(backup);
+    }
+  }
+
+  private static StoredBackup restorable(Disk backup) throws IOException {
+    StoredBackup stored = StoredBackup.read(backup);
+    if (stored.completeLsn() == 0 && !backup.list().contains(BackupLabel.NAME)) {
+      throw noBackup(backup); // opening the wrong directory leaves such a log
+    }
+    return stored;
   }
 
   /**
@@ -175,19 +206,13 @@ public final class Backup {
    * Like {@link #restore(Disk, Disk)}, but the restore is unfinished until {@code finish} returns.
    */
   public static Contents restore(Disk backup, Disk target, Finish finish) throws IOException {
-    if (backup.list().stream().noneMatch(CopyTarget::isOfLogOrStore)) {
-      throw noBackup(backup);
-    }
+    requireFiles(backup);
     try (CopyTarget to =
             CopyTarget.lock(target, UnfinishedCopy.RESTORE, names -> requireEmpty(target, names));
         Closeable _ = backup.lock()) {
-      StoredBackup from = StoredBackup.read(backup);
-      long lastLsn = from.completeLsn();
-      if (lastLsn == 0 && !backup.list().contains(BackupLabel.NAME)) {
-        throw noBackup(backup); // opening the wrong directory leaves such a log
-      }
+      StoredBackup from = restorable(backup);
       to.beginAnew();
-      Contents contents = copy(from, lastLsn, to);
+      Contents contents = copy(from, from.completeLsn(), to);
       finish.run(contents);
       to.removeMark();
       return contents;
@@ -207,9 +232,10 @@ public final class Backup {
             });
     to.closeLog(from.firstLsn());
     if (from.snapshotLsn() > 0) {
-      SnapshotFiles files = new SnapshotFiles(from.disk());
-      files.addTo(digest, from.snapshotLsn());
-      files.copyTo(new SnapshotFiles(to.disk()), from.snapshotLsn());
+      try (OpenSnapshot snapshot = new SnapshotFiles(from.disk()).open(from.snapshotLsn())) {
+        snapshot.addTo(digest);
+        snapshot.copyTo(to.disk());
+      }
     }
     return new Contents(from.firstLsn(), lastLsn, from.snapshotLsn(), digest.finish());
   }

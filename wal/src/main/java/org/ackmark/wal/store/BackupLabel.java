@@ -19,37 +19,67 @@ import org.ackmark.wal.io.WholeFile;
  *
  * <pre>
  *   0       8         12         16         24             32          48
- *   | magic | version | updating | last LSN | snapshot LSN | source ID | CRC32C |
+ *   | magic | version | updating | last LSN | snapshot LSN | source ID |
+ *   48       56          64      72
+ *   | origin | first LSN | state | CRC32C |        version 1 has only the CRC32C here
  * </pre>
  *
  * @param updating whether a later update has begun, which may have added records and a snapshot
  * @param snapshotLsn 0 when there was no snapshot
- * @param sourceId the ID of the store's log; {@link #NO_ID} for a backup of a log
+ * @param sourceId the ID of the source's log; {@link #NO_ID} if unknown
+ * @param origin what the source gave as the {@linkplain org.ackmark.wal.Wal#originOf origin} of the
+ *     last record; 0 if unknown, like the next two
+ * @param firstLsn the backup's low-water mark
+ * @param state {@link StoredBackup#digestOfFiles}; while updating, the origin that the backup's own
+ *     log gives to the added records
  */
-record BackupLabel(boolean updating, long lastLsn, long snapshotLsn, UUID sourceId) {
+record BackupLabel(
+    boolean updating,
+    long lastLsn,
+    long snapshotLsn,
+    UUID sourceId,
+    long origin,
+    long firstLsn,
+    long state) {
   static final String NAME = "backup.label";
   static final String TEMPORARY = "backup.label.new";
   static final UUID NO_ID = new UUID(0, 0);
 
   private static final long MAGIC = 0x314b_4341_424b_4341L; // ACKBACK1
-  private static final int VERSION = 1;
-  private static final int CRC_OFFSET = 48;
-  private static final int BYTES = CRC_OFFSET + Integer.BYTES;
+  private static final int VERSION = 2;
+  private static final int BYTES = 76;
+  private static final int VERSION_1_BYTES = 52;
 
   /** Throws {@link CorruptLogException} when the file is damaged. */
   static BackupLabel load(Disk disk) throws IOException {
     try (Arena arena = Arena.ofConfined();
         LogFile file = disk.open(NAME, FileMethod.FDATASYNC)) {
       MemorySegment memory = arena.allocate(BYTES + 1);
-      long bytes = file.read(memory, 0, memory.byteSize(), 0);
+      int bytes = (int) file.read(memory, 0, memory.byteSize(), 0);
       ByteBuffer in = memory.asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
-      check(bytes == BYTES && in.getLong() == MAGIC, 0, "not the label of a backup");
-      check(in.getInt(CRC_OFFSET) == crc(in), CRC_OFFSET, "the checksum does not match");
+      check(bytes >= VERSION_1_BYTES && in.getLong() == MAGIC, 0, "not the label of a backup");
+      int crcAt = bytes - Integer.BYTES;
+      check(in.getInt(crcAt) == crc(in, crcAt), crcAt, "the checksum does not match");
       int version = in.getInt();
-      check(version == VERSION, 8, "unsupported format version=" + version + ", expected 1");
+      check(
+          version == 1 ? bytes == VERSION_1_BYTES : version == VERSION && bytes == BYTES,
+          8,
+          "unsupported format version=" + version + ", expected at most " + VERSION);
+      in.putInt(crcAt, 0); // so the fields that version 1 lacks are 0
       return new BackupLabel(
-          in.getInt() != 0, in.getLong(), in.getLong(), new UUID(in.getLong(), in.getLong()));
+          in.getInt() != 0,
+          in.getLong(),
+          in.getLong(),
+          new UUID(in.getLong(), in.getLong()),
+          in.getLong(),
+          in.getLong(),
+          in.getLong());
     }
+  }
+
+  /** Returns this label as an update from that source leaves it until it has finished. */
+  BackupLabel updating(UUID id, long sourceOrigin, long ownOrigin) {
+    return new BackupLabel(true, lastLsn, snapshotLsn, id, sourceOrigin, firstLsn, ownOrigin);
   }
 
   /** Replaces the file atomically; durable on return. */
@@ -60,14 +90,15 @@ record BackupLabel(boolean updating, long lastLsn, long snapshotLsn, UUID source
       out.putLong(MAGIC).putInt(VERSION).putInt(updating ? 1 : 0);
       out.putLong(lastLsn).putLong(snapshotLsn);
       out.putLong(sourceId.getMostSignificantBits()).putLong(sourceId.getLeastSignificantBits());
-      out.putInt(crc(out));
+      out.putLong(origin).putLong(firstLsn).putLong(state);
+      out.putInt(crc(out, out.position()));
       WholeFile.write(disk, TEMPORARY, NAME, file -> file.write(memory, 0, BYTES, 0));
     }
   }
 
-  private static int crc(ByteBuffer content) {
+  private static int crc(ByteBuffer content, int bytes) {
     CRC32C crc = new CRC32C();
-    crc.update(content.slice(0, CRC_OFFSET));
+    crc.update(content.slice(0, bytes));
     return (int) crc.getValue();
   }
 

@@ -1,62 +1,59 @@
 package org.ackmark.wal.store;
 
-import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.UUID;
 import org.ackmark.wal.CorruptLogException;
-import org.ackmark.wal.Level;
-import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.ReplicaDirectory;
 import org.ackmark.wal.io.UnfinishedCopy;
-import org.ackmark.wal.io.Uninterrupted;
-import org.ackmark.wal.segment.StoredLog;
+import org.ackmark.wal.store.BackupSource.State;
 
 /**
  * One update of a backup. It writes nothing until it has shown that the backup is a prefix of the
  * source. {@link Backup} lists the crash points. Not thread-safe; single use.
  */
-final class BackupUpdate implements Closeable {
-  /** An attempt fails only if the log is cleaned in the moment before its replay begins. */
-  private static final int MAX_ATTEMPTS = 100;
-
-  /** For a store whose log is not in its directory. */
-  private static final UUID UNKNOWN_ID = new UUID(-1, -1);
-
+final class BackupUpdate {
   private final CopyTarget target;
-  private final StoredBackup old; // null in the first backup
-  private final Overlap overlap; // likewise
+  private final Wal log;
+  private StoredBackup old; // null in the first backup
+  private Overlap overlap; // null until the backup has been read whole
+  private long oldLsn; // the backup's last record that stays
   private boolean begun;
 
-  private BackupUpdate(CopyTarget target) throws IOException {
-    List<String> names = CopyTarget.names(target.disk());
-    boolean first = names.isEmpty() || names.contains(UnfinishedCopy.BACKUP);
+  private BackupUpdate(CopyTarget target, Wal log) {
     this.target = target;
-    this.old = first ? null : StoredBackup.read(target.disk());
-    this.overlap = first ? null : new Overlap(old);
-    if (!first && old.wasAppendedTo()) {
-      throw mismatch("it was written to after its backup at lsn=" + old.label().lastLsn());
+    this.log = log;
+  }
+
+  /** Updates a directory that is empty or holds a backup; returns the backup's last LSN. */
+  static long run(BackupSource source, Disk disk) throws IOException {
+    try (CopyTarget target =
+        CopyTarget.lock(disk, UnfinishedCopy.BACKUP, names -> requireBackup(disk, names))) {
+      BackupUpdate update = new BackupUpdate(target, source.log());
+      List<String> names = CopyTarget.names(disk);
+      if (!names.isEmpty() && !names.contains(UnfinishedCopy.BACKUP)) {
+        update.readOld(() -> StoredBackup.skim(disk));
+      }
+      return source.read(update::copy);
     }
   }
 
-  /** Locks and reads a directory that is empty or holds a backup. */
-  static BackupUpdate of(Disk disk) throws IOException {
-    CopyTarget target =
-        CopyTarget.lock(disk, UnfinishedCopy.BACKUP, names -> requireBackup(disk, names));
+  /** Runs a step that reads the backup, whose exceptions name only the damaged file. */
+  private <T> T reading(ScopedValue.CallableOp<T, IOException> step) throws IOException {
     try {
-      return new BackupUpdate(target);
-    } catch (CorruptLogException | CorruptSnapshotException e) { // it names only the file
-      try (target) {
-        throw mismatch(disk, "it is damaged: " + e.getMessage());
-      }
-    } catch (IOException | RuntimeException | Error e) {
-      try (target) {
-        throw e;
-      }
+      return step.call();
+    } catch (CorruptLogException | CorruptSnapshotException e) {
+      throw mismatch("it is damaged: " + e.getMessage());
     }
+  }
+
+  private void readOld(ScopedValue.CallableOp<StoredBackup, IOException> step) throws IOException {
+    old = reading(step);
+    if (old.wasAppendedTo()) {
+      throw mismatch("it was written to after its backup at lsn=" + old.label().lastLsn());
+    }
+    overlap = old.log() == null ? null : new Overlap(old);
   }
 
   private static void requireBackup(Disk disk, List<String> names) throws IOException {
@@ -75,195 +72,146 @@ final class BackupUpdate implements Closeable {
     }
   }
 
-  /** Backs up every record that was appended before the call; returns the backup's last LSN. */
-  long fromLog(Wal source) throws IOException {
-    if (old != null && old.snapshotLsn() > 0) {
-      throw mismatch("it holds a store, and the source is a log");
-    }
-    requireCurrent(source);
-    sync(source);
-    long lastLsn = despiteCleaning(source, firstLsn -> compareAndCopy(source, firstLsn));
-    finish(1, new BackupLabel(false, lastLsn, 0, BackupLabel.NO_ID));
-    return lastLsn;
-  }
-
-  private static void requireCurrent(Wal source) throws IOException {
-    if (source instanceof Backup.Identified identified) {
-      identified.requireCurrent();
-    }
-  }
-
-  private static void sync(Wal source) throws IOException {
-    long lsn = source.appendedLsn();
-    try {
-      if (lsn > source.durableLsn()) {
-        Uninterrupted.run(() -> source.await(lsn, Level.SYNCED));
-      }
-    } catch (IOException e) {
-      if (source.level() != Level.SYNCED) {
-        throw e;
-      } // otherwise all that it has acknowledged is durable, and a failed log needs a backup most
-    }
-  }
-
-  /** Takes one replay for both, so that no truncation comes between them. */
-  private long compareAndCopy(Wal source, long firstLsn) throws IOException {
-    long lastLsn = source.durableLsn();
-    long fromLsn = firstLsn;
+  /** Takes one replay to compare and to copy, so that no truncation comes between them. */
+  private void copy(State now) throws IOException {
+    long origin = log.originOf(now.lastLsn());
     if (old != null) {
-      requireReaching(lastLsn);
-      fromLsn = Math.max(firstLsn, old.firstLsn());
-      if (fromLsn > old.lastLsn() && firstLsn != old.firstLsn()) {
-        throw nothingInCommon(firstLsn, "keep the last record of each backup in the source");
-      }
+      oldLsn = old.continuesAfter(now.firstLsn());
+    } else if (!now.ofStore()) {
+      oldLsn = now.firstLsn() - 1;
     }
-    long heldLsn = old == null ? firstLsn - 1 : old.lastLsn();
-    replay(
-        source,
-        fromLsn,
-        lastLsn,
-        (lsn, record) -> {
-          if (lsn <= heldLsn) {
-            compare(lsn, record);
-            return;
-          } else if (lsn == heldLsn + 1) {
-            begin(BackupLabel.NO_ID);
-            target.reach(heldLsn);
-          }
-          target.append(lsn, record);
-        });
-    begin(BackupLabel.NO_ID); // if there was no new record
-    target.reach(heldLsn);
-    return lastLsn;
+    long comparedLsn = old == null ? Long.MAX_VALUE : requirePrefix(now);
+    long heldLsn = Math.max(oldLsn, now.snapshotLsn());
+    if (heldLsn + 1 < now.firstLsn()) {
+      throw old == null
+          ? SnapshotFiles.missing(now.firstLsn())
+          : nothingInCommon(now, "it has discarded records that the backup lacks");
+    }
+    long visitedLsn =
+        log.replay(
+            Math.min(comparedLsn, heldLsn + 1),
+            now.lastLsn(),
+            (lsn, record) -> {
+              if (lsn > heldLsn) {
+                begin(now, heldLsn); // in the replay, which keeps the records after the snapshot
+                target.append(lsn, record);
+              } else if (lsn <= oldLsn && !overlap.matches(lsn, record)) {
+                throw mismatch("its record at lsn=" + lsn + " differs from the source's");
+              }
+            });
+    long originNow = log.originOf(now.lastLsn());
+    if (visitedLsn < now.lastLsn() || (originNow != 0 && originNow != origin)) {
+      throw new IOException(
+          "the source was truncated below lsn=" + now.lastLsn() + " during the backup");
+    }
+    begin(now, heldLsn); // if there was no new record
+    finish(now, origin);
   }
 
   /**
-   * Backs up a store that keeps the snapshot {@code snapshotLsn}, if that is not 0, and the records
-   * after it. They are durable up to {@code lastLsn}.
+   * Refuses a backup that is no earlier state of the source, as far as that shows without records.
+   *
+   * @return the first record that must still be compared; {@link Long#MAX_VALUE} for none
    */
-  void fromStore(Wal source, SnapshotFiles files, long snapshotLsn, long lastLsn)
-      throws IOException {
-    requireCurrent(source);
-    UUID id =
-        source instanceof Backup.Identified identified
-            ? identified.logId()
-            : StoredLog.id(files.disk()).orElse(UNKNOWN_ID);
-    long newestLsn = snapshotLsn;
-    if (old != null) {
-      requireEarlierState(source, id, files, snapshotLsn, lastLsn);
-      newestLsn = Math.max(snapshotLsn, old.snapshotLsn());
-    }
-    // A snapshot that only an interrupted update has named is copied again: its sync may have
-    // failed.
-    boolean copies =
-        newestLsn == snapshotLsn && snapshotLsn > (old == null ? 0 : old.label().snapshotLsn());
-    if (copies) {
-      files.check(snapshotLsn);
-    }
-    begin(id);
-    if (copies) {
-      files.copyTo(new SnapshotFiles(target.disk()), snapshotLsn);
-    }
-    long heldLsn = Math.max(snapshotLsn, old == null ? 0 : old.lastLsn());
-    target.reach(heldLsn);
-    replay(source, heldLsn + 1, lastLsn, target::append);
-    finish(newestLsn + 1, new BackupLabel(false, lastLsn, newestLsn, id));
-  }
-
-  private void requireEarlierState(
-      Wal source, UUID id, SnapshotFiles files, long snapshotLsn, long lastLsn) throws IOException {
-    requireReaching(lastLsn);
-    if (old.firstLsn() > Math.max(snapshotLsn, old.snapshotLsn()) + 1) {
+  private long requirePrefix(State now) throws IOException {
+    BackupLabel label = old.label();
+    boolean sameLog = !now.id().equals(BackupLabel.NO_ID) && now.id().equals(label.sourceId());
+    if (old.snapshotLsn() > 0 && !now.ofStore() && !sameLog) {
+      throw mismatch("it holds a store, and the source is a log");
+    } else if (oldLsn > now.lastLsn()) {
+      throw mismatch("it reaches lsn=" + oldLsn + ", and the source only lsn=" + now.lastLsn());
+    } else if (now.ofStore() && old.firstLsn() > newestSnapshotLsn(now) + 1) {
       throw mismatch("it holds a log that starts at lsn=" + old.firstLsn() + ", and no store");
     }
-    boolean sameSnapshot = snapshotLsn == old.snapshotLsn();
-    if (sameSnapshot && snapshotLsn > 0 && digest(files) != digest(new SnapshotFiles(old.disk()))) {
-      files.check(snapshotLsn);
-      throw mismatch("its snapshot at lsn=" + snapshotLsn + " differs from the source's");
+    long origin = sameLog && label.origin() != 0 ? log.originOf(label.lastLsn()) : 0;
+    boolean replaced = origin != 0 && origin != label.origin();
+    boolean proven = origin != 0 && !replaced && oldLsn <= label.lastLsn();
+    // A new snapshot discards records, which takes a log that knows all its segments.
+    if (overlap == null && (!proven || now.snapshotLsn() > label.snapshotLsn())) {
+      readOld(() -> StoredBackup.read(target.disk()));
     }
-    long comparedFromLsn =
-        despiteCleaning(
-            source,
-            firstLsn -> {
-              long fromLsn = Math.max(firstLsn, old.firstLsn());
-              replay(source, fromLsn, old.lastLsn(), this::compare);
-              return fromLsn;
-            });
-    boolean compared = comparedFromLsn <= old.lastLsn() || sameSnapshot || old.lastLsn() == 0;
-    // Then the source's snapshot replaces all of the backup, so no two histories can mix.
-    boolean replaces = snapshotLsn >= old.lastLsn() && id.equals(old.label().sourceId());
-    if (!compared && !replaces) {
-      throw nothingInCommon(source.firstLsn(), "it may be another store, or a restored one");
+    if (proven) {
+      return Long.MAX_VALUE;
     }
-  }
-
-  private long digest(SnapshotFiles files) throws IOException {
-    return files.addTo(new Digest(), old.snapshotLsn()).finish();
-  }
-
-  private void requireReaching(long lastLsn) throws BackupMismatchException {
-    if (old.lastLsn() > lastLsn) {
-      throw mismatch("it reaches lsn=" + old.lastLsn() + ", and the source only lsn=" + lastLsn);
+    long fromLsn = Math.max(now.firstLsn(), old.firstLsn());
+    boolean sameStart =
+        old.snapshotLsn() == 0 ? now.firstLsn() <= old.firstLsn() : isSameSnapshot(now);
+    // The source's snapshot then stands for all of the backup, so no two histories can mix. Only
+    // another leader of a replicated log has a reason for an older snapshot than the backup's.
+    long coveredLsn = log instanceof Backup.Identified ? newestSnapshotLsn(now) : now.snapshotLsn();
+    boolean superseded = (sameLog && coveredLsn >= oldLsn) || oldLsn == 0;
+    if (replaced && !sameStart && oldLsn > 0) {
+      throw mismatch("the source has replaced its record at lsn=" + label.lastLsn());
+    } else if (fromLsn > oldLsn && !sameStart && !superseded) {
+      throw nothingInCommon(now, "it may be another log or store, or a restored one");
     }
+    return fromLsn <= oldLsn ? fromLsn : Long.MAX_VALUE;
   }
 
-  private void compare(long lsn, ByteBuffer record) throws IOException {
-    if (!overlap.matches(lsn, record)) {
-      throw mismatch("its record at lsn=" + lsn + " differs from the source's");
+  private long newestSnapshotLsn(State now) {
+    return Math.max(now.snapshotLsn(), old == null ? 0 : old.snapshotLsn());
+  }
+
+  /** Throws if both have a snapshot of the same LSN, and these differ. */
+  private boolean isSameSnapshot(State now) throws IOException {
+    long lsn = now.snapshotLsn();
+    if (lsn != old.snapshotLsn()) {
+      return false;
     }
-  }
-
-  private static void replay(Wal source, long fromLsn, long toLsn, RecordVisitor visitor)
-      throws IOException {
-    if (source.replay(fromLsn, toLsn, visitor) < toLsn) {
-      throw new IOException("the source was truncated below lsn=" + toLsn + " during the backup");
-    }
-  }
-
-  private interface Attempt {
-    long from(long firstLsn) throws IOException;
-  }
-
-  private static long despiteCleaning(Wal source, Attempt attempt) throws IOException {
-    for (int i = 0; i < MAX_ATTEMPTS; i++) {
-      long firstLsn = source.firstLsn();
-      try {
-        return attempt.from(firstLsn);
-      } catch (IllegalArgumentException e) {
-        if (source.firstLsn() == firstLsn) {
-          throw e;
-        }
+    try (OpenSnapshot held = new SnapshotFiles(target.disk()).open(lsn)) {
+      if (held.addTo(new Digest()).finish() != now.snapshot().addTo(new Digest()).finish()) {
+        now.snapshot().check();
+        throw mismatch("its snapshot at lsn=" + lsn + " differs from the source's");
       }
     }
-    throw new IOException(
-        "the source discarded its first records before each of " + MAX_ATTEMPTS + " replays");
+    return true;
   }
 
-  private void begin(UUID sourceId) throws IOException {
+  /** Takes every step that comes before the record after {@code heldLsn}, once. */
+  private void begin(State now, long heldLsn) throws IOException {
     if (begun) {
       return;
-    } else if (old == null) {
-      target.beginAnew();
-    } else {
-      BackupLabel last = old.label();
-      new BackupLabel(true, last.lastLsn(), last.snapshotLsn(), sourceId).store(target.disk());
+    }
+    // A snapshot that only an interrupted update has named is written again: its sync may have
+    // failed.
+    long snapshotLsn = newestSnapshotLsn(now);
+    boolean isNew = snapshotLsn > (old == null ? 0 : old.label().snapshotLsn());
+    boolean copies = isNew && snapshotLsn == now.snapshotLsn();
+    if (copies) {
+      now.snapshot().check();
     }
     begun = true;
+    if (old == null) {
+      target.beginAnew();
+    } else {
+      long ownOrigin = reading(() -> target.continueAfter(oldLsn, old));
+      BackupLabel last = old.label();
+      last.updating(now.id(), log.originOf(last.lastLsn()), ownOrigin).store(target.disk());
+    }
+    if (copies) {
+      now.snapshot().copyTo(target.disk());
+    } else if (isNew) {
+      new SnapshotFiles(target.disk()).rewrite(snapshotLsn);
+    }
+    target.reach(heldLsn);
   }
 
-  private void finish(long firstLsn, BackupLabel label) throws IOException {
-    target.closeLog(firstLsn);
-    new SnapshotFiles(target.disk()).deleteOlder(label.snapshotLsn());
-    label.store(target.disk());
+  private void finish(State now, long origin) throws IOException {
+    long snapshotLsn = newestSnapshotLsn(now);
+    long firstLsn = target.closeLog(snapshotLsn + 1);
+    new SnapshotFiles(target.disk()).deleteOlder(snapshotLsn);
+    long files = StoredBackup.digestOfFiles(target.disk());
+    new BackupLabel(false, now.lastLsn(), snapshotLsn, now.id(), origin, firstLsn, files)
+        .store(target.disk());
     if (old == null) {
       target.removeMark();
     }
   }
 
-  private BackupMismatchException nothingInCommon(long firstLsn, String hint) {
+  private BackupMismatchException nothingInCommon(State now, String hint) {
     return mismatch(
         "it ends at lsn=%s and the source starts at lsn=%s, so they have no record to compare (%s)"
-            .formatted(old.lastLsn(), firstLsn, hint));
+            .formatted(oldLsn, now.firstLsn(), hint));
   }
 
   private BackupMismatchException mismatch(String reason) {
@@ -274,10 +222,5 @@ final class BackupUpdate implements Closeable {
     return new BackupMismatchException(
         "directory=%s can't be continued as a backup of this source: %s. It is unchanged; back up into a new directory"
             .formatted(directory, reason));
-  }
-
-  @Override
-  public void close() throws IOException {
-    target.close();
   }
 }

@@ -9,6 +9,7 @@ import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.commit.SegmentedLog;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FailStopDisk;
 import org.ackmark.wal.io.FileMethod;
@@ -113,6 +114,22 @@ final class CopyTarget implements Closeable {
     }
   }
 
+  /**
+   * Opens the log of an earlier backup, and removes its records above {@code lsn}.
+   *
+   * @return the origin of the records that are appended next
+   */
+  long continueAfter(long lsn, StoredBackup old) throws IOException {
+    log =
+        old.log() == null
+            ? SegmentedLog.resume(new Unmarked(), OPTIONS, old.firstLsn(), old.lastLsn())
+            : Wal.open(new Unmarked(), OPTIONS);
+    if (log.appendedLsn() > lsn) {
+      log.truncateAfter(lsn);
+    }
+    return log.originOf(log.appendedLsn() + 1);
+  }
+
   /** Opens or creates the log. If it ends before {@code lsn}, its records are discarded. */
   void reach(long lsn) throws IOException {
     if (log == null) {
@@ -132,13 +149,18 @@ final class CopyTarget implements Closeable {
     log.append(record);
   }
 
-  /** Makes the records durable, discards those below {@code firstLsn}, and closes the log. */
-  void closeLog(long firstLsn) throws IOException {
+  /**
+   * Makes the records durable, discards those below {@code firstLsn}, and closes the log.
+   *
+   * @return the log's low-water mark
+   */
+  long closeLog(long firstLsn) throws IOException {
     if (log.appendedLsn() > log.durableLsn()) {
       Uninterrupted.run(() -> log.await(log.appendedLsn(), Level.SYNCED));
     }
     log.truncateBefore(firstLsn);
     log.close();
+    return log.firstLsn();
   }
 
   @Override

@@ -162,7 +162,7 @@ public final class LogStore implements KeyValue {
       return loadedLsn;
     }
     try {
-      files.copyTo(files, loadedLsn);
+      files.rewrite(loadedLsn);
       return loadedLsn;
     } catch (NoSpaceException e) {
       return firstLsn - 1;
@@ -339,19 +339,17 @@ public final class LogStore implements KeyValue {
     }
   }
 
-  /** Backs up every visible write, and keeps the files that hold them meanwhile. */
-  long backUp(BackupUpdate update) throws IOException {
-    long snapshotLsn = snapshots.pin(recovery.snapshotLsn());
-    try {
-      long lastLsn = visible().lsn();
-      if (lastLsn > log.durableLsn()) {
-        Uninterrupted.run(() -> Snapshots.syncLog(log, lastLsn));
-      }
-      update.fromStore(log, files, snapshotLsn, lastLsn);
-      return lastLsn;
-    } finally {
-      snapshots.unpin(snapshotLsn);
+  /** What a backup of every visible write reads. */
+  BackupSource backupSource() {
+    return new BackupSource(log, Optional.of(files.disk()), true, this::syncVisible);
+  }
+
+  private long syncVisible() throws IOException {
+    long lastLsn = visible().lsn();
+    if (lastLsn > log.durableLsn()) {
+      Uninterrupted.run(() -> Snapshots.syncLog(log, lastLsn));
     }
+    return lastLsn;
   }
 
   /** The LSN up to which the newest durable snapshot holds every record; 0 when there is none. */

@@ -1,8 +1,6 @@
 package org.ackmark.wal.store;
 
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -48,7 +46,7 @@ record SnapshotFiles(Disk disk) {
     throw refused.isEmpty() ? missing(firstLsn) : refused.getFirst();
   }
 
-  private static CorruptSnapshotException missing(long firstLsn) {
+  static CorruptSnapshotException missing(long firstLsn) {
     return new CorruptSnapshotException(
         SnapshotName.of(firstLsn - 1),
         0,
@@ -64,50 +62,15 @@ record SnapshotFiles(Disk disk) {
     }
   }
 
-  /** Throws {@link CorruptSnapshotException} when a snapshot is damaged. Loads no entry. */
-  void check(long lsn) throws IOException {
-    String name = SnapshotName.of(lsn);
-    try (LogFile file = disk.open(name, FileMethod.FDATASYNC)) {
-      SnapshotReader.verify(name, lsn, file);
-    }
+  /** Throws {@link java.nio.file.NoSuchFileException} when a newer snapshot has replaced it. */
+  OpenSnapshot open(long lsn) throws IOException {
+    return new OpenSnapshot(lsn, disk.open(SnapshotName.of(lsn), FileMethod.FDATASYNC));
   }
 
-  /** Adds the bytes of a snapshot to {@code digest}. */
-  Digest addTo(Digest digest, long lsn) throws IOException {
-    forEachPart(lsn, (part, _) -> digest.add(part.asByteBuffer()));
-    return digest;
-  }
-
-  /** Copies a snapshot. The copy is durable on return, and older snapshots are unchanged. */
-  void copyTo(SnapshotFiles target, long lsn) throws IOException {
-    target.deleteTemporaries();
-    WholeFile.write(
-        target.disk,
-        SnapshotName.temporary(lsn),
-        SnapshotName.of(lsn),
-        copy ->
-            forEachPart(
-                lsn,
-                (part, offset) -> {
-                  if (offset > 0 && offset % SnapshotWriter.SLICE_BYTES == 0) {
-                    copy.sync(); // the device may be that of a live log
-                  }
-                  copy.write(part, 0, part.byteSize(), offset);
-                }));
-  }
-
-  private interface PartVisitor {
-    void visit(MemorySegment part, long offset) throws IOException;
-  }
-
-  private void forEachPart(long lsn, PartVisitor visitor) throws IOException {
-    try (Arena arena = Arena.ofConfined();
-        LogFile file = disk.open(SnapshotName.of(lsn), FileMethod.FDATASYNC)) {
-      MemorySegment part = arena.allocate(Math.min(file.sizeBytes(), SnapshotFormat.CHUNK_BYTES));
-      long offset = 0;
-      for (long bytes; (bytes = file.read(part, 0, part.byteSize(), offset)) > 0; offset += bytes) {
-        visitor.visit(part.asSlice(0, bytes), offset);
-      }
+  /** Writes a snapshot again, because the sync of its name may have failed. Durable on return. */
+  void rewrite(long lsn) throws IOException {
+    try (OpenSnapshot snapshot = open(lsn)) {
+      snapshot.copyTo(disk);
     }
   }
 
@@ -138,7 +101,7 @@ record SnapshotFiles(Disk disk) {
     }
   }
 
-  private List<Long> lsnsDescending() throws IOException {
+  List<Long> lsnsDescending() throws IOException {
     List<Long> lsns = new ArrayList<>();
     for (String name : disk.list()) {
       SnapshotName.lsn(name).ifPresent(lsns::add);

@@ -1,8 +1,6 @@
 package org.ackmark.wal.store;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalClosedException;
@@ -25,7 +23,6 @@ final class Snapshots {
   // Not a ReentrantLock, which a thread keeps if its stack overflows while it takes it.
   private Thread working; // whose turn it is; guarded by this, like the next field
   private boolean closed;
-  private final List<Long> pinnedLsns = new ArrayList<>(); // guarded by this; one for each backup
   private volatile long durableLsn;
 
   /** Starts with the durable snapshot {@code durableLsn}; 0 when there is none. */
@@ -42,27 +39,6 @@ final class Snapshots {
     return durableLsn;
   }
 
-  /**
-   * Keeps the newest snapshot and the records after it until {@link #unpin}. Does not wait for a
-   * snapshot in progress, whose cleaning spares them in any case.
-   *
-   * @param loadedLsn of the snapshot that the store was opened with, which may not be durable
-   * @return the snapshot's LSN; 0 when there is none
-   */
-  synchronized long pin(long loadedLsn) {
-    pinnedLsns.add(Math.max(durableLsn, loadedLsn));
-    return pinnedLsns.getLast();
-  }
-
-  synchronized void unpin(long lsn) {
-    pinnedLsns.remove(Long.valueOf(lsn));
-  }
-
-  /** Records up to this LSN, and snapshots below it, may be deleted. */
-  private synchronized long replacedLsn() {
-    return pinnedLsns.stream().reduce(durableLsn, Math::min);
-  }
-
   long take() throws IOException, InterruptedException {
     try {
       awaitTurn();
@@ -73,7 +49,7 @@ final class Snapshots {
         durableLsn = state.lsn();
       }
       raiseLowWaterMark();
-      files.deleteOlder(replacedLsn());
+      files.deleteOlder(durableLsn);
       return durableLsn;
     } finally {
       endTurn();
@@ -115,7 +91,7 @@ final class Snapshots {
   private void raiseLowWaterMark() throws IOException {
     ages.sample(options.clockNs().getAsLong(), queue.visible().lsn());
     long wanted = options.lowWaterMark().firstKeptLsn(durableLsn, ages);
-    long mark = Math.min(wanted, replacedLsn() + 1);
+    long mark = Math.min(wanted, durableLsn + 1);
     if (mark > log.firstLsn()) {
       log.truncateBefore(mark);
     }

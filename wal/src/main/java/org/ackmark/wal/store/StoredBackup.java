@@ -1,9 +1,12 @@
 package org.ackmark.wal.store;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.ackmark.wal.CorruptLogException;
 import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.FileMethod;
+import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.ReplicaDirectory;
 import org.ackmark.wal.io.UnfinishedCopy;
 import org.ackmark.wal.segment.StoredLog;
@@ -12,6 +15,7 @@ import org.ackmark.wal.segment.StoredLog;
  * What the directory of a backup, or of any closed log or store, holds. Reading it changes no file.
  * The caller holds the directory's lock. Not thread-safe.
  *
+ * @param log null if only the label was read
  * @param label for a directory without one, a label that fits its records
  * @param firstLsn the first record that counts
  * @param lastLsn the last record, or the snapshot's LSN if that is higher
@@ -19,6 +23,27 @@ import org.ackmark.wal.segment.StoredLog;
  */
 record StoredBackup(
     Disk disk, StoredLog log, BackupLabel label, long firstLsn, long lastLsn, long snapshotLsn) {
+
+  /** Believes the label if the files are as its update left them; otherwise like {@link #read}. */
+  static StoredBackup skim(Disk disk) throws IOException {
+    BackupLabel label = disk.list().contains(BackupLabel.NAME) ? BackupLabel.load(disk) : null;
+    if (label == null || label.updating() || label.state() != digestOfFiles(disk)) {
+      return read(disk);
+    }
+    return new StoredBackup(
+        disk, null, label, label.firstLsn(), label.lastLsn(), label.snapshotLsn());
+  }
+
+  /** Covers names and sizes. It changes when the log is opened, because that makes a segment. */
+  static long digestOfFiles(Disk disk) throws IOException {
+    Digest digest = new Digest();
+    for (String name : disk.list().stream().filter(CopyTarget::isOfLogOrStore).sorted().toList()) {
+      try (LogFile file = disk.open(name, FileMethod.FDATASYNC)) {
+        digest.add(StandardCharsets.UTF_8.encode(name)).add(file.sizeBytes());
+      }
+    }
+    return digest.finish();
+  }
 
   /** Checks every record and the snapshot, and throws when they are damaged or don't fit. */
   static StoredBackup read(Disk disk) throws IOException {
@@ -28,7 +53,7 @@ record StoredBackup(
     BackupLabel label =
         names.contains(BackupLabel.NAME)
             ? BackupLabel.load(disk)
-            : new BackupLabel(false, log.lastLsn(), 0, BackupLabel.NO_ID);
+            : new BackupLabel(false, log.lastLsn(), 0, BackupLabel.NO_ID, 0, 0, 0);
     long snapshotLsn = SnapshotFiles.highestLsn(disk);
     boolean mayBeInstalling =
         names.contains(ReplicaDirectory.TERMS)
@@ -43,7 +68,9 @@ record StoredBackup(
               + (mayBeInstalling ? "; open the replica once, so that it installs its copy" : ""));
     }
     if (snapshotLsn > 0) {
-      new SnapshotFiles(disk).check(snapshotLsn);
+      try (OpenSnapshot snapshot = new SnapshotFiles(disk).open(snapshotLsn)) {
+        snapshot.check();
+      }
     }
     if (snapshotLsn <= log.lastLsn()) {
       return new StoredBackup(disk, log, label, log.firstLsn(), log.lastLsn(), snapshotLsn);
@@ -72,6 +99,22 @@ record StoredBackup(
           "directory=%s was written to after its backup at lsn=%s; to copy it as it is, delete its file %s"
               .formatted(disk, label.lastLsn(), BackupLabel.NAME));
     }
+    return promisedLsn();
+  }
+
+  private long promisedLsn() {
     return Math.max(label.lastLsn(), Math.max(snapshotLsn, firstLsn - 1));
+  }
+
+  /**
+   * The last record that an update keeps. It copies again those that an interrupted update has
+   * added, if the source still can, because the source was free to replace them.
+   */
+  long continuesAfter(long sourceFirstLsn) {
+    boolean added =
+        label.updating() && label.state() != 0 && label.state() == log.originOf(lastLsn);
+    return added && sourceFirstLsn <= promisedLsn() + 1
+        ? Math.min(lastLsn, promisedLsn())
+        : lastLsn;
   }
 }

@@ -18,6 +18,7 @@
  * <p>{@link org.ackmark.wal.store.Backup} backs up and restores logs and stores.
  *
  * <p>Depends on the contract of the log ({@code org.ackmark.wal}) and on {@code
- * org.ackmark.wal.io}. Backups also read segment files, through {@code org.ackmark.wal.segment}.
+ * org.ackmark.wal.io}. Backups also use {@code org.ackmark.wal.segment} and {@code
+ * org.ackmark.wal.commit}, to read a closed log and to append to it.
  */
 package org.ackmark.wal.store;

@@ -26,6 +26,7 @@ import org.ackmark.wal.io.NoSpaceException;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -126,6 +127,23 @@ class BackupCrashTest {
     }
     assertTrue(Set.of("1: a", "1: a b", "1: a b c").containsAll(opened), opened.toString());
     assertEquals(Set.of("1: a", "1: a b c"), restored);
+  }
+
+  @Test
+  @Tag("deep")
+  void shouldNotLoseTheRecordsThatALaterUpdateLeavesUnread() throws Exception {
+    SimDisk backup = new SimDisk("backup");
+    String large = "x".repeat(1 << 20);
+    Reading reading = disk -> records(disk).replace(large, "X");
+    try (Wal source = log(large)) {
+      Backup.update(source, backup);
+      commit(source, "b");
+      source.truncateBefore(Backup.update(source, backup) + 1);
+      commit(source, "c");
+      interrupt(backup, to -> Backup.update(source, to), reading, "1: X b c");
+    }
+    assertEquals(Set.of("1: X b", "1: X b c"), opened);
+    assertEquals(Set.of("1: X b", "1: X b c"), restored);
   }
 
   @Test

@@ -20,6 +20,7 @@ import java.util.UUID;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.LogLockedException;
+import org.ackmark.wal.io.Uninterrupted;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
@@ -116,7 +117,10 @@ class LogBackupTest {
       Backup.update(source, backup);
       commit(source, "c", "d");
       source.truncateBefore(3);
-      assertMismatch("no record to compare", source);
+      try (Wal other = log("a", "b", "c", "d")) {
+        other.truncateBefore(3);
+        assertMismatch("no record to compare", other);
+      }
       source.truncateBefore(4);
       assertMismatch("new directory", source);
     }
@@ -197,14 +201,84 @@ class LogBackupTest {
   }
 
   @Test
+  void shouldContinueASourceThatHasDiscardedAllOfItsBackup() throws Exception {
+    SimDisk disk = new SimDisk("source");
+    try (Wal source = log(disk)) {
+      commit(source, "a", "b");
+      source.truncateBefore(Backup.update(source, backup) + 1);
+    }
+    log(disk).close();
+    try (Wal source = log(disk)) {
+      commit(source, "c");
+      Backup.update(source, backup);
+    }
+    assertEquals("1: a b c", records(restored(backup)));
+  }
+
+  @Test
+  void shouldRefuseADifferenceInRecordsThatTheSourceHasDiscarded() throws Exception {
+    try (Wal source = log("a", "b", "c")) {
+      Backup.update(source, backup);
+      source.truncateAfter(1);
+      commit(source, "x", "c", "d");
+      source.truncateBefore(3);
+      assertMismatch("has replaced its record at lsn=3", source);
+    }
+  }
+
+  @Test
+  void shouldNotMixRecordsThatAreReplacedDuringTheUpdate() throws Exception {
+    try (Wal source = log("a", "b")) {
+      Backup.update(source, backup);
+      commit(source, "c");
+      Wal replaced =
+          Backups.wrapped(
+              source,
+              method -> {
+                if (method.equals("replay")) {
+                  source.truncateAfter(1);
+                  source.append(UTF_8.encode("x"));
+                  long lsn = source.append(UTF_8.encode("y"));
+                  Uninterrupted.run(() -> source.commit(lsn));
+                }
+              });
+      assertThrows(IOException.class, () -> Backup.update(replaced, backup));
+    }
+    assertEquals("1: a b", records(restored(backup)));
+  }
+
+  @Test
+  void shouldNotDropWhatAUserHasAppendedToAnInterruptedBackup() throws Exception {
+    try (Wal source = log("a")) {
+      Backup.update(source, backup);
+      commit(source, "b", "c");
+      backup.hook(step -> {
+        if (step.kind() == Operation.Kind.CREATE
+            && step.name().equals(BackupLabel.TEMPORARY)
+            && BackupLabel.load(backup).updating()) {
+          throw new IOException("full");
+        }
+      });
+      assertThrows(IOException.class, () -> Backup.update(source, backup));
+      backup.hook(_ -> {});
+      try (Wal opened = log(backup)) {
+        commit(opened, "mine");
+      }
+      commit(source, "d");
+      assertMismatch("lsn=4 differs", source);
+    }
+  }
+
+  @Test
   void shouldKeepTheFormatOfTheLabel() throws Exception {
-    BackupLabel label = new BackupLabel(true, 42, 7, new UUID(1, 2));
+    BackupLabel label = new BackupLabel(true, 42, 7, new UUID(1, 2), 3, 8, 4);
     label.store(backup);
 
     assertEquals(label, BackupLabel.load(backup));
     assertEquals(
-        "41434b4241434b3101000000010000002a00000000000000"
-            + "07000000000000000100000000000000020000000000000045162a24",
+        "41434b4241434b3102000000010000002a00000000000000"
+            + "070000000000000001000000000000000200000000000000"
+            + "030000000000000008000000000000000400000000000000790e7223",
         HexFormat.of().formatHex(backup.contents("backup.label")));
   }
 }

@@ -14,6 +14,7 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.Test;
 
 /** A store's backup holds one state of its source, although the store cleans its log. */
 class StoreBackupTest {
+  private static final StoreOptions KEEPING = StoreOptions.DEFAULTS.withLowWaterMark((_, _) -> 1);
+
   private final SimDisk live = new SimDisk("live");
   private final SimDisk backup = new SimDisk("backup");
 
@@ -142,6 +145,7 @@ class StoreBackupTest {
                         switch (method.getName()) {
                           case "logId" -> new UUID(1, 2);
                           case "requireCurrent" -> null;
+                          case "originOf" -> 0L; // the default; those of two directories differ
                           default -> method.invoke(log, arguments);
                         });
           };
@@ -162,5 +166,46 @@ class StoreBackupTest {
       live.corrupt(SnapshotName.of(source.snapshot()), 40, 0);
       assertRefused("checksum", backup, () -> Backup.update(source, backup));
     }
+  }
+
+  @Test
+  void shouldNotLeaveOutTheSnapshotBesideALog() throws Exception {
+    try (LogStore source = store(live)) {
+      put(source, "a");
+      source.snapshot();
+      put(source, "b");
+    }
+    try (Wal log = log(live)) {
+      assertEquals(2, Backup.update(log, backup));
+    }
+    assertEquals("ab", keys(restored(backup)));
+  }
+
+  @Test
+  void shouldRefuseALogThatItsSnapshotDoesNotMeet() throws Exception {
+    try (LogStore source = Machine.of(live, Variant.GROUP).open(KEEPING)) {
+      put(source, "a", "b");
+      source.snapshot();
+      put(source, "c");
+    }
+    try (Wal log = log(live.crash(CrashClass.PROCESS, 0))) {
+      log.truncateAfter(1);
+      assertRefused("ends before its snapshot", backup, () -> Backup.update(log, backup));
+    }
+    try (Wal log = log(live)) {
+      log.truncateBefore(4);
+      assertRefused("snapshot is missing", backup, () -> Backup.update(log, backup));
+    }
+  }
+
+  @Test
+  void shouldNotRefuseADamagedSnapshotThatTheStoreCanDoWithout() throws Exception {
+    try (LogStore source = Machine.of(live, Variant.GROUP).open(KEEPING)) {
+      put(source, "a");
+      live.corrupt(SnapshotName.of(source.snapshot()), 40, 0);
+      put(source, "b");
+      Backup.update(source, backup);
+    }
+    assertEquals("ab", keys(restored(backup)));
   }
 }

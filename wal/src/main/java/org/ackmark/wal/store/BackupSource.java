@@ -1,0 +1,119 @@
+package org.ackmark.wal.store;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.ackmark.wal.CorruptLogException;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Wal;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.segment.StoredLog;
+
+/**
+ * A live log and the snapshots beside it, as a backup reads them. Nothing keeps their owner from
+ * replacing either, so the backup starts again if that happens before it has opened both.
+ *
+ * @param ofStore whether the log is known to be a store's, even without a snapshot
+ * @param sync makes durable what the backup must hold, and returns its last LSN
+ */
+record BackupSource(
+    Wal log,
+    Optional<Disk> directory,
+    boolean ofStore,
+    ScopedValue.CallableOp<Long, IOException> sync) {
+  private static final int MAX_ATTEMPTS = 100;
+
+  /**
+   * What the source held at one moment.
+   *
+   * @param snapshot null when there is none
+   */
+  record State(UUID id, boolean ofStore, OpenSnapshot snapshot, long firstLsn, long lastLsn) {
+    long snapshotLsn() {
+      return snapshot == null ? 0 : snapshot.lsn();
+    }
+  }
+
+  /** Must write nothing before it has checked the snapshot and begun its replay. */
+  interface Copy {
+    void of(State state) throws IOException;
+  }
+
+  static BackupSource of(Wal log) {
+    return new BackupSource(log, log.directory(), false, () -> syncAppended(log));
+  }
+
+  private static long syncAppended(Wal log) throws IOException {
+    long lsn = log.appendedLsn();
+    try {
+      if (lsn > log.durableLsn()) {
+        Uninterrupted.run(() -> log.await(lsn, Level.SYNCED));
+      }
+    } catch (IOException e) {
+      if (log.level() != Level.SYNCED) {
+        throw e;
+      } // otherwise all that it has acknowledged is durable, and a failed log needs a backup most
+    }
+    return log.durableLsn();
+  }
+
+  /** Passes the newest state to {@code copy}, and returns its last LSN. */
+  long read(Copy copy) throws IOException {
+    UUID id = currentId();
+    CorruptSnapshotException damage = null;
+    long damagedLsn = Long.MAX_VALUE;
+    for (int i = 0; i < MAX_ATTEMPTS; i++) {
+      long firstLsn = log.firstLsn(); // first, so that a snapshot which reaches it is listed
+      List<Long> lsns = snapshotLsns();
+      long belowLsn = damagedLsn;
+      long lsn = lsns.stream().filter(listed -> listed < belowLsn).findFirst().orElse(0L);
+      if (damage != null && lsn + 1 < firstLsn) {
+        throw damage;
+      }
+      try (OpenSnapshot snapshot = lsn == 0 ? null : new SnapshotFiles(directory.get()).open(lsn)) {
+        long lastLsn = sync.call();
+        if (lastLsn < lsn) {
+          throw new CorruptLogException(
+              SnapshotName.of(lsn), 0, lastLsn + 1, "the source's log ends before its snapshot");
+        }
+        copy.of(new State(id, ofStore || !lsns.isEmpty(), snapshot, firstLsn, lastLsn));
+        return lastLsn;
+      } catch (CorruptSnapshotException e) { // like the store, do without it if the log allows
+        if (lsn == 0 || lsn + 1 < firstLsn) {
+          throw e;
+        }
+        damage = e;
+        damagedLsn = lsn;
+      } catch (NoSuchFileException | IllegalArgumentException e) {
+        if (log.firstLsn() == firstLsn && snapshotLsns().equals(lsns)) {
+          throw e;
+        }
+      }
+    }
+    throw new IOException(
+        "the source discarded its first records before each of " + MAX_ATTEMPTS + " replays");
+  }
+
+  private UUID currentId() throws IOException {
+    if (log instanceof Backup.Identified identified) {
+      identified.requireCurrent();
+      return identified.logId();
+    }
+    return directory.isEmpty()
+        ? BackupLabel.NO_ID
+        : StoredLog.id(directory.get()).orElse(BackupLabel.NO_ID);
+  }
+
+  private List<Long> snapshotLsns() throws IOException {
+    if (directory.isEmpty()) {
+      return List.of();
+    }
+    SnapshotFiles files = new SnapshotFiles(directory.get());
+    List<Long> lsns = files.lsnsDescending();
+    // A listing during which one snapshot replaces another may show neither.
+    return lsns.isEmpty() ? files.lsnsDescending() : lsns;
+  }
+}
