@@ -1,0 +1,51 @@
+package org.ackmark.wal.store;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Map;
+import java.util.Optional;
+import org.ackmark.wal.Seeds;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Searches for a backup that does not restore to what it reported, is refused although it is a
+ * prefix of its source, or is continued although it is not. {@code -Dbackup.schedules} sets the
+ * number of schedules.
+ */
+@Tag("quick")
+class BackupScheduleIT {
+  private final long seed = Seeds.of(BackupScheduleIT.class);
+
+  private void search(int schedules, Map<String, Object> wrongAnswers) throws Exception {
+    for (int i = 0; i < schedules; i++) {
+      try {
+        new BackupSchedule(Seeds.nth(seed, i), wrongAnswers).run();
+      } catch (AssertionError e) {
+        throw new AssertionError("schedule=" + i + ": " + e.getMessage(), e);
+      }
+    }
+  }
+
+  private void assertFound(String text, Map<String, Object> wrongAnswers) {
+    String message =
+        assertThrows(AssertionError.class, () -> search(2000, wrongAnswers)).getMessage();
+    assertTrue(message.contains(text), message);
+  }
+
+  @Test
+  void shouldRestoreEveryBackupAndContinueOnlyAPrefix() throws Exception {
+    search(Integer.getInteger("backup.schedules", 100), Map.of());
+  }
+
+  @Test
+  void shouldNoticeALogThatHidesItsSnapshot() {
+    assertThrows(AssertionError.class, () -> search(2000, Map.of("directory", Optional.empty())));
+  }
+
+  @Test
+  void shouldNoticeALogThatHidesATruncation() {
+    assertFound("another history was continued", Map.of("originOf", 1L));
+  }
+}
