@@ -1,5 +1,9 @@
 package org.ackmark.wal.io;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -7,14 +11,15 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Locks a log directory exclusively by means of a lock file. Thread-safe.
+ * Locks a log directory by means of a lock file. Thread-safe.
  *
  * <p>The JDK's file locks are POSIX record locks. A process loses such a lock as soon as it closes
  * any descriptor of the file, for example after copying the file (see fcntl(2)). On Linux, this
@@ -29,6 +34,11 @@ final class DirectoryLock {
    */
   private static final Map<Object, LockFile> KEPT_OPEN = new HashMap<>();
 
+  /** The readers of this process share one lock, because the JDK refuses a second. Likewise. */
+  private static final Map<Object, Readers> READERS = new HashMap<>();
+
+  private record Readers(Closeable lock, Set<Object> holders) {}
+
   private DirectoryLock() {}
 
   private enum Attempt {
@@ -39,31 +49,53 @@ final class DirectoryLock {
 
   /** An open lock file. Closing it releases its lock; a second call does nothing. */
   private interface LockFile extends Closeable {
-    Attempt tryLock() throws IOException;
+    Attempt tryLock(boolean shared) throws IOException;
   }
 
   /**
    * Creates the file if it is missing. Returns a handle that releases the lock; empty if the lock
    * is already held.
    */
-  static synchronized Optional<Closeable> tryLock(Path path) throws IOException {
+  static synchronized Optional<Closeable> tryLock(Path path, boolean shared) throws IOException {
     LockFile kept = KEPT_OPEN.isEmpty() ? null : KEPT_OPEN.remove(identity(path));
     if (kept != null) {
-      return attempt(kept, path);
+      return attempt(kept, path, shared);
     }
+    boolean writes = !shared || Files.isWritable(path) || !Files.exists(path);
     if (ForeignFunctions.missing().isEmpty()) {
       try {
-        return attempt(new Descriptor(path.toString()), path);
+        return attempt(new Descriptor(path.toString(), writes), path, shared);
       } catch (InvalidArgumentException e) {
         // before Linux 3.15, and in some sandboxes, there are only record locks
       }
     }
-    return attempt(new Channel(path), path);
+    return attempt(new Channel(path, writes), path, shared);
   }
 
-  private static Optional<Closeable> attempt(LockFile file, Path path) throws IOException {
+  /** Like {@link #tryLock}, but only an exclusive lock stands in the way. */
+  static synchronized Optional<Closeable> tryLockShared(Path path) throws IOException {
+    Readers present = READERS.get(identity(path));
+    Optional<Closeable> lock = present == null ? tryLock(path, true) : Optional.of(present.lock);
+    if (lock.isEmpty()) {
+      return lock;
+    }
+    Object key = identity(path); // the file may be new
+    Object holder = new Object();
+    READERS.computeIfAbsent(key, _ -> new Readers(lock.get(), new HashSet<>())).holders.add(holder);
+    return Optional.of(() -> leave(key, holder));
+  }
+
+  private static synchronized void leave(Object key, Object holder) throws IOException {
+    Readers readers = READERS.get(key);
+    if (readers != null && readers.holders.remove(holder) && readers.holders.isEmpty()) {
+      READERS.remove(key).lock.close();
+    }
+  }
+
+  private static Optional<Closeable> attempt(LockFile file, Path path, boolean shared)
+      throws IOException {
     try {
-      Attempt attempt = file.tryLock();
+      Attempt attempt = file.tryLock(shared);
       if (attempt == Attempt.LOCKED) {
         return Optional.of(file);
       } else if (attempt == Attempt.RECORD_LOCKED_HERE) {
@@ -93,14 +125,15 @@ final class DirectoryLock {
     private final int fd;
     private boolean closed; // guarded by this
 
-    Descriptor(String path) throws IOException {
+    Descriptor(String path, boolean writes) throws IOException {
       this.path = path;
-      this.fd = FileCalls.open(path, FileCalls.O_RDWR | FileCalls.O_CREAT);
+      this.fd =
+          FileCalls.open(path, writes ? FileCalls.O_RDWR | FileCalls.O_CREAT : FileCalls.O_RDONLY);
     }
 
     @Override
-    public Attempt tryLock() throws IOException {
-      if (LockCalls.tryLock(fd, path)) {
+    public Attempt tryLock(boolean shared) throws IOException {
+      if (LockCalls.tryLock(fd, shared, path)) {
         return Attempt.LOCKED;
       }
       boolean here = LockCalls.lockHolder(fd, path) == ProcessHandle.current().pid();
@@ -123,14 +156,16 @@ final class DirectoryLock {
   }
 
   private record Channel(FileChannel channel) implements LockFile {
-    Channel(Path path) throws IOException {
-      this(FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+    Channel(Path path, boolean writes) throws IOException {
+      this(FileChannel.open(path, writes ? Set.of(READ, WRITE, CREATE) : Set.of(READ)));
     }
 
     @Override
-    public Attempt tryLock() throws IOException {
+    public Attempt tryLock(boolean shared) throws IOException {
       try {
-        return channel.tryLock() == null ? Attempt.HELD_ELSEWHERE : Attempt.LOCKED;
+        return channel.tryLock(0, Long.MAX_VALUE, shared) == null
+            ? Attempt.HELD_ELSEWHERE
+            : Attempt.LOCKED;
       } catch (OverlappingFileLockException e) {
         return Attempt.RECORD_LOCKED_HERE;
       }

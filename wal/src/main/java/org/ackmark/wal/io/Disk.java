@@ -2,7 +2,9 @@ package org.ackmark.wal.io;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The file operations on one log's directory, implemented by both the real and the simulated disk.
@@ -45,6 +47,19 @@ public interface Disk {
    * @throws LogLockedException when another process, or another log in this one, holds the lock
    */
   Closeable lock() throws IOException;
+
+  /**
+   * Like {@link #lock}, for a caller that only reads: any number of them may hold the lock at once.
+   * This default takes the exclusive lock.
+   */
+  default Closeable lockShared() throws IOException {
+    return lock();
+  }
+
+  /** The directory on the real file system; empty if it is not there, or that is unknown. */
+  default Optional<Path> path() {
+    return Optional.empty();
+  }
 
   /** The alignment in bytes that a {@link FileMethod#direct} file requires; a power of two. */
   int blockBytes();

@@ -2,7 +2,9 @@ package org.ackmark.wal.io;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A {@link Disk} that delegates every call to another disk. Subclasses observe operations or inject
@@ -69,6 +71,16 @@ public class ForwardingDisk implements Disk {
   @Override
   public Closeable lock() throws IOException {
     return below.lock();
+  }
+
+  @Override
+  public Closeable lockShared() throws IOException {
+    return below.lockShared();
+  }
+
+  @Override
+  public Optional<Path> path() {
+    return below.path();
   }
 
   @Override

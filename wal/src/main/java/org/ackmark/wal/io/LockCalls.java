@@ -19,11 +19,12 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.util.OptionalInt;
 
-/** Exclusive locks on a whole file, through the open file description locks of fcntl(2). */
+/** Locks on a whole file, through the open file description locks of fcntl(2). */
 final class LockCalls {
 
   private static final int F_OFD_GETLK = 36;
   private static final int F_OFD_SETLK = 37;
+  private static final short F_RDLCK = 0;
   private static final short F_WRLCK = 1;
   private static final short F_UNLCK = 2;
 
@@ -37,8 +38,8 @@ final class LockCalls {
   private LockCalls() {}
 
   /** Takes an open file description lock on the whole file; returns false if it is held. */
-  static boolean tryLock(int fd, String path) throws IOException {
-    return fcntl(fd, F_OFD_SETLK, F_WRLCK, path).isPresent();
+  static boolean tryLock(int fd, boolean shared, String path) throws IOException {
+    return fcntl(fd, F_OFD_SETLK, shared ? F_RDLCK : F_WRLCK, path).isPresent();
   }
 
   static void unlock(int fd, String path) throws IOException {

@@ -8,6 +8,7 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -122,13 +123,23 @@ public final class PosixDisk implements Disk {
    */
   @Override
   public Closeable lock() throws IOException {
+    return DirectoryLock.tryLock(lockFile(), false).orElseThrow(this::inUse);
+  }
+
+  @Override
+  public Closeable lockShared() throws IOException {
+    return DirectoryLock.tryLockShared(lockFile()).orElseThrow(this::inUse);
+  }
+
+  private Path lockFile() throws IOException {
     Path real = directory.toRealPath();
     syncNameOfNew(real);
-    Closeable lock = DirectoryLock.tryLock(real.resolve(LOCK_NAME)).orElse(null);
-    if (lock == null) {
-      throw inUse();
-    }
-    return lock;
+    return real.resolve(LOCK_NAME);
+  }
+
+  @Override
+  public Optional<Path> path() {
+    return Optional.of(directory);
   }
 
   // Another program may have created the directory without syncing its name. Then a power loss

@@ -183,7 +183,12 @@ public final class SimDisk implements Disk {
 
   @Override
   public Closeable lock() throws IOException {
-    return volume.lock();
+    return volume.lock(false);
+  }
+
+  @Override
+  public Closeable lockShared() throws IOException {
+    return volume.lock(true);
   }
 
   @Override

@@ -34,7 +34,8 @@ final class Volume {
   private final Names names; // guarded by this, as is all below
   private final Set<Inode> orphans = new HashSet<>(); // deleted but still open
   private long issue;
-  private boolean locked;
+  private int holders; // of the lock
+  private boolean lockIsShared;
 
   Volume(String label, Strictness strictness, int sectorBytes, OperationInterceptor gate) {
     this(
@@ -332,12 +333,13 @@ final class Volume {
     }
   }
 
-  synchronized Closeable lock() throws IOException {
+  synchronized Closeable lock(boolean shared) throws IOException {
     gate.checkAlive();
-    if (locked) {
+    if (holders > 0 && !(shared && lockIsShared)) {
       throw new LogLockedException("directory=" + label + " is in use by another log");
     }
-    locked = true;
+    holders++;
+    lockIsShared = shared;
     AtomicBoolean held = new AtomicBoolean(true);
     return () -> {
       if (held.getAndSet(false)) {
@@ -347,7 +349,7 @@ final class Volume {
   }
 
   private synchronized void unlock() {
-    locked = false;
+    holders--;
   }
 
   synchronized byte[] contents(String name) throws IOException {

@@ -21,7 +21,10 @@ import org.ackmark.wal.io.UnfinishedCopy;
  * <p>Every method blocks on disk I/O, and an interrupt does not end it. Its result is durable on
  * return. It locks the backup and the target, and throws a {@link
  * org.ackmark.wal.io.LogLockedException} if one of them is in use, as the source's own directory
- * is.
+ * is. Any number of restores and checks may read one backup at once.
+ *
+ * <p>If the source's directory or its files are closed to the group or to other users, the target's
+ * are closed to them before anything is copied. The call fails if it may not change their modes.
  *
  * <p>A crash, a full disk or another failure leaves one of these states. In each of them, the call
  * can be repeated.
@@ -145,7 +148,7 @@ public final class Backup {
    */
   public static long check(Disk backup) throws IOException {
     requireFiles(backup);
-    try (Closeable _ = backup.lock()) {
+    try (Closeable _ = backup.lockShared()) {
       return restorable(backup).completeLsn();
     }
   }
@@ -209,11 +212,14 @@ public final class Backup {
     requireFiles(backup);
     try (CopyTarget to =
             CopyTarget.lock(target, UnfinishedCopy.RESTORE, names -> requireEmpty(target, names));
-        Closeable _ = backup.lock()) {
+        Closeable _ = backup.lockShared()) {
       StoredBackup from = restorable(backup);
+      Readers readers = Readers.of(backup);
+      readers.confine(target);
       to.beginAnew();
       Contents contents = copy(from, from.completeLsn(), to);
       finish.run(contents);
+      readers.confine(target);
       to.removeMark();
       return contents;
     }

@@ -31,10 +31,11 @@ final class BackupDirectory extends ForwardingDisk {
     return new PosixDisk(directory);
   }
 
-  /** No log is open in a directory without a lock file, and a protected one can't be locked. */
+  /** No log is open in a directory without a lock file. */
   @Override
-  public Closeable lock() throws IOException {
-    return Files.isWritable(directory.resolve(PosixDisk.LOCK_NAME)) ? super.lock() : () -> {};
+  public Closeable lockShared() throws IOException {
+    Path file = directory.resolve(PosixDisk.LOCK_NAME);
+    return Files.isReadable(file) ? super.lockShared() : () -> {};
   }
 
   @Override

@@ -16,21 +16,24 @@ import org.ackmark.wal.store.BackupSource.State;
 final class BackupUpdate {
   private final CopyTarget target;
   private final Wal log;
+  private final Readers readers;
   private StoredBackup old; // null in the first backup
   private Overlap overlap; // null until the backup has been read whole
   private long oldLsn; // the backup's last record that stays
   private boolean begun;
 
-  private BackupUpdate(CopyTarget target, Wal log) {
+  private BackupUpdate(CopyTarget target, BackupSource source) throws IOException {
     this.target = target;
-    this.log = log;
+    this.log = source.log();
+    this.readers =
+        source.directory().isEmpty() ? Readers.ALL : Readers.of(source.directory().get());
   }
 
   /** Updates a directory that is empty or holds a backup; returns the backup's last LSN. */
   static long run(BackupSource source, Disk disk) throws IOException {
     try (CopyTarget target =
         CopyTarget.lock(disk, UnfinishedCopy.BACKUP, names -> requireBackup(disk, names))) {
-      BackupUpdate update = new BackupUpdate(target, source.log());
+      BackupUpdate update = new BackupUpdate(target, source);
       List<String> names = CopyTarget.names(disk);
       if (!names.isEmpty() && !names.contains(UnfinishedCopy.BACKUP)) {
         update.readOld(() -> StoredBackup.skim(disk));
@@ -57,6 +60,9 @@ final class BackupUpdate {
   }
 
   private static void requireBackup(Disk disk, List<String> names) throws IOException {
+    if (ReplicaDirectory.holdsTerms(disk)) {
+      throw mismatch(disk, "it is a replica's directory");
+    }
     // Other files may lie beside a finished backup, where nothing deletes them.
     boolean finished = names.contains(BackupLabel.NAME) && !names.contains(UnfinishedCopy.BACKUP);
     for (String name : names) {
@@ -64,9 +70,7 @@ final class BackupUpdate {
           CopyTarget.isOfLogOrStore(name)
               || List.of(BackupLabel.NAME, BackupLabel.TEMPORARY, UnfinishedCopy.BACKUP)
                   .contains(name);
-      if (name.startsWith(ReplicaDirectory.TERMS)) {
-        throw mismatch(disk, "it is a replica's directory");
-      } else if (!ours && !finished) {
+      if (!ours && !finished) {
         throw mismatch(disk, "file=" + name + " is no part of a backup");
       }
     }
@@ -181,6 +185,7 @@ final class BackupUpdate {
       now.snapshot().check();
     }
     begun = true;
+    readers.confine(target.disk());
     if (old == null) {
       target.beginAnew();
     } else {
@@ -203,6 +208,7 @@ final class BackupUpdate {
     long files = StoredBackup.digestOfFiles(target.disk());
     new BackupLabel(false, now.lastLsn(), snapshotLsn, now.id(), origin, firstLsn, files)
         .store(target.disk());
+    readers.confine(target.disk());
     if (old == null) {
       target.removeMark();
     }

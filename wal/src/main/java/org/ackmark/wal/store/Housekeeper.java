@@ -8,13 +8,19 @@ import org.ackmark.wal.io.Uninterrupted;
 
 /**
  * The key-value store's background thread, which takes a snapshot after a configured number of
- * records or bytes and periodically discards obsolete log records. A failure is reported through
- * {@link LogStore#housekeepingFailure}. After a failure the log keeps growing, but no acknowledged
- * write is at risk. A failed snapshot is retried after the same number of records or bytes.
+ * records or bytes, or when the store has shrunk, and periodically discards obsolete log records. A
+ * failure is reported through {@link LogStore#housekeepingFailure}. After a failure the log keeps
+ * growing, but no acknowledged write is at risk. A failed snapshot is retried after the same number
+ * of records or bytes.
  */
 final class Housekeeper {
   /** A small store would otherwise be saved all the time. Replayed in a fraction of a second. */
   private static final long MIN_LOG_BYTES = 64 << 20;
+
+  /**
+   * A store that has halved is saved again if that frees this much. All these cost one snapshot.
+   */
+  private static final long MIN_FREED_BYTES = 1 << 20;
 
   private final ApplyQueue queue;
   private final Snapshots snapshots;
@@ -59,12 +65,12 @@ final class Housekeeper {
   private boolean snapshotDue() {
     StoreState now = queue.visible();
     long records = options.snapshotEveryRecords();
-    long bytes =
-        options.snapshotEveryBytes() == StoreOptions.AS_MANY_AS_STORED
-            ? Math.max(MIN_LOG_BYTES, now.table().bytes())
-            : options.snapshotEveryBytes();
+    long stored = now.table().bytes();
+    boolean bounded = options.snapshotEveryBytes() == StoreOptions.AS_MANY_AS_STORED;
+    long bytes = bounded ? Math.max(MIN_LOG_BYTES, stored) : options.snapshotEveryBytes();
     return (records > 0 && now.lsn() - attemptedLsn >= records)
-        || (bytes > 0 && now.logBytes() - attemptedBytes >= bytes);
+        || (bytes > 0 && now.logBytes() - attemptedBytes >= bytes)
+        || (bounded && snapshots.savedBytes() - stored >= Math.max(MIN_FREED_BYTES, stored));
   }
 
   private void run() {

@@ -56,6 +56,7 @@ public final class LogStore implements KeyValue {
       StoreState recovered,
       SnapshotFiles files,
       long durableSnapshotLsn,
+      long snapshotBytes,
       StoreOptions options,
       StoreRecovery how,
       boolean readOnly) {
@@ -66,7 +67,7 @@ public final class LogStore implements KeyValue {
     this.recovery = how;
     this.queue = new ApplyQueue(log, recovered);
     this.backlog = new Backlog(acknowledgement);
-    this.snapshots = new Snapshots(log, queue, files, options, durableSnapshotLsn);
+    this.snapshots = new Snapshots(log, queue, files, options, durableSnapshotLsn, snapshotBytes);
     this.housekeeper = readOnly ? Optional.empty() : Housekeeper.start(queue, snapshots, options);
   }
 
@@ -116,13 +117,15 @@ public final class LogStore implements KeyValue {
     }
     List<CorruptSnapshotException> refused = new ArrayList<>();
     long loadedLsn;
+    long snapshotBytes;
     StoreState replayed;
     try (StoreReplay replay = new StoreReplay(files.newest(log.firstLsn(), refused))) {
       loadedLsn = replay.lastLsn();
+      snapshotBytes = replay.loadedBytes();
       log.replay(loadedLsn + 1, replay);
       replayed = replay.state();
     }
-    boolean ofReplica = disk.list().contains(ReplicaDirectory.TERMS);
+    boolean ofReplica = ReplicaDirectory.holdsTerms(disk);
     boolean readOnly = ofReplica && refusesChanges(log);
     long durableSnapshotLsn = loadedLsn;
     if (!readOnly) {
@@ -134,7 +137,8 @@ public final class LogStore implements KeyValue {
       files.deleteOlder(durableSnapshotLsn);
     }
     StoreRecovery how = new StoreRecovery(loadedLsn, replayed.lsn() - loadedLsn, refused);
-    return new LogStore(log, replayed, files, durableSnapshotLsn, options, how, readOnly);
+    return new LogStore(
+        log, replayed, files, durableSnapshotLsn, snapshotBytes, options, how, readOnly);
   }
 
   /** Asks with a call that changes nothing, because a wrapper hides the log's class. */

@@ -24,14 +24,22 @@ final class Snapshots {
   private Thread working; // whose turn it is; guarded by this, like the next field
   private boolean closed;
   private volatile long durableLsn;
+  private volatile long savedBytes;
 
   /** Starts with the durable snapshot {@code durableLsn}; 0 when there is none. */
-  Snapshots(Wal log, ApplyQueue queue, SnapshotFiles files, StoreOptions options, long durableLsn) {
+  Snapshots(
+      Wal log,
+      ApplyQueue queue,
+      SnapshotFiles files,
+      StoreOptions options,
+      long durableLsn,
+      long savedBytes) {
     this.log = log;
     this.queue = queue;
     this.files = files;
     this.options = options;
     this.durableLsn = durableLsn;
+    this.savedBytes = savedBytes;
     ages.sample(options.clockNs().getAsLong(), queue.visible().lsn());
   }
 
@@ -39,10 +47,18 @@ final class Snapshots {
     return durableLsn;
   }
 
+  /**
+   * The size of the table in the latest snapshot, even a failed one, so that it is not repeated.
+   */
+  long savedBytes() {
+    return savedBytes;
+  }
+
   long take() throws IOException, InterruptedException {
     try {
       awaitTurn();
       StoreState state = queue.visible();
+      savedBytes = state.table().bytes();
       if (state.lsn() > durableLsn) {
         syncLog(log, state.lsn());
         write(state);

@@ -34,13 +34,15 @@ public record StoreOptions(
 
   /**
    * A value for {@code snapshotEveryBytes}: as many bytes as the store holds, but at least 64 MiB.
-   * Snapshots then write about as much as the log does, however large the store is.
+   * Snapshots then write about as much as the log does, however large the store is. A store that
+   * has shrunk to half of its snapshot, and by at least 1 MiB, also takes one.
    */
   public static final long AS_MANY_AS_STORED = Long.MIN_VALUE;
 
   /**
-   * Takes a snapshot whenever the log's records are as large as the store, and cleans the log after
-   * each. The log and the time of a recovery then depend on the store's size, and not on its age.
+   * Takes a snapshot whenever the log's records are as large as the store or the store has halved,
+   * and cleans the log after each. The log and the time of a recovery then depend on the store's
+   * size, and not on its age.
    */
   public static final StoreOptions BOUNDED = DEFAULTS.withSnapshotEveryBytes(AS_MANY_AS_STORED);
 

@@ -21,6 +21,7 @@ final class StoreReplay implements RecordVisitor, AutoCloseable {
   private static final String THREAD = "ackmark-replay";
 
   private final TableEditor editor;
+  private final long loadedBytes;
   private SecondThread applier = new SecondThread(THREAD);
   private List<byte[][]> part = new ArrayList<>();
   private long partBytes;
@@ -29,7 +30,12 @@ final class StoreReplay implements RecordVisitor, AutoCloseable {
 
   StoreReplay(StoreState loaded) {
     this.editor = new TableEditor(loaded.table());
+    this.loadedBytes = loaded.table().bytes();
     this.lastLsn = loaded.lsn();
+  }
+
+  long loadedBytes() {
+    return loadedBytes;
   }
 
   long lastLsn() {

@@ -56,8 +56,7 @@ record StoredBackup(
             : new BackupLabel(false, log.lastLsn(), 0, BackupLabel.NO_ID, 0, 0, 0);
     long snapshotLsn = SnapshotFiles.highestLsn(disk);
     boolean mayBeInstalling =
-        names.contains(ReplicaDirectory.TERMS)
-            && names.stream().anyMatch(SnapshotName::isTemporary);
+        names.stream().anyMatch(SnapshotName::isTemporary) && ReplicaDirectory.holdsTerms(disk);
     if (snapshotLsn < label.snapshotLsn()
         || ((snapshotLsn > 0 || mayBeInstalling) && snapshotLsn + 1 < log.firstLsn())) {
       throw new CorruptSnapshotException(

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.ValueLayout;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
@@ -15,6 +17,7 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
+import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.function.Executable;
 
@@ -97,6 +100,18 @@ final class Backups {
 
   static void touch(Disk disk, String name) throws IOException {
     disk.create(name, FileMethod.FDATASYNC).close();
+  }
+
+  static void write(Disk disk, String name, byte[] bytes) throws IOException {
+    try (Arena arena = Arena.ofConfined();
+        LogFile file = disk.create(name, FileMethod.FDATASYNC)) {
+      file.write(arena.allocateFrom(ValueLayout.JAVA_BYTE, bytes), 0, bytes.length, 0);
+    }
+  }
+
+  /** Writes the beginning of a term file, which makes the directory a replica's. */
+  static void markAsReplica(Disk disk) throws IOException {
+    write(disk, "terms", "ACKTERM1".getBytes(UTF_8));
   }
 
   static Map<String, ByteBuffer> files(SimDisk disk) throws IOException {

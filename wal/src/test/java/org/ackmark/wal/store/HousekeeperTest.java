@@ -91,6 +91,26 @@ class HousekeeperTest {
   }
 
   @Test
+  void shouldNotKeepTheSnapshotOfAStoreThatHasShrunkNorSaveItAllTheTime() throws Exception {
+    try (LogStore store = machine.open()) {
+      for (int key = 0; key < 8; key++) {
+        store.put(Bytes.of((byte) key), Bytes.of(new byte[600_000]));
+      }
+      store.snapshot();
+    }
+    long[] snapshotLsns = {8, 8, 8, 12, 12, 14, 14, 16};
+    try (LogStore store = machine.open(StoreOptions.BOUNDED)) {
+      for (int key = 0; key < 8; key++) {
+        store.delete(Bytes.of((byte) key));
+        awaitSnapshot(store, snapshotLsns[key]);
+        assertEquals(snapshotLsns[key], store.snapshotLsn());
+      }
+      put(store, 100);
+      assertEquals(16, store.snapshotLsn());
+    }
+  }
+
+  @Test
   void shouldCountTheRecordsThatAnOpeningReplayed() throws Exception {
     try (LogStore store = machine.open()) {
       put(store, 25);

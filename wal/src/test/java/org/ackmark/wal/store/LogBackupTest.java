@@ -146,9 +146,12 @@ class LogBackupTest {
       assertThrows(LogLockedException.class, () -> Backup.update(source, own.view()));
       for (String name : List.of("notes.txt", "terms", "restore.unfinished")) {
         touch(backup, name);
-        assertMismatch(name.equals("terms") ? "a replica's directory" : "file=" + name, source);
+        assertMismatch("file=" + name, source);
         backup.delete(name);
       }
+      Backups.markAsReplica(backup);
+      assertMismatch("a replica's directory", source);
+      backup.delete("terms");
       try (LogStore store = store(backup)) {
         put(store, "a");
         store.snapshot();

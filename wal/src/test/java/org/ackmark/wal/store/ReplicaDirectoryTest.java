@@ -13,12 +13,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.PosixDisk;
 import org.ackmark.wal.io.ReadOnlyLogException;
 import org.ackmark.wal.io.ReplicaDirectory;
 import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Without its replica, a replica's directory can be read but not changed. */
 class ReplicaDirectoryTest {
@@ -40,7 +47,7 @@ class ReplicaDirectoryTest {
     }
     disk.rename("old", SnapshotName.of(1));
     touch(disk, RECEIVING);
-    touch(disk, ReplicaDirectory.TERMS);
+    Backups.markAsReplica(disk);
   }
 
   private void forbidChangesOfSnapshots() {
@@ -50,7 +57,7 @@ class ReplicaDirectoryTest {
 
   @Test
   void shouldRefuseEveryChangeToTheLog() throws Exception {
-    touch(disk, ReplicaDirectory.TERMS);
+    Backups.markAsReplica(disk);
     try (Wal own = ReplicaDirectory.asReplica(() -> log(disk))) {
       commit(own, "a", "b");
     }
@@ -85,7 +92,7 @@ class ReplicaDirectoryTest {
 
   @Test
   void shouldKeepACopyThatIsBeingReceivedFromAStoreInMemory() throws Exception {
-    touch(disk, ReplicaDirectory.TERMS);
+    Backups.markAsReplica(disk);
     touch(disk, RECEIVING);
     forbidChangesOfSnapshots();
     Machine.of(disk, Variant.MEMORY).open().close();
@@ -101,5 +108,25 @@ class ReplicaDirectoryTest {
       put(store, "d");
       assertEquals(4, store.snapshot());
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"", "A", "The terms of use, which are longer than the shortest term file."})
+  void shouldNotTakeAnApplicationsFileForATermFile(String content, @TempDir Path root)
+      throws Exception {
+    Disk live = new PosixDisk(root.resolve("live"));
+    Disk backup = new PosixDisk(root.resolve("backup"));
+    assertTrue(Files.writeString(root.resolve("live/terms"), content).toFile().setReadOnly());
+    try (LogStore store = store(live)) {
+      put(store, "a");
+      store.snapshot();
+      Backup.update(store, backup);
+      Files.writeString(root.resolve("backup/terms"), content);
+      Files.writeString(root.resolve("backup/terms.txt"), content);
+      put(store, "b");
+      Backup.update(store, backup);
+    }
+    assertEquals("ab", keys(Backups.restored(backup)));
   }
 }

@@ -159,7 +159,7 @@ class RestoreTest {
       commit(log, "a");
     }
     SimDisk installing = copy();
-    touch(backup, "terms");
+    Backups.markAsReplica(backup);
     Backup.restore(backup, target);
     assertFalse(target.list().contains("terms"));
     assertEquals("1: a", records(target));
@@ -167,7 +167,7 @@ class RestoreTest {
     try (Wal log = log(installing)) {
       log.skipTo(8);
     }
-    touch(installing, "terms");
+    Backups.markAsReplica(installing);
     touch(installing, SnapshotName.temporary(7));
     assertRefused("open the replica", installing, () -> restored(installing));
   }

@@ -1,0 +1,82 @@
+package org.ackmark.wal.store;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.PosixDisk;
+import org.ackmark.wal.io.ReplicaDirectory;
+
+/**
+ * Who besides its owner can read a log or store, by the modes of its directory and its files.
+ *
+ * @param group the ID of the group that can; {@link #NONE} if there is none
+ */
+record Readers(boolean everybody, int group) {
+  private static final int NONE = -1;
+  static final Readers ALL = new Readers(true, NONE);
+
+  private static final int GROUP = 0b111_000;
+  private static final int OTHERS = 0b000_111;
+  private static final int READ = 0b100_100;
+
+  static Readers of(Disk source) throws IOException {
+    if (!hasModes(source)) {
+      return ALL;
+    }
+    Path directory = source.path().get();
+    int mode = (int) Files.getAttribute(directory, "unix:mode");
+    int group = (int) Files.getAttribute(directory, "unix:gid");
+    int reading = READ & mode & (mode << 2); // a directory must also be searchable
+    for (String name : source.list().stream().filter(CopyTarget::isOfLogOrStore).toList()) {
+      try {
+        Map<String, Object> file = Files.readAttributes(directory.resolve(name), "unix:mode,gid");
+        reading &= (int) file.get("mode");
+        group = file.get("gid").equals(group) ? group : NONE;
+      } catch (NoSuchFileException e) {
+        // a live source has removed it
+      }
+    }
+    return new Readers(reading == READ, (reading & GROUP) == 0 ? NONE : group);
+  }
+
+  private static boolean hasModes(Disk disk) {
+    return disk.path()
+        .filter(path -> path.getFileSystem().supportedFileAttributeViews().contains("unix"))
+        .isPresent();
+  }
+
+  /** Closes a copy to all other users. Its directory then also guards the files that follow. */
+  void confine(Disk target) throws IOException {
+    if (everybody || !hasModes(target)) {
+      return;
+    }
+    Path directory = target.path().get();
+    confine(directory);
+    for (String name : target.list()) {
+      if (CopyTarget.isOfLogOrStore(name)
+          || name.equals(BackupLabel.NAME)
+          || name.equals(PosixDisk.LOCK_NAME)
+          || (name.equals(ReplicaDirectory.TERMS) && ReplicaDirectory.holdsTerms(target))) {
+        confine(directory.resolve(name));
+      }
+    }
+  }
+
+  private void confine(Path path) throws IOException {
+    int mode = (int) Files.getAttribute(path, "unix:mode");
+    int closed = Files.getAttribute(path, "unix:gid").equals(group) ? OTHERS : GROUP | OTHERS;
+    try {
+      if ((mode & closed) != 0) {
+        Files.setAttribute(path, "unix:mode", mode & ~closed);
+      }
+    } catch (FileSystemException e) {
+      throw new IOException(
+          "path=" + path + " can't be made as private as the source; copy into your own directory",
+          e);
+    }
+  }
+}
