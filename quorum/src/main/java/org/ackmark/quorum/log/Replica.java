@@ -278,4 +278,8 @@ public final class Replica implements Service, Closeable {
       copy.close(working);
     }
   }
+
+  Disk disk() {
+    return disk;
+  }
 }
