@@ -16,17 +16,23 @@ import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.released.LogSample;
 import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Replicas that a released version wrote go on under any leader, and lack nothing. */
 class ReleasedReplicasTest {
   @ParameterizedTest
-  @EnumSource(names = {"GROUP", "DIRECT", "MMAP_GROUP", "ASYNC"})
-  void shouldLeadReleasedReplicasFromAnyOfThem(Variant variant) throws Exception {
+  @CsvSource({
+    "replicas, GROUP",
+    "replicas, DIRECT",
+    "replicas, MMAP_GROUP",
+    "replicas, ASYNC",
+    "identified-replicas, GROUP"
+  })
+  void shouldLeadReleasedReplicasFromAnyOfThem(String archive, Variant variant) throws Exception {
     Map<NodeId, Disk> disks = new HashMap<>();
     for (NodeId node : ReplicaSample.NODES) {
       disks.put(node, new SimDisk(node.name()));
-      LogSample.unpack("replicas", node.name() + "/", disks.get(node));
+      LogSample.unpack(archive, node.name() + "/", disks.get(node));
     }
     List<NodeId> nodes = new ArrayList<>(ReplicaSample.NODES);
     for (int i = 0; i < nodes.size(); i++) {
