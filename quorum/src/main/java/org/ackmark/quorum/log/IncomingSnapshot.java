@@ -88,8 +88,8 @@ final class IncomingSnapshot {
   }
 
   /** Deletes an incomplete copy. A sealed one may already stand for discarded records. */
-  private synchronized void giveWay(NoSpaceException full) {
-    if (lsn != 0 && !sealed) {
+  private synchronized void giveWay(NoSpaceException full) throws IOException {
+    if (lsn != 0 && !sealed && copies.holdsCopy(lsn)) { // or a store here writes its own by now
       gaveWay = true;
       discardAfter(full);
     }

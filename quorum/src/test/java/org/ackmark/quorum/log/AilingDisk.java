@@ -25,6 +25,7 @@ import org.ackmark.wal.io.NoSpaceException;
 final class AilingDisk {
   long copyRoomBytes = Long.MAX_VALUE;
   Duration wholeRead = Duration.ZERO;
+  long wholeBytes; // 0 stands for the size that the copy has reached
   long refusedWrites;
   long slowReads;
 
@@ -62,7 +63,9 @@ final class AilingDisk {
       if (wholeRead.isPositive()) {
         slowReads++;
         CompletableFuture<Void> done = new CompletableFuture<>();
-        loop.after(wholeRead.toNanos() * bytes / sizeBytes(), () -> done.complete(null));
+        loop.after(
+            wholeRead.toNanos() * bytes / Math.max(wholeBytes, sizeBytes()),
+            () -> done.complete(null));
         loop.runUntil(done::isDone, SimCluster.PATIENCE);
       }
       return super.read(to, at, bytes, offset);

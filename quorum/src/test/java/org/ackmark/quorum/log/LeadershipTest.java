@@ -96,9 +96,10 @@ class LeadershipTest {
       logs.cluster.await(store.putAsync(Bytes.utf8("key3"), Bytes.utf8("value")));
 
       own.handle(BYZANTIUM, new LogRequest.Prepare(own.promised().next(BYZANTIUM, 0)), reply -> {});
+      Installer.Source source = own.openSnapshot();
       own.log().truncateBefore(5); // as the other leader may ask
       assertEquals(4, leadership.firstLsn());
-      assertThrows(DeposedException.class, () -> leadership.snapshotPart(own.openSnapshot(), 0, 1));
+      assertThrows(DeposedException.class, () -> leadership.snapshotPart(source, 0, 1));
     }
   }
 }

@@ -32,7 +32,7 @@ class ServiceScheduleIT {
       tight += Long.signum(outcome.refusedWrites());
     }
     String counts =
-        "schedules=%d seed=%d continued backups=%d, with a slow check=%d, without room=%d"
+        "schedules=%s seed=%s continued backups=%s, with a slow check=%s, without room=%s"
             .formatted(SCHEDULES, SEED, continued, slow, tight);
     System.out.println(counts);
     assertTrue(continued > SCHEDULES / 4 && Math.min(slow, tight) > SCHEDULES / 20, counts);

@@ -90,7 +90,9 @@ class SnapshotTroubleTest {
   @Test
   void shouldStartAtTheFirstTryThoughTheWholeCheckTakesLongerThanTheTimeout() throws Exception {
     leaveCyreneBehind(6, 600_000); // a chunk for each value
-    logs.ailing(CYRENE).wholeRead = SimLogs.TIMEOUT.multipliedBy(2);
+    AilingDisk disk = logs.ailing(CYRENE);
+    disk.wholeBytes = 6 * 600_000;
+    disk.wholeRead = SimLogs.TIMEOUT.multipliedBy(2);
     assertEquals(6, logs.lead(ATHENS).durableLsn());
   }
 

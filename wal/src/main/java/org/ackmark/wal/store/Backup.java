@@ -90,7 +90,7 @@ public final class Backup {
    * First syncs the source, so the backup holds every record that was acknowledged before the call.
    * Other threads may append, take snapshots and discard records meanwhile. Records that the source
    * has discarded stay in the backup. But if the log's {@linkplain Wal#directory directory} holds a
-   * store's snapshot, the backup is that of the store.
+   * store's snapshot, the backup is that of the store, unless it continues one with all records.
    *
    * <p>If the source's ID and the {@linkplain Wal#originOf origin} of the backup's last record show
    * that the backup is a prefix, the update reads little more than it adds; {@link #check} finds
@@ -99,7 +99,7 @@ public final class Backup {
    *
    * @return the LSN of the backup's last record
    * @throws BackupMismatchException when the target can't be shown to be a prefix of the source, is
-   *     damaged, or holds something else; it is then unchanged
+   *     damaged in a part that is read, or holds something else; it is then unchanged
    * @throws org.ackmark.wal.CorruptLogException when the source is damaged
    * @throws CorruptSnapshotException when a snapshot that the source needs is damaged or missing
    * @throws IllegalArgumentException when the source holds records only in memory

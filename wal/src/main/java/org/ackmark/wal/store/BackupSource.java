@@ -26,6 +26,9 @@ record BackupSource(
     ScopedValue.CallableOp<Long, IOException> sync) {
   private static final int MAX_ATTEMPTS = 100;
 
+  /** For a store whose log is not in its directory. */
+  private static final UUID UNKNOWN_ID = new UUID(-1, -1);
+
   /**
    * What the source held at one moment.
    *
@@ -34,6 +37,10 @@ record BackupSource(
   record State(UUID id, boolean ofStore, OpenSnapshot snapshot, long firstLsn, long lastLsn) {
     long snapshotLsn() {
       return snapshot == null ? 0 : snapshot.lsn();
+    }
+
+    State withoutSnapshot() {
+      return new State(id, false, null, firstLsn, lastLsn);
     }
   }
 
@@ -104,7 +111,7 @@ record BackupSource(
     }
     return directory.isEmpty()
         ? BackupLabel.NO_ID
-        : StoredLog.id(directory.get()).orElse(BackupLabel.NO_ID);
+        : StoredLog.id(directory.get()).orElse(ofStore ? UNKNOWN_ID : BackupLabel.NO_ID);
   }
 
   private List<Long> snapshotLsns() throws IOException {

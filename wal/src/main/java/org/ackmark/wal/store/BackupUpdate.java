@@ -1,7 +1,9 @@
 package org.ackmark.wal.store;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.ackmark.wal.CorruptLogException;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
@@ -16,17 +18,23 @@ import org.ackmark.wal.store.BackupSource.State;
 final class BackupUpdate {
   private final CopyTarget target;
   private final Wal log;
-  private final Readers readers;
+  private final boolean keepsRecords; // the caller has passed a log, not its store
+  private final List<Readers> readers = new ArrayList<>();
   private StoredBackup old; // null in the first backup
   private Overlap overlap; // null until the backup has been read whole
   private long oldLsn; // the backup's last record that stays
+  private long checkedOrigin; // the source's, of the label's last record, before any comparison
   private boolean begun;
 
   private BackupUpdate(CopyTarget target, BackupSource source) throws IOException {
     this.target = target;
     this.log = source.log();
-    this.readers =
-        source.directory().isEmpty() ? Readers.ALL : Readers.of(source.directory().get());
+    this.keepsRecords = !source.ofStore();
+    for (Optional<Disk> directory : List.of(source.directory(), log.directory())) {
+      if (directory.isPresent()) { // a store may keep its log elsewhere
+        readers.add(Readers.of(directory.get()));
+      }
+    }
   }
 
   /** Updates a directory that is empty or holds a backup; returns the backup's last LSN. */
@@ -77,7 +85,8 @@ final class BackupUpdate {
   }
 
   /** Takes one replay to compare and to copy, so that no truncation comes between them. */
-  private void copy(State now) throws IOException {
+  private void copy(State found) throws IOException {
+    State now = continuesWholeLog(found) ? found.withoutSnapshot() : found;
     long origin = log.originOf(now.lastLsn());
     if (old != null) {
       oldLsn = old.continuesAfter(now.firstLsn());
@@ -112,6 +121,15 @@ final class BackupUpdate {
     finish(now, origin);
   }
 
+  /** Such a backup needs no snapshot, and its owner may rely on records that one would replace. */
+  private boolean continuesWholeLog(State now) throws IOException {
+    return keepsRecords
+        && old != null
+        && old.snapshotLsn() == 0
+        && old.firstLsn() == 1
+        && old.label().lastLsn() >= now.firstLsn();
+  }
+
   /**
    * Refuses a backup that is no earlier state of the source, as far as that shows without records.
    *
@@ -127,7 +145,8 @@ final class BackupUpdate {
     } else if (now.ofStore() && old.firstLsn() > newestSnapshotLsn(now) + 1) {
       throw mismatch("it holds a log that starts at lsn=" + old.firstLsn() + ", and no store");
     }
-    long origin = sameLog && label.origin() != 0 ? log.originOf(label.lastLsn()) : 0;
+    checkedOrigin = log.originOf(label.lastLsn());
+    long origin = sameLog && label.origin() != 0 ? checkedOrigin : 0;
     boolean replaced = origin != 0 && origin != label.origin();
     boolean proven = origin != 0 && !replaced && oldLsn <= label.lastLsn();
     // A new snapshot discards records, which takes a log that knows all its segments.
@@ -185,13 +204,12 @@ final class BackupUpdate {
       now.snapshot().check();
     }
     begun = true;
-    readers.confine(target.disk());
+    confine();
     if (old == null) {
       target.beginAnew();
     } else {
       long ownOrigin = reading(() -> target.continueAfter(oldLsn, old));
-      BackupLabel last = old.label();
-      last.updating(now.id(), log.originOf(last.lastLsn()), ownOrigin).store(target.disk());
+      old.label().updating(now.id(), checkedOrigin, ownOrigin).store(target.disk());
     }
     if (copies) {
       now.snapshot().copyTo(target.disk());
@@ -208,9 +226,15 @@ final class BackupUpdate {
     long files = StoredBackup.digestOfFiles(target.disk());
     new BackupLabel(false, now.lastLsn(), snapshotLsn, now.id(), origin, firstLsn, files)
         .store(target.disk());
-    readers.confine(target.disk());
+    confine();
     if (old == null) {
       target.removeMark();
+    }
+  }
+
+  private void confine() throws IOException {
+    for (Readers allowed : readers) {
+      allowed.confine(target.disk());
     }
   }
 

@@ -17,7 +17,7 @@ import org.ackmark.wal.io.ReplicaDirectory;
  */
 record Readers(boolean everybody, int group) {
   private static final int NONE = -1;
-  static final Readers ALL = new Readers(true, NONE);
+  private static final Readers ALL = new Readers(true, NONE);
 
   private static final int GROUP = 0b111_000;
   private static final int OTHERS = 0b000_111;

@@ -246,6 +246,7 @@ class LogBackupTest {
                 }
               });
       assertThrows(IOException.class, () -> Backup.update(replaced, backup));
+      assertMismatch("lsn=2 differs", source);
     }
     assertEquals("1: a b", records(restored(backup)));
   }

@@ -182,6 +182,35 @@ class StoreBackupTest {
   }
 
   @Test
+  void shouldNotDiscardTheRecordsOfALogsBackupForASnapshot() throws Exception {
+    StoreOptions keepingOne = StoreOptions.DEFAULTS.withLowWaterMark((lsn, _) -> Math.max(1, lsn));
+    for (String key : new String[] {"a", "b", "c"}) {
+      try (LogStore source = Machine.of(live, Variant.GROUP).open(keepingOne)) {
+        source.snapshot();
+        put(source, key);
+      }
+      try (Wal log = log(live)) {
+        Backup.update(log, backup);
+      }
+    }
+    assertEquals(1, Backup.restore(backup, new SimDisk("target")).firstLsn());
+    assertEquals("abc", keys(restored(backup)));
+  }
+
+  @Test
+  void shouldContinueAStoreWhoseLogIsInAnotherDirectory() throws Exception {
+    SimDisk elsewhere = new SimDisk("log");
+    try (LogStore source = LogStore.open(live, (_, _) -> log(elsewhere), StoreOptions.DEFAULTS)) {
+      put(source, "a");
+      Backup.update(source, backup);
+      put(source, "b");
+      source.snapshot();
+      Backup.update(source, backup);
+    }
+    assertEquals("ab", keys(restored(backup)));
+  }
+
+  @Test
   void shouldRefuseALogThatItsSnapshotDoesNotMeet() throws Exception {
     try (LogStore source = Machine.of(live, Variant.GROUP).open(KEEPING)) {
       put(source, "a", "b");
