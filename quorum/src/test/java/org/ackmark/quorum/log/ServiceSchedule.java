@@ -241,13 +241,8 @@ final class ServiceSchedule {
 
   /** Does what an operator would: frees the space that is really needed, and starts a leader. */
   private void attend() {
-    long firstLsn =
-        logs.members.stream()
-            .mapToLong(id -> logs.replica(id).log().firstLsn())
-            .max()
-            .orElseThrow();
     for (NodeId id : tight ? core : List.<NodeId>of()) {
-      if (logs.replica(id).log().appendedLsn() + 1 < firstLsn) {
+      if (logs.members.stream().anyMatch(other -> needsSnapshot(id, other))) {
         logs.ailing.get(id).copyRoomBytes = Long.MAX_VALUE;
         restartIfFailed(id);
       }
@@ -269,6 +264,14 @@ final class ServiceSchedule {
               .start(any(core), logs.members, logs.quorum.w())
               .whenComplete((_, failure) -> ended(String.valueOf(failure)));
     }
+  }
+
+  /** Records that can't be shown to agree with the other's count as missing. */
+  private boolean needsSnapshot(NodeId id, NodeId other) {
+    TermedLog own = logs.replica(id).copy();
+    TermedLog its = logs.replica(other).copy();
+    long keptLsn = own.history().agreesUpTo(its.history()).orElse(0);
+    return its.log().firstLsn() > Math.max(own.log().firstLsn(), keptLsn + 1);
   }
 
   private void ended(String how) {

@@ -334,7 +334,9 @@ final class BackupSchedule {
       held = null;
       return;
     }
-    assertTrue(reported == null || beginsWith(reported), "another history was continued");
+    // A log's backup without a record is a prefix of any history.
+    boolean wasEmpty = reported == null || (!ofStore && backupFirstLsn > reported.size());
+    assertTrue(wasEmpty || beginsWith(reported), "another history was continued");
     assertTrue(lsn >= acknowledged, "acknowledged records are missing");
     reported = List.copyOf(history.subList(0, (int) lsn));
     held = reported;
