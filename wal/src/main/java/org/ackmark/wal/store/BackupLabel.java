@@ -77,6 +77,10 @@ record BackupLabel(
     }
   }
 
+  boolean isOf(UUID logId) {
+    return !logId.equals(NO_ID) && logId.equals(sourceId);
+  }
+
   /** Returns this label as an update from that source leaves it until it has finished. */
   BackupLabel updating(UUID id, long sourceOrigin, long ownOrigin) {
     return new BackupLabel(true, lastLsn, snapshotLsn, id, sourceOrigin, firstLsn, ownOrigin);

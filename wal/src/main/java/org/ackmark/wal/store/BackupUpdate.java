@@ -89,7 +89,7 @@ final class BackupUpdate {
     State now = continuesWholeLog(found) ? found.withoutSnapshot() : found;
     long origin = log.originOf(now.lastLsn());
     if (old != null) {
-      oldLsn = old.continuesAfter(now.firstLsn());
+      oldLsn = old.continuesAfter(now);
     } else if (!now.ofStore()) {
       oldLsn = now.firstLsn() - 1;
     }
@@ -137,7 +137,7 @@ final class BackupUpdate {
    */
   private long requirePrefix(State now) throws IOException {
     BackupLabel label = old.label();
-    boolean sameLog = !now.id().equals(BackupLabel.NO_ID) && now.id().equals(label.sourceId());
+    boolean sameLog = label.isOf(now.id());
     if (old.snapshotLsn() > 0 && !now.ofStore() && !sameLog) {
       throw mismatch("it holds a store, and the source is a log");
     } else if (oldLsn > now.lastLsn()) {

@@ -109,11 +109,12 @@ record StoredBackup(
    * The last record that an update keeps. It copies again those that an interrupted update has
    * added, if the source still can, because the source was free to replace them.
    */
-  long continuesAfter(long sourceFirstLsn) {
+  long continuesAfter(BackupSource.State source) {
     boolean added =
         label.updating() && label.state() != 0 && label.state() == log.originOf(lastLsn);
-    return added && sourceFirstLsn <= promisedLsn() + 1
-        ? Math.min(lastLsn, promisedLsn())
-        : lastLsn;
+    boolean supplied =
+        source.firstLsn() <= promisedLsn() + 1
+            || (label.isOf(source.id()) && source.snapshotLsn() >= promisedLsn());
+    return added && supplied ? Math.min(lastLsn, promisedLsn()) : lastLsn;
   }
 }

@@ -61,6 +61,9 @@ final class BackupSchedule {
   private SimDisk backup = new SimDisk("backup");
   private List<Write> reported; // by the last update that returned; null before the first
   private List<Write> held; // at least as much, after an update that failed
+  private int durable; // of held: a failed update may leave a label that only the page cache has
+  private boolean interrupted; // since that update
+  private boolean wentBack; // since that interruption
   private long backupFirstLsn;
   private boolean otherId; // than at that update
 
@@ -259,6 +262,7 @@ final class BackupSchedule {
       disk = olderCopy;
       history = new ArrayList<>(olderHistory);
       olderCopy = null;
+      wentBack = interrupted;
       otherId |= !StoredLog.id(disk).orElseThrow().equals(id);
       open(ofStore);
     }
@@ -297,22 +301,28 @@ final class BackupSchedule {
       checkedUpdate();
     } catch (IOException e) {
       assertTrue(left.get() <= 0, e.toString());
+      interrupted = true;
       boolean losesPower = random.nextBoolean();
       backup = backup.crash(losesPower ? CrashClass.POWER : CrashClass.PROCESS, random.nextLong());
       if (reported != null || backup.list().contains(BackupLabel.NAME)) {
-        checkFailed();
+        checkFailed(losesPower);
       }
     }
     backup.hook(_ -> {});
   }
 
-  private void checkFailed() throws IOException {
-    if (!backup.list().contains("backup.unfinished")) {
+  private void checkFailed(boolean lostPower) throws IOException {
+    if (backup.list().contains("backup.unfinished")) {
+      assertEquals(0, durable, "a finished backup is unfinished again");
+      reported = null;
+      held = null;
+    } else {
       SimDisk restored = new SimDisk("restored");
       int lsn = (int) Backup.restore(backup, restored).lastLsn();
-      assertTrue(reported == null || lsn >= held.size(), "the backup has shrunk");
-      held = held != null && lsn == held.size() ? held : List.copyOf(history.subList(0, lsn));
+      assertTrue(held == null || lsn >= (lostPower ? durable : held.size()), "it has shrunk");
+      held = List.copyOf((held != null && lsn <= held.size() ? held : history).subList(0, lsn));
       reported = reported == null ? held : reported;
+      durable = lostPower ? lsn : durable;
       requireHolding(held, restored);
     }
   }
@@ -326,12 +336,16 @@ final class BackupSchedule {
       lsn = callUpdate();
     } catch (BackupMismatchException e) {
       boolean reaches = ofStore || log.firstLsn() <= held.size() + 1;
-      assertFalse(beginsWith(held) && reaches && !otherId, "refused: " + e.getMessage());
+      // The snapshot of an interrupted update has no origin, and an older source can't compare it.
+      boolean unprovable = ofStore && wentBack && e.getMessage().contains("no record to compare");
+      assertFalse(beginsWith(held) && reaches && !otherId && !unprovable, "refused: " + e);
       assertEquals(operations, backup.operations(), "changes to a backup that was refused");
       trace.add("refused");
       backup = new SimDisk("backup");
       reported = null;
       held = null;
+      durable = 0;
+      interrupted = wentBack = false;
       return;
     }
     // A log's backup without a record is a prefix of any history.
@@ -340,7 +354,8 @@ final class BackupSchedule {
     assertTrue(lsn >= acknowledged, "acknowledged records are missing");
     reported = List.copyOf(history.subList(0, (int) lsn));
     held = reported;
-    otherId = false;
+    durable = held.size();
+    otherId = interrupted = wentBack = false;
     requireHolding(reported, Backups.restored(backup.crashLosingAll(CrashClass.POWER)));
   }
 

@@ -140,7 +140,7 @@ enum Mutant {
   KEPT_ONE_TOO_MANY(
       "keeps in the new epoch one record more than there is",
       Variant.GROUP,
-      in("segment.Recovery", "recover").after("lastLsn", Snippet::addOne).only(1, 2)),
+      in("segment.Recovery", "recover").after("lastLsn", Snippet::addOne).only(1, 3)),
   DAMAGE_CUT_OFF(
       "takes damage for a torn tail, and cuts",
       Variant.GROUP,
