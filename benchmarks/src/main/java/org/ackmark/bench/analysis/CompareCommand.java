@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
       "         ackmark compare --across environment nvme/ network-disk/",
       "",
       "If one run measured both builds (run --against), their results are paired by measurement"
-          + " round. For runs made at different times, a verdict requires several base runs from"
+          + " block. For runs made at different times, a verdict requires several base runs from"
           + " several days. With fewer than 3 forks, results of JMH fail only on large losses."
     })
 final class CompareCommand extends AckmarkCommand {

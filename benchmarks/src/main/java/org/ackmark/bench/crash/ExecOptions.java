@@ -116,7 +116,7 @@ final class ExecOptions {
       names = "--blocks",
       paramLabel = "N",
       description =
-          "With --cost, the number of measurement rounds, of 1.5 s for each build (default: 10;"
+          "With --cost, the number of measurement blocks, of 1.5 s for each build (default: 10;"
               + " with --against, 18).")
   private Integer blocks;
 

@@ -74,7 +74,7 @@ public final class CalibrateCommand extends ResultCommand {
   @Option(
       names = "--blocks",
       defaultValue = "24",
-      description = "Number of measurement rounds (default: ${DEFAULT-VALUE}).")
+      description = "Number of measurement blocks (default: ${DEFAULT-VALUE}).")
   private int blocks;
 
   @Option(

@@ -5,16 +5,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.command.OptionGroup;
-import org.ackmark.results.text.Wrapping;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Writes the help of all commands as one page of Markdown. */
+/** Writes the options and exit codes of all commands as one page of Markdown. */
 final class CommandReference {
   private static final String HEAD =
       """
@@ -22,22 +23,41 @@ final class CommandReference {
 
       <!-- Generated from the commands' help by CommandReferenceTest. CONTRIBUTING.md says how. -->
 
-      `ackmark COMMAND --help` prints the same. Every command but `jmh` also takes `--verbose`, which
-      shows details and the stack trace of a failure.
+      ```sh
+      ./ackmark run --help
+      ```
+
+      The help of a command has its details and examples. This page summarises each option once,
+      under the first command that takes it. Every command but `jmh` also takes `--verbose`,
+      which shows details and the stack trace of a failure. The [exit codes](#ackmark) are shared; a
+      command lists only those to which it gives a meaning of its own.
 
       """;
 
   private static final List<String> IN_EVERY_COMMAND = List.of("--help", "--verbose");
 
-  /** The command that first showed each table row. Later commands link to it. */
+  /** The command that first showed each argument. Later commands link to it. */
   private final Map<String, CommandSpec> firstUse = new HashMap<>();
+
+  /** What a code means unless a command says more, in each of the wordings that the help has. */
+  private static final Pattern SHARED_EXIT =
+      Pattern.compile(
+          "0 (measured|success|shown|written|listed|added|watched|help was shown.*)"
+              + "|2 (invalid option, file or directory|missing or unknown subcommand)"
+              + "|3 inconclusive"
+              + "|4 the environment checks (failed )?\\(.*"
+              + "|5 (a benchmark or )?the command failed(; --verbose .*)?"
+              + "|130 .*");
+
+  private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.) +(?=[A-Z'-])");
+  private static final Pattern DEFAULT = Pattern.compile("\\(default: ([^)]*)\\)");
 
   private CommandReference() {}
 
   static String of(CommandLine program) {
     List<CommandSpec> commands = withSubcommands(program).toList();
     return HEAD
-        + commands.stream().skip(1).map(CommandReference::link).collect(Collectors.joining(" ·\n"))
+        + commands.stream().skip(1).map(CommandReference::link).collect(Collectors.joining(",\n"))
         + "\n"
         + commands.stream().map(new CommandReference()::section).collect(Collectors.joining());
   }
@@ -55,14 +75,14 @@ final class CommandReference {
 
   private String section(CommandSpec command) {
     StringBuilder text = new StringBuilder("\n## " + command.qualifiedName() + "\n\n");
-    text.append(prose(command.usageMessage().description())).append('\n');
+    text.append(summary(command.usageMessage().description())).append('\n');
     text.append(arguments(command));
-    String footer =
-        Stream.concat(Stream.of(command.usageMessage().footer()), exitCodes(command))
-            .flatMap(CommandReference::wrapped)
-            .collect(Collectors.joining("\n"))
-            .strip();
-    return footer.isEmpty() ? text.toString() : text + "\n```\n" + footer + "\n```\n";
+    if (command.parent() == null) {
+      String sharedCodes = printed(String.join("\n", command.usageMessage().footer())).strip();
+      return text + "\n```\n" + sharedCodes + "\n```\n";
+    }
+    String codes = exitCodes(command);
+    return codes.isEmpty() ? text.toString() : text + "\nExit codes: " + codes + "\n";
   }
 
   private String arguments(CommandSpec command) {
@@ -71,8 +91,9 @@ final class CommandReference {
     for (ArgSpec argument :
         Stream.<ArgSpec>concat(command.positionalParameters().stream(), options(command))
             .toList()) {
-      String row = "| `" + name(argument) + "` | " + prose(argument.description()) + " |\n";
-      CommandSpec first = firstUse.putIfAbsent(row, command);
+      String row = "| `" + name(argument) + "` | " + summary(argument.description()) + " |\n";
+      String whole = name(argument) + " " + prose(argument.description());
+      CommandSpec first = firstUse.putIfAbsent(whole, command);
       if (first == null) {
         rows.append(row);
       } else {
@@ -81,18 +102,23 @@ final class CommandReference {
         repeated.computeIfAbsent(link(first), _ -> new StringJoiner(", ")).add("`" + name + "`");
       }
     }
-    repeated.forEach((link, names) -> rows.append("| " + names + " | See " + link + ". |\n"));
-    return rows.isEmpty() ? "" : "\n| argument | meaning |\n|---|---|\n" + rows;
+    StringBuilder text = new StringBuilder();
+    if (!rows.isEmpty()) {
+      text.append("\n| argument | meaning |\n|---|---|\n").append(rows);
+    }
+    repeated.forEach((link, names) -> text.append("\nAs for " + link + ": " + names + ".\n"));
+    return text.toString();
   }
 
-  private static Stream<String> exitCodes(CommandSpec command) {
-    List<String> lines =
-        command.usageMessage().exitCodeList().entrySet().stream()
-            .map(code -> "%5s  %s".formatted(code.getKey(), code.getValue()))
-            .toList();
-    return lines.isEmpty()
-        ? Stream.empty()
-        : Stream.concat(Stream.of("", "Exit codes:"), lines.stream());
+  private static String exitCodes(CommandSpec command) {
+    return command.usageMessage().exitCodeList().entrySet().stream()
+        .filter(code -> !isShared(code))
+        .map(code -> "**%s** %s.".formatted(code.getKey().strip(), prose(code.getValue())))
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static boolean isShared(Map.Entry<String, String> code) {
+    return SHARED_EXIT.matcher(code.getKey().strip() + " " + code.getValue()).matches();
   }
 
   private static Stream<OptionSpec> options(CommandSpec command) {
@@ -107,9 +133,13 @@ final class CommandReference {
     return (name + value).strip().replace("|", "\\|");
   }
 
-  private static Stream<String> wrapped(String line) {
-    String text = printed(line);
-    return text.length() <= 80 ? Stream.of(text) : Wrapping.lines(text, 80, 0).stream();
+  /** Returns the first sentence, and the default if a later sentence has it. */
+  private static String summary(String... description) {
+    List<String> parts = List.of(SENTENCE_END.split(prose(description), 2));
+    Matcher laterDefault = DEFAULT.matcher(parts.size() > 1 ? parts.getLast() : "");
+    return laterDefault.find()
+        ? parts.getFirst() + " Default: " + laterDefault.group(1) + "."
+        : parts.getFirst();
   }
 
   /** Escapes what Markdown would take for a table's border, a tag or emphasis. */

@@ -35,8 +35,15 @@ class CommandReferenceTest {
   }
 
   @Test
+  void shouldListASharedExitCodeOnceAndKeepThoseOfACommand() {
+    List<String> lines = CommandReference.of(program).lines().toList();
+    assertEquals(1, lines.stream().filter(line -> line.contains("130")).count());
+    assertTrue(lines.contains("**6** a log of the candidate breaks or lowers its guarantee."));
+  }
+
+  @Test
   void shouldNoticeANewOptionOfANestedCommand() {
-    String row = "| `--rack NAME` | Takes 5 % of p99\\<2ms \\| more. |";
+    String row = "| `--rack NAME` | Takes 5 % of p99\\<2ms \\| more. Default: a. |";
     assertFalse(CommandReference.of(program).contains(row));
     program
         .getSubcommands()
@@ -48,7 +55,7 @@ class CommandReferenceTest {
             OptionSpec.builder("--rack")
                 .type(String.class)
                 .paramLabel("NAME")
-                .description("Takes 5 %% of p99<2ms | more.")
+                .description("Takes 5 %% of p99<2ms | more. A detail (default: a).")
                 .build());
     assertEquals(1, CommandReference.of(program).lines().filter(row::equals).count());
   }
