@@ -68,9 +68,17 @@ class TutorialIT {
     }
     try (DiskFolder folder = new DiskFolder()) {
       List<String> arguments = new ArrayList<>(step.command.calls(folder.path()).getFirst());
-      arguments.add("--dir=" + folder.path().resolve("data"));
-      arguments.add("--out=" + folder.path().resolve("out"));
-      if (!arguments.getFirst().equals("crash")) {
+      // the page's commands run at the root of the checkout, and this test in its module
+      arguments.replaceAll(word -> word.startsWith("results/") ? "../" + word : word);
+      if (!arguments.contains("--out")) {
+        arguments.add("--out=" + folder.path().resolve("out"));
+      } else {
+        arguments.set(arguments.indexOf("--out") + 1, folder.path().resolve("out").toString());
+      }
+      if (!arguments.getFirst().equals("gate")) {
+        arguments.add("--dir=" + folder.path().resolve("data"));
+      }
+      if (List.of("run", "tune").contains(arguments.getFirst())) {
         arguments.add("--allow-busy");
       }
       Process command = Program.start(arguments.toArray(String[]::new));
