@@ -1,19 +1,29 @@
 package org.ackmark.wal.commit;
 
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.ackmark.wal.Level;
 
 /**
  * The commit policy that acknowledges records as soon as they are written to the operating system.
  * A blocking caller writes its own record and all earlier records; a background thread writes for
  * callers that use listeners. Syncs only when a caller requests {@link Level#SYNCED}.
+ *
+ * <p>Virtual threads take turns: while one writes, the others park. Otherwise as many as there are
+ * carriers would write single records without ever unmounting, and the rest would not run.
  */
 class NeverSync implements CommitPolicy {
   private static final long SPIN_NS = 50_000;
 
+  /** With fewer waiting threads, a yield costs more than a shared write saves. */
+  private static final int CROWD = 2;
+
   private final LogCore core;
   private final Progress progress;
   private final Committer committer;
+  private final AtomicBoolean writing = new AtomicBoolean(); // a virtual thread has its turn
+  private final Waiters.Settled mayGoOn = this::mayGoOn;
+  private boolean crowded; // during the last turn; guarded by writing
 
   NeverSync(LogCore core) {
     this.core = core;
@@ -65,13 +75,37 @@ class NeverSync implements CommitPolicy {
   private void writeUpTo(long lsn) throws IOException, InterruptedException {
     Epoch epoch = progress.epochOf(lsn);
     while (progress.acknowledgedLsn() < lsn) {
+      progress.requireWorking();
       epoch.requireKept(lsn);
-      long bytes = write();
+      boolean takesTurns = Thread.currentThread().isVirtual();
+      if (takesTurns && !writing.compareAndSet(false, true)) {
+        progress.writers().await(lsn, epoch, mayGoOn, () -> {});
+        continue;
+      }
+      long bytes = takesTurns ? writeInTurn() : write();
       progress.announce();
       if (bytes == 0 && progress.acknowledgedLsn() < lsn) {
         Parking.rest(); // a thread is still copying a record at or below lsn
       }
     }
+  }
+
+  private long writeInTurn() throws IOException, InterruptedException {
+    try {
+      if (crowded) {
+        Thread.yield(); // the threads that the last write has woken join this one
+      }
+      long bytes = write();
+      crowded = progress.writers().count(CROWD) == CROWD;
+      return bytes;
+    } finally {
+      writing.set(false);
+      progress.writers().wake(mayGoOn);
+    }
+  }
+
+  private boolean mayGoOn(long lsn) {
+    return !writing.get() || lsn <= progress.acknowledgedLsn() || !progress.isWorking();
   }
 
   private boolean hasWork() {

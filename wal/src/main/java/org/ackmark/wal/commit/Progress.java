@@ -15,6 +15,7 @@ final class Progress implements Watermarks {
   private final AppendRing ring;
   final Fault fault;
   private final Waiters waiters = new Waiters();
+  private final Waiters writers = new Waiters(); // wait for another thread's write
   private final Waiters writeFollowers = new Waiters(); // make no policy act, like the next field
   private final Waiters syncFollowers = new Waiters();
   private final Completions completions = new Completions(this);
@@ -37,6 +38,10 @@ final class Progress implements Watermarks {
 
   Waiters waiters() {
     return waiters;
+  }
+
+  Waiters writers() {
+    return writers;
   }
 
   Completions completions() {
@@ -210,6 +215,7 @@ final class Progress implements Watermarks {
   void announce() {
     waiters.wake(settled);
     completions.signal();
+    writers.wake(writeSettled);
     syncFollowers.wake(settled);
     writeFollowers.wake(writeSettled);
   }

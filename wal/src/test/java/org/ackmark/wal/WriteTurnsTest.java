@@ -1,0 +1,79 @@
+package org.ackmark.wal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.ackmark.wal.Harness.Background;
+import org.ackmark.wal.Harness.Hold;
+import org.ackmark.wal.sim.Operation;
+import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Virtual threads that commit while another one writes, in logs that acknowledge a write. */
+@Tag("concurrent")
+class WriteTurnsTest {
+  private static final int WAITING = 8;
+
+  private final long seed = Seeds.of(WriteTurnsTest.class);
+  private final SimDisk disk = new SimDisk("sim");
+  private final Hold hold = Hold.of(Operation.Kind.WRITE);
+
+  private Background<Long> commit(Wal wal) {
+    return Background.startVirtual(() -> {
+      long lsn = Harness.append(wal, seed, 1, 100);
+      wal.commit(lsn);
+      return lsn;
+    });
+  }
+
+  /** The first is in its write, which does not cover the others. */
+  private List<Background<Long>> crowd(Wal wal) throws InterruptedException {
+    List<Background<Long>> all = new ArrayList<>(List.of(commit(wal)));
+    hold.awaitArrivals(1);
+    for (int i = 0; i < WAITING; i++) {
+      all.add(commit(wal));
+      all.getLast().awaitBlockedIn("writeUpTo");
+    }
+    return all;
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BUFFERED", "ASYNC"})
+  void shouldNotLeaveAThreadParkedThatTheWriteDidNotCover(Variant variant) throws Exception {
+    try (Wal wal = Wal.open(disk, Harness.lazy(variant))) {
+      disk.hook(hold);
+      try {
+        List<Background<Long>> all = crowd(wal);
+        Background<Long> interrupted = all.remove(1);
+        interrupted.thread().interrupt();
+        assertInstanceOf(InterruptedException.class, interrupted.failure(), "during the write");
+        hold.release();
+        Background.joinAll(all);
+        assertEquals(1 + WAITING, wal.writtenLsn());
+      } finally {
+        hold.release();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BUFFERED", "ASYNC"})
+  void shouldNotLeaveAThreadParkedWhenTheWriteFails(Variant variant) throws Exception {
+    Wal wal = Wal.open(disk, Harness.lazy(variant));
+    disk.hook(operation -> {
+      hold.before(operation);
+      if (operation.kind() == Operation.Kind.WRITE && operation.name().startsWith("segment-")) {
+        throw new IOException("broken");
+      }
+    });
+    List<Background<Long>> all = crowd(wal);
+    hold.release();
+    all.forEach(each -> assertInstanceOf(WalFailedException.class, each.failure()));
+    Harness.close(wal);
+  }
+}
