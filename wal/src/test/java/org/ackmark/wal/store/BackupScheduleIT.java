@@ -40,6 +40,13 @@ class BackupScheduleIT {
   }
 
   @Test
+  void shouldNotRefuseASnapshotThatReplacesWhatAFailedUpdateAdded() throws Exception {
+    for (int rare : new int[] {10_171, 60_749}) {
+      new BackupSchedule(Seeds.nth(20_261_123, rare), Map.of()).run();
+    }
+  }
+
+  @Test
   void shouldNoticeALogThatHidesItsSnapshot() {
     assertThrows(AssertionError.class, () -> search(2000, Map.of("directory", Optional.empty())));
   }
