@@ -72,7 +72,7 @@ public final class AcknowledgedRecords {
    */
   public synchronized StateVerdict verdict(RecoveryFinding found, long neededLsn, long crashNs) {
     if (!found.valid()) {
-      return new StateVerdict(found, neededLsn);
+      return new StateVerdict(found.after(neededLsn), neededLsn);
     }
     List<Long> lost =
         Stream.concat(

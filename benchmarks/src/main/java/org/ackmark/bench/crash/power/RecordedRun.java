@@ -210,6 +210,6 @@ record RecordedRun(
     if (!subject.isOurs()) { // Ackmark's logs guarantee a prefix without gaps
       judged = judged.withGapAfter(Math.max(ackedLsn, servedLsn));
     }
-    return acks.verdict(judged.after(ackedLsn), atNs);
+    return acks.verdict(judged, atNs);
   }
 }

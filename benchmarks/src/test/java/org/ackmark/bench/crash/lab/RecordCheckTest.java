@@ -12,8 +12,9 @@ class RecordCheckTest {
   @Test
   void shouldNotCallWrongBytesOfAnAcknowledgedRecordATornTail() {
     RecoveryFinding found = ScriptedLog.inspect(this::readWrongThirdRecord, script);
-    assertEquals(ContentFault.TORN_TAIL, found.after(2).fault());
-    assertEquals(ContentFault.WRONG_BYTES, found.after(3).fault());
+    AcknowledgedRecords acks = new AcknowledgedRecords(script, 0);
+    assertEquals(ContentFault.TORN_TAIL, acks.verdict(found, 2, 0).found().fault());
+    assertEquals(ContentFault.WRONG_BYTES, acks.verdict(found, 3, 0).found().fault());
   }
 
   @Test
