@@ -153,6 +153,7 @@ final class Provisioner {
           "can't write to %s (%s); make it writable for this login, or name another directory"
               .formatted(directory, detail);
       case "tar" -> "has no tar to unpack ackmark; install tar there";
+      case "cksum" -> "has neither cksum nor md5sum to check its copy of ackmark; install one";
       case "noexec" -> "does not run programs from %s (noexec); %s".formatted(builds, ELSEWHERE);
       default ->
           "can't store ackmark in %s (%s); make room, or %s".formatted(builds, detail, ELSEWHERE);

@@ -22,11 +22,15 @@ remove_at_exit() { # remove_at_exit <path>...: at most two
   trap 'exit 1' HUP INT TERM PIPE
 }
 
-checksums() { (cd "$1" && find ackmark jvm.options app runtime -type f -exec cksum {} + | LC_ALL=C sort); }
+summer=$(command -v cksum || command -v md5sum) # busybox may lack the first
+
+checksums() { (cd "$1" && find ackmark jvm.options app runtime -type f -exec "$summer" {} + | LC_ALL=C sort); }
 
 is_installed() { [ -f "$1/checksums" ] && [ "$(checksums "$1")" = "$(cat "$1/checksums")" ]; }
 
-require_java() { said=$("$1/runtime/bin/java" -version 2>&1 </dev/null) || fail java "$said"; }
+require_java() { # Java names a library that it can't load in its second line
+  said=$("$1/runtime/bin/java" -version 2>&1 </dev/null) || fail java "$(echo "$said" | sed -e '$!N' -e 's/\n/ /')"
+}
 
 is_in_use() {
   for mark in "$1"/in-use.*; do
@@ -52,6 +56,7 @@ examine() { # examine <directory> <build> <output of uname -sm> <glibc or musl>
     *musl*) [ "$4" = musl ] || fail libc musl ;;
     *GLIBC* | *"GNU libc"*) [ "$4" = glibc ] || fail libc glibc ;;
   esac
+  [ -n "$summer" ] || fail cksum
   [ -e "$1" ] || fail missing
   [ -d "$1" ] || fail file
   for other in "$1"/ackmark-run-*; do

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +63,8 @@ class ProvisionerIT {
             .formatted(home);
     ssh = new Ssh(List.of(script("ssh", client).toString()), Duration.ofMinutes(1));
     script("home/start-up", "echo 'nginx listens on 80'; printf Welcome");
-    script("java/bin/java", "! [ -e old-libc ] || { echo 'GLIBC_2.34 not found'; exit 1; }");
+    script(
+        "java/bin/java", "! [ -e old-libc ] || { echo dl; echo 'GLIBC_2.34 not found'; exit 1; }");
     Path any = script("any", "");
     program =
         new ProgramCopy(
@@ -96,6 +98,15 @@ class ProvisionerIT {
     provide();
     assertEquals(-1, Files.mismatch(folder.resolve("any"), jar));
     assertEquals(Set.of(program.name), namesIn(builds));
+  }
+
+  @Test
+  void shouldNoticeADamagedCopyWithoutCksum() throws Exception {
+    script(
+        "home/start-up",
+        "mkdir -p few; ln -s /bin/* /usr/bin/* few 2>/dev/null; rm few/cksum; PATH=$PWD/few");
+    assumeTrue(Files.exists(Path.of("/usr/bin/md5sum")), "SKIPPED: there is no md5sum");
+    shouldCopyAgainOnlyIfTheCopyIsDamaged();
   }
 
   @Test
@@ -138,7 +149,7 @@ class ProvisionerIT {
       value = {
         "bin/uname|echo Linux sparc64|db2 runs Linux sparc64, but this machine runs",
         "bin/ldd|echo musl libc|db2 has the C library musl",
-        "old-libc||its C library differs (GLIBC_2.34 not found)",
+        "old-libc||its C library differs (dl GLIBC_2.34 not found)",
         "start-up|rmdir ./-it*|db2 has no directory -it's",
         "bin/mkdir|echo 'mkdir: x: Read-only file system'; exit 1|(Read-only file system); make it",
         ".cache||db2 can't store ackmark in",
