@@ -27,6 +27,8 @@ import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -96,6 +98,7 @@ class WalCloseTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "SKIPPED: it reads /proc/locks")
   void shouldStayLockedForOtherProcessesWhenThisOneIsRefused(@TempDir Path directory)
       throws Exception {
     try (Wal wal = Wal.open(new PosixDisk(directory), Harness.small(Variant.GROUP))) {

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +46,11 @@ class LostCpuTest {
   @Test
   void shouldBeEmptyWithoutKernelCounters() {
     assertEquals(Optional.empty(), new LostCpu(KernelFiles.under(root)).read());
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "SKIPPED: it reads /proc/stat")
+  void shouldFindTheCountersOfThisKernel() {
     assertTrue(new LostCpu(KernelFiles.live()).read().isPresent());
   }
 

@@ -121,6 +121,7 @@ class MachineTest {
 
   @Test
   void shouldReadTheMachineThatRunsThis() {
+    assumeTrue(Files.isReadable(Path.of("/proc/stat")), "SKIPPED: there is no /proc");
     Environment machine = machine(KernelFiles.live());
     assertTrue(machine.memory().totalBytes() > 0);
     assertTrue(machine.jdk().assertionsEnabled(), "tests run with -ea");
