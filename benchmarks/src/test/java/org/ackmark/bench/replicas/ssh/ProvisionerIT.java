@@ -90,6 +90,10 @@ class ProvisionerIT {
 
   @Test
   void shouldCopyAgainOnlyIfTheCopyIsDamaged() throws Exception {
+    assertCopiesOnlyIfDamaged();
+  }
+
+  private void assertCopiesOnlyIfDamaged() throws Exception {
     provide();
     provide();
     assertEquals(1, notes.size(), notes::toString);
@@ -106,7 +110,7 @@ class ProvisionerIT {
         "home/start-up",
         "mkdir -p few; ln -s /bin/* /usr/bin/* few 2>/dev/null; rm few/cksum; PATH=$PWD/few");
     assumeTrue(Files.exists(Path.of("/usr/bin/md5sum")), "SKIPPED: there is no md5sum");
-    shouldCopyAgainOnlyIfTheCopyIsDamaged();
+    assertCopiesOnlyIfDamaged();
   }
 
   @Test
