@@ -15,7 +15,7 @@ import org.ackmark.wal.Level;
 class NeverSync implements CommitPolicy {
   private static final long SPIN_NS = 50_000;
 
-  /** With fewer waiting threads, a yield costs more than a shared write saves. */
+  /** Unless a write covers more records than this, a yield costs more than it saves. */
   private static final int CROWD = 2;
 
   private final LogCore core;
@@ -23,7 +23,7 @@ class NeverSync implements CommitPolicy {
   private final Committer committer;
   private final AtomicBoolean writing = new AtomicBoolean(); // a virtual thread has its turn
   private final Waiters.Settled mayGoOn = this::mayGoOn;
-  private boolean crowded; // during the last turn; guarded by writing
+  private volatile boolean crowded; // whether the last turn wrote for several threads
 
   NeverSync(LogCore core) {
     this.core = core;
@@ -74,10 +74,14 @@ class NeverSync implements CommitPolicy {
 
   private void writeUpTo(long lsn) throws IOException, InterruptedException {
     Epoch epoch = progress.epochOf(lsn);
+    boolean takesTurns = Thread.currentThread().isVirtual();
+    if (takesTurns && crowded) {
+      // Lets others append too. In its turn, pinned waiters could keep it from every carrier.
+      Thread.yield();
+    }
     while (progress.acknowledgedLsn() < lsn) {
       progress.requireWorking();
       epoch.requireKept(lsn);
-      boolean takesTurns = Thread.currentThread().isVirtual();
       if (takesTurns && !writing.compareAndSet(false, true)) {
         progress.writers().await(lsn, epoch, mayGoOn, () -> {});
         continue;
@@ -92,11 +96,9 @@ class NeverSync implements CommitPolicy {
 
   private long writeInTurn() throws IOException, InterruptedException {
     try {
-      if (crowded) {
-        Thread.yield(); // the threads that the last write has woken join this one
-      }
+      long before = progress.acknowledgedLsn();
       long bytes = write();
-      crowded = progress.writers().count(CROWD) == CROWD;
+      crowded = progress.acknowledgedLsn() - before > CROWD;
       return bytes;
     } finally {
       writing.set(false);
