@@ -114,7 +114,7 @@ record StoredBackup(
         label.updating() && label.state() != 0 && label.state() == log.originOf(lastLsn);
     boolean supplied =
         source.firstLsn() <= promisedLsn() + 1
-            || (label.isOf(source.id()) && source.snapshotLsn() >= promisedLsn());
+            || (label.isOf(source.id()) && source.snapshotLsn() > promisedLsn());
     return added && supplied ? Math.min(lastLsn, promisedLsn()) : lastLsn;
   }
 }

@@ -62,7 +62,7 @@ final class BackupSchedule {
   private List<Write> reported; // by the last update that returned; null before the first
   private List<Write> held; // at least as much, after an update that failed
   private int durable; // of held: a failed update may leave a label that only the page cache has
-  private boolean interrupted; // since that update
+  private boolean interrupted; // a later update has left its snapshot
   private boolean wentBack; // since that interruption
   private long backupFirstLsn;
   private boolean otherId; // than at that update
@@ -301,7 +301,6 @@ final class BackupSchedule {
       checkedUpdate();
     } catch (IOException e) {
       assertTrue(left.get() <= 0, e.toString());
-      interrupted = true;
       boolean losesPower = random.nextBoolean();
       backup = backup.crash(losesPower ? CrashClass.POWER : CrashClass.PROCESS, random.nextLong());
       if (reported != null || backup.list().contains(BackupLabel.NAME)) {
@@ -318,7 +317,9 @@ final class BackupSchedule {
       held = null;
     } else {
       SimDisk restored = new SimDisk("restored");
-      int lsn = (int) Backup.restore(backup, restored).lastLsn();
+      Backup.Contents contents = Backup.restore(backup, restored);
+      int lsn = (int) contents.lastLsn();
+      interrupted = contents.snapshotLsn() > BackupLabel.load(backup).snapshotLsn();
       assertTrue(held == null || lsn >= (lostPower ? durable : held.size()), "it has shrunk");
       held = List.copyOf((held != null && lsn <= held.size() ? held : history).subList(0, lsn));
       reported = reported == null ? held : reported;

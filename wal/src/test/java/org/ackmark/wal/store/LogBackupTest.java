@@ -251,20 +251,36 @@ class LogBackupTest {
     assertEquals("1: a b", records(restored(backup)));
   }
 
+  private void failBeforeLastLabel(Wal source) {
+    backup.hook(step -> {
+      if (step.kind() == Operation.Kind.CREATE
+          && step.name().equals(BackupLabel.TEMPORARY)
+          && BackupLabel.load(backup).updating()) {
+        throw new IOException("full");
+      }
+    });
+    assertThrows(IOException.class, () -> Backup.update(source, backup));
+    backup.hook(_ -> {});
+  }
+
+  @Test
+  void shouldNotDropAddedRecordsThatTheSourceHasDiscardedSince() throws Exception {
+    try (Wal source = log()) {
+      Backup.update(source, backup);
+      commit(source, "a", "b", "c");
+      failBeforeLastLabel(source);
+      source.truncateBefore(3);
+      assertEquals(3, Backup.update(source, backup));
+    }
+    assertEquals("1: a b c", records(restored(backup)));
+  }
+
   @Test
   void shouldNotDropWhatAUserHasAppendedToAnInterruptedBackup() throws Exception {
     try (Wal source = log("a")) {
       Backup.update(source, backup);
       commit(source, "b", "c");
-      backup.hook(step -> {
-        if (step.kind() == Operation.Kind.CREATE
-            && step.name().equals(BackupLabel.TEMPORARY)
-            && BackupLabel.load(backup).updating()) {
-          throw new IOException("full");
-        }
-      });
-      assertThrows(IOException.class, () -> Backup.update(source, backup));
-      backup.hook(_ -> {});
+      failBeforeLastLabel(source);
       try (Wal opened = log(backup)) {
         commit(opened, "mine");
       }
