@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("concurrent")
 class WriteTurnsTest {
   private static final int WAITING = 8;
+  private static final int RECORD_BYTES = 3000;
+  private static final int WRITE_BYTES = 4096; // one record, so each needs another turn
 
   private final long seed = Seeds.of(WriteTurnsTest.class);
   private final SimDisk disk = new SimDisk("sim");
@@ -25,7 +27,7 @@ class WriteTurnsTest {
 
   private Background<Long> commit(Wal wal) {
     return Background.startVirtual(() -> {
-      long lsn = Harness.append(wal, seed, 1, 100);
+      long lsn = Harness.append(wal, seed, 1, RECORD_BYTES);
       wal.commit(lsn);
       return lsn;
     });
@@ -45,7 +47,7 @@ class WriteTurnsTest {
   @ParameterizedTest
   @EnumSource(names = {"BUFFERED", "ASYNC"})
   void shouldNotLeaveAThreadParkedThatTheWriteDidNotCover(Variant variant) throws Exception {
-    try (Wal wal = Wal.open(disk, Harness.lazy(variant))) {
+    try (Wal wal = Wal.open(disk, Harness.lazy(variant).withGroup(WRITE_BYTES, 0, 1))) {
       disk.hook(hold);
       try {
         List<Background<Long>> all = crowd(wal);
