@@ -10,17 +10,20 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
  * @param marginPercent the user's margin; null if none was given
  * @param timeLimitNs how long it may measure benchmarks that are undecided; 0 if the number of
  *     blocks is fixed
+ * @param blocksPerJvm how many successive blocks may share their JVMs, and so count as one value
  */
-public record GateQuestion(Double marginPercent, long timeLimitNs) {
+public record GateQuestion(Double marginPercent, long timeLimitNs, int blocksPerJvm) {
   public static final String MARGIN = "marginPercent";
   public static final String TIME_LIMIT = "timeLimitNs";
-  public static final GateQuestion NONE = new GateQuestion(null, 0);
+  public static final String BLOCKS_PER_JVM = "blocksPerJvm";
+  public static final GateQuestion NONE = new GateQuestion(null, 0, 1);
 
   public static GateQuestion of(Run run) {
     JsonNode profile = run.profile();
     return new GateQuestion(
         profile.has(MARGIN) ? profile.get(MARGIN).asDouble() : null,
-        profile.path(TIME_LIMIT).asLong());
+        profile.path(TIME_LIMIT).asLong(),
+        Math.max(1, profile.path(BLOCKS_PER_JVM).asInt()));
   }
 
   public void putInto(ObjectNode profile) {
@@ -30,6 +33,14 @@ public record GateQuestion(Double marginPercent, long timeLimitNs) {
     if (isSequential()) {
       profile.put(TIME_LIMIT, timeLimitNs);
     }
+    if (blocksPerJvm > 1) {
+      profile.put(BLOCKS_PER_JVM, blocksPerJvm);
+    }
+  }
+
+  /** Returns the first of the blocks that may share their JVMs with this one. */
+  public int firstInJvm(int block) {
+    return block - block % blocksPerJvm;
   }
 
   /** Returns whether the results so far decide if the run goes on. */

@@ -30,6 +30,7 @@ import java.util.List;
  *     not ended
  * @param logGit the commit of the measured third-party log, or of its candidate if two builds were
  *     compared; absent if it is not known. Since 1.4
+ * @param outOfTime true if a comparison of builds measured until its time limit, and otherwise absent. Since 1.6
  */
 @RecordBuilder
 public record Run(
@@ -48,7 +49,8 @@ public record Run(
     Instant endedAt,
     List<Arm> arms,
     List<Objective> objectives,
-    Git logGit)
+    Git logGit,
+    Boolean outOfTime)
     implements RunBuilder.With {
   private static final String SMOKE = "smoke";
   private static final String NO_FIGURES = "none";
@@ -99,6 +101,7 @@ public record Run(
         command,
         git,
         startedAt,
+        null,
         null,
         null,
         null,

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 
@@ -26,37 +27,45 @@ public final class WarmWorkers implements AutoCloseable {
   /** More than the compiler still needs after a trial. */
   private static final long MAX_IDLE_CPU_NS = 500_000_000;
 
-  private final Class<?> main;
+  private final Supplier<Worker> newWorker;
   private final int capacity;
-  private final List<String> flags = new ArrayList<>();
   private final Map<String, Worker> workers = new LinkedHashMap<>(); // the last used one last
   private final Map<Worker, Long> idleCpuNs = new HashMap<>();
 
   public WarmWorkers(Class<?> main) {
-    this(
-        main,
-        Math.clamp(
-            ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize()
-                / MEMORY_PER_WORKER_BYTES,
-            1,
-            MAX_WORKERS));
+    this(() -> Worker.of(main), fitting());
+  }
+
+  WarmWorkers(Supplier<Worker> newWorker, int capacity) {
+    this.newWorker = newWorker;
+    this.capacity = capacity;
+  }
+
+  /** Returns how many workers fit into this machine's memory. */
+  public static int fitting() {
+    return Math.clamp(
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize()
+            / MEMORY_PER_WORKER_BYTES,
+        1,
+        MAX_WORKERS);
   }
 
   /** Returns a pool for few JVMs that each have much to compile, and so take long to replace. */
   public static WarmWorkers compilingEagerly(Class<?> main) {
-    WarmWorkers pool = new WarmWorkers(main, MAX_WORKERS);
     // These change when a method is compiled, not how: HotSpot would drop what waits in its queue
     // while another log runs, put off methods while the queue is long, and use one thread.
-    pool.flags.addAll(List.of("-XX:TieredCompileTaskTimeout=600000", "-XX:Tier4LoadFeedback=1000"));
+    List<String> flags =
+        new ArrayList<>(
+            List.of("-XX:TieredCompileTaskTimeout=600000", "-XX:Tier4LoadFeedback=1000"));
     if (Runtime.getRuntime().availableProcessors() < 4) {
-      pool.flags.add("-XX:CICompilerCount=3");
+      flags.add("-XX:CICompilerCount=3");
     }
-    return pool;
+    return new WarmWorkers(() -> Worker.of(main, flags), MAX_WORKERS);
   }
 
-  WarmWorkers(Class<?> main, int capacity) {
-    this.main = main;
-    this.capacity = capacity;
+  /** Returns a pool for one of several builds. The caller checks that their JVMs fit. */
+  public static WarmWorkers ofBuild(String classPath, Class<?> main, List<String> flags) {
+    return new WarmWorkers(() -> new Worker(classPath, main, List.of(), flags), MAX_WORKERS);
   }
 
   /**
@@ -79,8 +88,7 @@ public final class WarmWorkers implements AutoCloseable {
 
   /** Like {@link #of(LogSpec)}, for the logs that share this key. */
   public Worker of(String key) throws IOException {
-    Worker worker =
-        Objects.requireNonNullElseGet(workers.remove(key), () -> Worker.of(main, flags));
+    Worker worker = Objects.requireNonNullElseGet(workers.remove(key), newWorker);
     idleCpuNs.remove(worker);
     long excess = workers.values().stream().filter(Worker::running).count() + 1 - capacity;
     for (Worker idle : workers.values()) {

@@ -49,14 +49,18 @@ public final class Worker implements AutoCloseable {
 
   /** Creates a worker. Its JVM starts with the first request. */
   public Worker(String classPath, Class<?> main) {
-    this(classPath, main, List.of());
+    this(classPath, main, List.of(), List.of());
   }
 
-  private Worker(String classPath, Class<?> main, List<String> defaults) {
+  /**
+   * Creates a worker with flags that the inherited ones override, and flags that override those.
+   */
+  Worker(String classPath, Class<?> main, List<String> defaults, List<String> overrides) {
     List<String> flags = new ArrayList<>(JavaCommand.inherited());
     // The collection between two trials must not shrink the heap below that of a fresh JVM.
     flags.addFirst("-Xms" + ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getInit());
     flags.addAll(0, defaults);
+    flags.addAll(overrides);
     flags.add("-XX:CompileCommand=quiet");
     flags.add("-XX:CompileCommand=dontinline," + Writer.class.getName() + "::perform");
     this.command = JavaCommand.of(classPath, flags, main.getName(), List.of());
@@ -68,7 +72,7 @@ public final class Worker implements AutoCloseable {
   }
 
   static Worker of(Class<?> main, List<String> flags) {
-    return new Worker(System.getProperty("java.class.path"), main, flags);
+    return new Worker(System.getProperty("java.class.path"), main, flags, List.of());
   }
 
   /** Returns whether its JVM has started, and has not been ended since. */

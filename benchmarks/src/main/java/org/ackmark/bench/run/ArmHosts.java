@@ -33,10 +33,11 @@ import org.ackmark.results.ThreadKind;
  * <p>Each build under test has its own worker, which forks a new JVM for every measurement.
  *
  * <p>Measurements that may reuse a JVM ({@link JvmReuse}) need no fork. They run directly in
- * workers from a separate pool.
+ * workers from a separate pool, which is the build's own if builds are compared.
  */
 final class ArmHosts implements AutoCloseable {
   private final Map<String, ArmHost> hosts = new HashMap<>(); // by arm; null for the only one
+  private final Map<String, WarmWorkers> kept = new HashMap<>(); // by arm; may be empty
   private final List<Arm> arms = new ArrayList<>();
 
   private final WarmWorkers reused;
@@ -61,6 +62,7 @@ final class ArmHosts implements AutoCloseable {
       List<RunArm> arms,
       Optional<LogBuilds> logs,
       JvmReuse reuse,
+      boolean armsKeepJvms,
       Profile profile,
       RunConsole console)
       throws IOException, InterruptedException {
@@ -86,6 +88,8 @@ final class ArmHosts implements AutoCloseable {
       all.hosts.put(
           arm.name(),
           new ArmHost(new Worker(build.classPath(), HostMain.class), jvmArguments, true));
+      all.kept.put(
+          arm.name(), WarmWorkers.ofBuild(build.classPath(), HostMain.class, jvmArguments));
       all.compatible |= !build.hasEngine();
       all.warmInTurns &= build.warmsInTurns();
       String handicap = arm.handicap().map(Handicap::text).orElse(null);
@@ -93,6 +97,9 @@ final class ArmHosts implements AutoCloseable {
           logs.map(both -> base ? both.base() : both.candidate())
               .map(log -> new Arm(arm.name(), arm.role(), log.title(), handicap, log.git()))
               .orElse(new Arm(arm.name(), arm.role(), build.title(), handicap, build.git())));
+    }
+    if (!armsKeepJvms || !all.warmInTurns) {
+      all.kept.clear();
     }
     if (arms.isEmpty()) {
       all.hosts.put(null, new ArmHost(Worker.of(HostMain.class), List.of(), true));
@@ -157,9 +164,20 @@ final class ArmHosts implements AutoCloseable {
   }
 
   ArmHost of(PlannedObservation subject) throws IOException {
+    WarmWorkers ofArm = kept.get(subject.arm());
+    if (ofArm != null) {
+      return new ArmHost(ofArm.of(subject.point().id()), List.of(), false);
+    }
     return reuse.includes(subject.point())
         ? new ArmHost(reused.of(reuse.jvm(subject.point())), List.of(), false)
         : hosts.get(subject.arm());
+  }
+
+  /** Ends the JVMs that the arms have kept. Their next block gets new ones. */
+  void renewArms() throws IOException {
+    for (WarmWorkers ofArm : kept.values()) {
+      ofArm.close();
+    }
   }
 
   void endBlock() throws IOException {
@@ -171,6 +189,7 @@ final class ArmHosts implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try (reused) {
+      renewArms();
       for (ArmHost host : hosts.values()) {
         host.worker().close();
       }

@@ -31,7 +31,6 @@ import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.bench.systems.ListedLosses;
 import org.ackmark.bench.systems.SystemsCommand;
-import org.ackmark.results.GateQuestion;
 import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.answer.Answers;
@@ -369,7 +368,7 @@ public class RunCommand extends RecordingCommand {
       typed().ignore("the number of blocks is fixed", "--time");
     }
     long limitNs = fixed ? 0 : Objects.requireNonNullElseGet(time, plan::defaultTimeLimitNs);
-    return plan.deciding(new GateQuestion(marginPercent(), limitNs));
+    return plan.deciding(marginPercent(), limitNs);
   }
 
   private Double marginPercent() {

@@ -15,6 +15,7 @@ import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.probe.Setting;
 import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.IdleChanges;
@@ -58,6 +59,12 @@ record RunPlan(
   private static final int DEFAULT_BLOCKS = 20;
 
   private static final int MAX_BLOCKS = 1_000;
+
+  /** A wider margin is decided by the few sets of JVMs that any verdict needs. */
+  private static final double FINE_MARGIN_PERCENT = 5;
+
+  /** Most noise is new with each opening of a log, and most time goes into a new JVM's warm-up. */
+  private static final int BLOCKS_PER_JVM = 4;
 
   /** The control of the simulated power cuts, during which their code is compiled. */
   private static final long POWER_CUT_CONTROL_NS = 2_000_000_000L;
@@ -156,14 +163,26 @@ record RunPlan(
    * Returns a copy for a question. With a time limit it has more blocks than seem to fit, because
    * the machine may be fast, and decided benchmarks leave their time to the others.
    */
-  RunPlan deciding(GateQuestion asked) {
-    long fitting = (1 + Math.min(3, profile.points().size())) * asked.timeLimitNs() / blockNs();
+  RunPlan deciding(Double marginPercent, long timeLimitNs) {
+    boolean fine = timeLimitNs > 0 && marginPercent != null && marginPercent <= FINE_MARGIN_PERCENT;
+    int perJvm = fine && armsCanKeepJvms() ? BLOCKS_PER_JVM : 1;
+    GateQuestion asked = new GateQuestion(marginPercent, timeLimitNs, perJvm);
+    long fitting = (perJvm + Math.min(3, profile.points().size())) * timeLimitNs / blockNs();
     Profile longer =
         asked.isSequential()
-            ? profile.withBlocks(Math.clamp(fitting, SequentialMean.MIN_VALUES, MAX_BLOCKS))
+            ? profile.withBlocks(
+                Math.clamp(fitting, SequentialMean.MIN_VALUES * perJvm, MAX_BLOCKS))
             : profile;
     return new RunPlan(
         session, longer, schedule(longer, schedule.seed(), arms, builds), arms, builds, asked);
+  }
+
+  /** A fixed warm-up would save no time, and a recovery needs a cold JVM. */
+  private boolean armsCanKeepJvms() {
+    return profile.limits().warmUp().automatic()
+        && arms.size() * profile.points().size() <= WarmWorkers.fitting()
+        && profile.points().stream()
+            .noneMatch(it -> it.benchmark().needsFiles() || it.log().replication().isPresent());
   }
 
   private static void requirePlayable(Scenario scenario, Limits limits, List<RunArm> arms) {

@@ -53,6 +53,7 @@ sealed class RunSession implements Experiment permits CostAndLoss {
   private ArmHosts hosts; // null until the doctor has accepted the machine
   private Rehearsal rehearsal; // null like the record
   private BlockRecord record; // null until the first observation can start
+  private boolean outOfTime;
 
   RunSession(RunPlan plan) {
     this.plan = plan;
@@ -108,7 +109,14 @@ sealed class RunSession implements Experiment permits CostAndLoss {
 
   @Override
   public List<Arm> arms(RunConsole console) throws IOException, InterruptedException {
-    hosts = ArmHosts.of(plan.arms(), plan.builds(), plan.reuse(), plan.profile(), console);
+    hosts =
+        ArmHosts.of(
+            plan.arms(),
+            plan.builds(),
+            plan.reuse(),
+            plan.question().blocksPerJvm() > 1,
+            plan.profile(),
+            console);
     if (hosts.compatible()) {
       console
           .notes()
@@ -162,7 +170,7 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     if (written > 0) {
       recording.console().notes().println("the device wrote " + Quantities.size(written));
     }
-    return ExperimentEnd.of(record.observations());
+    return ExperimentEnd.of(record.observations()).withOutOfTime(outOfTime);
   }
 
   /** Returns how many observations these blocks will have; it is known only for the first. */
@@ -203,8 +211,13 @@ sealed class RunSession implements Experiment permits CostAndLoss {
       Recording recording)
       throws IOException, InterruptedException {
     StoppingRule rule = new StoppingRule(plan.question().timeLimitNs(), System::nanoTime);
+    int firstInJvm = -1;
     for (int i = 0; i < blocks.size(); i++) {
       int number = blocks.get(i).getFirst().block();
+      if (firstInJvm != plan.question().firstInJvm(number)) {
+        firstInJvm = plan.question().firstInJvm(number);
+        hosts.renewArms();
+      }
       List<PlannedObservation> block =
           plan.finalists().of(blocks.get(i), PlannedObservation::resultPoint, observations());
       if (isSequential()) {
@@ -233,7 +246,7 @@ sealed class RunSession implements Experiment permits CostAndLoss {
           record.add(attempt);
           progress.end(title(attempt.subject(), last), attempt.summary());
         }
-        rule.measured(arms.getFirst().resultPoint());
+        rule.measured(arms.getFirst().resultPoint(), number == firstInJvm);
       }
       hosts.endBlock();
       progress.pause("probing the device");
@@ -258,8 +271,10 @@ sealed class RunSession implements Experiment permits CostAndLoss {
       StoppingRule rule,
       ProgressLine progress,
       Recording recording) {
+    int firstInJvm = plan.question().firstInJvm(block.getFirst().block());
     List<Observation> soFar =
         observations().stream()
+            .filter(each -> each.block() < firstInJvm) // later ones give no whole value yet
             .filter(each -> !RemainingBlocks.STOPPED.equals(each.reason()))
             .toList();
     Set<Point> decided =
@@ -276,10 +291,12 @@ sealed class RunSession implements Experiment permits CostAndLoss {
             .flatMap(List::stream)
             .toList();
     if (open.isEmpty()
+        || block.getFirst().block() > firstInJvm
         || rule.hasTimeFor(
             open.stream().map(PlannedObservation::resultPoint).collect(Collectors.toSet()))) {
       return open;
     }
+    outOfTime = true;
     progress.note("stopped at the time limit, which --time sets");
     return List.of();
   }

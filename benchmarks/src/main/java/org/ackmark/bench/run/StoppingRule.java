@@ -33,10 +33,12 @@ final class StoppingRule {
     this.endNs = lapNs + limitNs;
   }
 
-  /** Notes that all arms of a benchmark have just been measured. */
-  void measured(Point point) {
+  /**
+   * Notes that all arms of a benchmark have just been measured. Blocks that share JVMs count as one.
+   */
+  void measured(Point point, boolean inNewJvms) {
     long nowNs = clockNs.getAsLong();
-    lastNs.put(point, nowNs - lapNs);
+    lastNs.merge(point, nowNs - lapNs, (old, next) -> inNewJvms ? next : old + next);
     lapNs = nowNs;
   }
 

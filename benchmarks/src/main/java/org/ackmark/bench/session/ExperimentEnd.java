@@ -10,13 +10,18 @@ import org.ackmark.results.Status;
  * The final status of a benchmark run (an {@link Experiment}) that was not interrupted.
  *
  * @param reason the reason why the run failed; null if it succeeded
+ * @param outOfTime whether a comparison of builds measured until its time limit
  */
-public record ExperimentEnd(RunStatus status, String reason, List<Objective> objectives) {
+public record ExperimentEnd(RunStatus status, String reason, List<Objective> objectives, boolean outOfTime) {
   public static final ExperimentEnd COMPLETE =
       new ExperimentEnd(RunStatus.COMPLETE, null, List.of());
 
   public ExperimentEnd {
     objectives = List.copyOf(objectives);
+  }
+
+  public ExperimentEnd(RunStatus status, String reason, List<Objective> objectives) {
+    this(status, reason, objectives, false);
   }
 
   /** Returns a failed ending if one of the observations failed, else a complete one. */
@@ -31,6 +36,10 @@ public record ExperimentEnd(RunStatus status, String reason, List<Objective> obj
   }
 
   public ExperimentEnd with(List<Objective> found) {
-    return new ExperimentEnd(status, reason, found);
+    return new ExperimentEnd(status, reason, found, outOfTime);
   }
+
+  public ExperimentEnd withOutOfTime(boolean reached) {
+ return new ExperimentEnd(status, reason, objectives, reached);
+}
 }

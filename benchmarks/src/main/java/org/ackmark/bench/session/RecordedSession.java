@@ -201,7 +201,8 @@ public final class RecordedSession {
     try {
       ExperimentEnd ending = experiment.measure(recording);
       return run.ended(ending.status(), ending.reason(), Instant.now())
-          .withObjectives(ending.objectives());
+          .withObjectives(ending.objectives())
+.withOutOfTime(ending.outOfTime() ? Boolean.TRUE : null);
     } catch (IOException | InterruptedException | RuntimeException e) {
       if (!interruption.requested()) {
         recording.results().write(run.ended(RunStatus.FAILED, Reason.of(e), Instant.now()));

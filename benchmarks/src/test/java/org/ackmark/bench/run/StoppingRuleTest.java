@@ -32,16 +32,29 @@ class StoppingRuleTest {
     AtomicLong nowNs = new AtomicLong();
     StoppingRule rule = new StoppingRule(100, nowNs::get);
     nowNs.set(40);
-    rule.measured(group);
+    rule.measured(group, true);
     assertTrue(rule.hasTimeFor(Set.of(group)));
     nowNs.set(80);
-    rule.measured(group);
+    rule.measured(group, true);
+    assertFalse(rule.hasTimeFor(Set.of(group)));
+  }
+
+  @Test
+  void shouldNotStartJvmsWhoseBlocksWouldNotAllFit() {
+    AtomicLong nowNs = new AtomicLong();
+    StoppingRule rule = new StoppingRule(100, nowNs::get);
+
+    nowNs.set(40);
+    rule.measured(group, true);
+    nowNs.set(60);
+    rule.measured(group, false);
+
     assertFalse(rule.hasTimeFor(Set.of(group)));
   }
 
   private Set<Point> decided(int blocks, double marginPercent) {
     ObjectNode profile = recorded.run().profile().deepCopy();
-    new GateQuestion(marginPercent, 1).putInto(profile);
+    new GateQuestion(marginPercent, 1, 1).putInto(profile);
     return StoppingRule.decided(
         new StoredRun(
             recorded.path(),

@@ -3,6 +3,7 @@ package org.ackmark.results.compare;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.ackmark.results.GateQuestion;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.stats.Holm;
 import org.ackmark.results.stats.Power;
@@ -21,13 +22,15 @@ final class Family {
 
   private final boolean paired;
   private final double confidence;
+  private final int blocksPerSample;
 
   Family(Design design) {
-    this(design, false);
+    this(design, GateQuestion.NONE);
   }
 
-  Family(Design design, boolean sequential) {
-    this.confidence = sequential ? LIKE_SEQUENTIAL : Rules.STANDARD.confidence();
+  Family(Design design, GateQuestion question) {
+    this.blocksPerSample = question.blocksPerJvm();
+    this.confidence = question.isSequential() ? LIKE_SEQUENTIAL : Rules.STANDARD.confidence();
     this.paired = design == Design.PAIRED_BLOCKS;
   }
 
@@ -137,7 +140,8 @@ final class Family {
 
   private String reaches(LogEffect e) {
     if (!e.interval().bounded()) {
-      String samples = Quantities.count(e.samples(), paired ? "block" : "run");
+      String samples =
+          Quantities.count(e.samples(), blocksPerSample > 1 ? "JVM set" : paired ? "block" : "run");
       return samples + (e.samples() == 1 ? " is" : " are") + " too few for a confidence interval";
     }
     if (!paired) { // SupportedMargin advises one margin for the whole suite
@@ -157,7 +161,7 @@ final class Family {
   /** Returns the number of further samples needed for the interval to clear the margin. */
   private Integer more(LogEffect e) {
     double distance = Math.abs(loss(e, e.center()) - e.margin().log());
-    return more(e, distance, confidence, 1);
+    return more(e, distance, Rules.STANDARD.confidence(), 1);
   }
 
   /** Returns the number of further samples needed for an effect of this size to be significant. */
@@ -172,7 +176,9 @@ final class Family {
     }
     int enough =
         Power.blocksFor(spread(e), distance, 0, confidence, Rules.STANDARD.power(), MAX_SAMPLES);
-    return enough >= MAX_SAMPLES ? null : Math.max(1, Math.max(min, enough) - e.samples());
+    return enough >= MAX_SAMPLES
+        ? null
+        : blocksPerSample * Math.max(1, Math.max(min, enough) - e.samples());
   }
 
   /** Converts a log ratio to a percentage; null if it is unbounded. */

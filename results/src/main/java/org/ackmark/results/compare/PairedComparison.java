@@ -3,6 +3,7 @@ package org.ackmark.results.compare;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.stats.Holm;
+import org.ackmark.results.stats.Interval;
 import org.ackmark.results.stats.SequentialMean;
 import org.ackmark.results.stats.SignFlip;
 import org.ackmark.results.stats.SignedRank;
@@ -37,6 +39,11 @@ import org.ackmark.results.verdict.Gap;
  *
  * <p>A run that stops when it is decided would break the error rates of these tests. It is judged
  * by a {@link SequentialMean}, and its base is the geometric mean of all copies of the base build.
+ * Blocks that shared their JVMs are averaged into one value, because they are not independent.
+ *
+ * <p>A benchmark that was measured until the time limit gets a last look with a narrower interval.
+ * The repeated looks and the last one each pass a loss beyond the margin with a probability of at
+ * most 2.5 %.
  */
 public final class PairedComparison {
   private final StoredRun stored;
@@ -44,16 +51,18 @@ public final class PairedComparison {
   private final Blocks blocks;
   private final Margins margins;
   private final Family family;
+  private final GateQuestion question;
   private final boolean sequential;
   private final Map<String, Coverage> coverages = new HashMap<>();
 
-  private PairedComparison(StoredRun stored, Margins margins, boolean sequential) {
-    this.sequential = sequential;
+  private PairedComparison(StoredRun stored, Margins margins, GateQuestion question) {
+    this.question = question;
+    this.sequential = question.isSequential();
     this.stored = stored;
     this.run = stored.run();
     this.blocks = new Blocks(stored.observations());
     this.margins = margins;
-    this.family = new Family(Design.PAIRED_BLOCKS, sequential);
+    this.family = new Family(Design.PAIRED_BLOCKS, question);
   }
 
   /** Compares one arm with the base; see {@link #of(StoredRun, List, Margins)}. */
@@ -68,11 +77,11 @@ public final class PairedComparison {
    * @throws IllegalArgumentException if the run has no base, or a candidate is not one of its arms
    */
   public static List<Comparison> of(StoredRun stored, List<Arm> candidates, Margins margins) {
-    return of(stored, candidates, margins, GateQuestion.of(stored.run()).isSequential());
+    return of(stored, candidates, margins, GateQuestion.of(stored.run()));
   }
 
   private static List<Comparison> of(
-      StoredRun stored, List<Arm> candidates, Margins margins, boolean sequential) {
+      StoredRun stored, List<Arm> candidates, Margins margins, GateQuestion question) {
     for (Arm candidate : candidates) {
       if (stored.run().arms() == null || !stored.run().arms().contains(candidate)) {
         throw new IllegalArgumentException(
@@ -84,12 +93,12 @@ public final class PairedComparison {
       throw new IllegalArgumentException(
           "arms=" + stored.run().arms() + ", the run has no base build to compare with");
     }
-    return new PairedComparison(stored, margins, sequential).compared(bases.getFirst(), candidates);
+    return new PairedComparison(stored, margins, question).compared(bases.getFirst(), candidates);
   }
 
   /** Compares a control with the base as if the number of blocks had been fixed. */
   public static Comparison ofNoise(StoredRun stored, Arm control) {
-    return of(stored, List.of(control), Margins.all(Margin.DEFAULT), false).getFirst();
+    return of(stored, List.of(control), Margins.all(Margin.DEFAULT), GateQuestion.NONE).getFirst();
   }
 
   private List<Comparison> compared(Arm base, List<Arm> candidates) {
@@ -175,13 +184,19 @@ public final class PairedComparison {
     List<Blocks.Pair> pairs = blocks.pairs(point, base.name(), candidate.name());
     Margin margin = margins.of(point, metric);
     List<double[]> values = new ArrayList<>();
+    Map<Integer, DoubleSummaryStatistics> byJvm = new LinkedHashMap<>();
     int lost = 0;
     for (Blocks.Pair pair : pairs) {
       double before = metric.of(pair.base()).orElse(0);
       double after = metric.of(pair.candidate()).orElse(0);
       if (before > 0 && after > 0) {
         boolean pooled = sequential && candidate.role() == Arm.Role.CANDIDATE;
-        values.add(new double[] {pooled ? ofAllCopies(pair.base(), metric) : before, after});
+        double reference = pooled ? ofAllCopies(pair.base(), metric) : before;
+        values.add(new double[] {reference, after});
+        byJvm
+            .computeIfAbsent(
+                question.firstInJvm(pair.base().block()), _ -> new DoubleSummaryStatistics())
+            .accept(Math.log(after / reference));
       } else if (before > 0) {
         lost++;
       }
@@ -193,13 +208,13 @@ public final class PairedComparison {
       double[] none = {};
       return LogEffect.none(point, metric, none, none, margin, why, gaps);
     }
-    double[] logs = values.stream().mapToDouble(v -> Math.log(v[1] / v[0])).toArray();
+    double[] logs =
+        byJvm.values().stream().mapToDouble(DoubleSummaryStatistics::getAverage).toArray();
     SequentialMean mean =
         new SequentialMean(
             logs.length,
             Arrays.stream(logs).average().orElseThrow(),
             Spread.standardDeviation(logs));
-    double confidence = Rules.STANDARD.confidence();
     return new LogEffect(
         point,
         metric,
@@ -207,12 +222,19 @@ public final class PairedComparison {
         Spread.median(values.stream().mapToDouble(v -> v[1]).toArray()),
         logs.length,
         sequential ? mean.mean() : SignedRank.center(logs),
-        sequential ? mean.interval(confidence) : SignedRank.centerInterval(logs, confidence),
+        sequential ? interval(point, mean) : SignedRank.centerInterval(logs, Rules.STANDARD.confidence()),
         sequential ? mean.pValue() : SignFlip.pValue(logs, run.seed()),
         mean.deviation(),
         margin,
         null,
         gaps);
+  }
+
+  private Interval interval(Point point, SequentialMean mean) {
+    double confidence = Rules.STANDARD.confidence();
+    return Boolean.TRUE.equals(run.outOfTime()) && blocks.isInLast(point)
+        ? mean.lastInterval(confidence)
+        : mean.interval(confidence);
   }
 
   private double ofAllCopies(Observation base, Metric metric) {
@@ -252,6 +274,11 @@ public final class PairedComparison {
 
   private List<String> notes() {
     List<String> notes = new ArrayList<>();
+    if (question.blocksPerJvm() > 1) {
+      notes.add(
+          "n counts sets of JVMs, each of which measured up to %s blocks"
+              .formatted(question.blocksPerJvm()));
+    }
     if (stored.torn()) {
       notes.add("the last measurement is ignored because a crash left it partly written");
     }
@@ -309,6 +336,10 @@ public final class PairedComparison {
 
     List<DroppedBlock> dropped() {
       return dropped;
+    }
+
+    boolean isInLast(Point point) {
+      return all.lastEntry().getValue().stream().anyMatch(each -> each.point().equals(point));
     }
 
     int count() {

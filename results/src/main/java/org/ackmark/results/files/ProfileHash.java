@@ -26,7 +26,8 @@ public final class ProfileHash {
           "blocks",
           "powerCutsNs",
           GateQuestion.MARGIN,
-          GateQuestion.TIME_LIMIT);
+          GateQuestion.TIME_LIMIT,
+          GateQuestion.BLOCKS_PER_JVM);
 
   private ProfileHash() {}
 

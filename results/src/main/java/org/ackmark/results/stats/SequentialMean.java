@@ -37,6 +37,18 @@ public record SequentialMean(int count, double mean, double deviation) {
     return new Interval(mean - radius, mean + radius);
   }
 
+  /**
+   * Returns Student's interval, which is about half as wide. It is valid for only one look, at a
+   * count that the values did not choose.
+   */
+  public Interval lastInterval(double confidence) {
+    if (count < MIN_VALUES) {
+      return Interval.unbounded();
+    }
+    double radius = Student.critical(count - 1, confidence) * deviation / Math.sqrt(count);
+    return new Interval(mean - radius, mean + radius);
+  }
+
   private double shrinkage() {
     return PRIOR_PRECISION / (count + PRIOR_PRECISION);
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -31,6 +32,7 @@ class RepeatedLooksTest {
     "10, 1, SAME, 95, 100",
     "10, 0.85, REGRESSED, 95, 100",
     "10, 0.909, SAME, 0, 5",
+    "3, 1, SAME, 90, 100",
     "3, 1, REGRESSED, 0, 1",
     "3, 0.9708, SAME, 0, 5",
     "3, 0.93, REGRESSED, 80, 100"
@@ -79,8 +81,8 @@ class RepeatedLooksTest {
   void shouldNotMissTheBlocksOfABenchmarkThatWasDecidedEarly() {
     StoredRun run = Runs.paired(List.of(Runs.GROUP, Runs.SYNC), 1, 12, 0.01, arms(1));
     Predicate<Observation> measured = it -> it.block() < 8 || it.point().equals(Runs.SYNC);
-    assertEquals(Outcome.SAME, outcome(run, measured, new GateQuestion(10.0, 1)));
-    assertEquals(Outcome.FAILED, outcome(run, measured, new GateQuestion(10.0, 0)));
+    assertEquals(Outcome.SAME, outcome(run, measured, new GateQuestion(10.0, 1, 1)));
+    assertEquals(Outcome.FAILED, outcome(run, measured, new GateQuestion(10.0, 0, 1)));
   }
 
   private static Outcome firstVerdict(long seed, double margin, double factor) {
@@ -88,10 +90,54 @@ class RepeatedLooksTest {
         Runs.paired(
             new SplittableRandom(seed).nextLong(), MAX_BLOCKS, NOISE_OF_AN_ARM, arms(factor));
     return IntStream.rangeClosed(1, MAX_BLOCKS)
-        .mapToObj(n -> outcome(run, it -> it.block() < n, new GateQuestion(margin, 1)))
+        .mapToObj(n -> outcome(n < MAX_BLOCKS ? run : outOfTime(run), it -> it.block() < n, new GateQuestion(margin, 1, 1)))
         .filter(outcome -> outcome != Outcome.INCONCLUSIVE)
         .findFirst()
         .orElse(Outcome.INCONCLUSIVE);
+  }
+
+  @Test
+  void shouldGiveTheLastLookOnlyToWhatWasMeasuredUntilTheLimit() {
+    StoredRun run = Runs.paired(List.of(Runs.GROUP, Runs.SYNC), 1, 8, NOISE_OF_AN_ARM, arms(1));
+    Predicate<Observation> measured = it -> it.block() < 7 || it.point().equals(Runs.SYNC);
+    GateQuestion question = new GateQuestion(3.0, 1, 1);
+
+    List<Effect> early = compared(run, measured, question).judged();
+    List<Effect> late = compared(outOfTime(run), measured, question).judged();
+
+    for (int i = 0; i < early.size(); i++) {
+      assertEquals(
+          early.get(i).point().equals(Runs.SYNC), late.get(i).lowPercent() > early.get(i).lowPercent());
+    }
+    assertEquals(2, early.size());
+  }
+
+  @Test
+  void shouldNotTakeBlocksOfOneJvmForIndependent() {
+    long counted = IntStream.range(0, 50).filter(seed -> passesWithKeptJvms(seed, 4)).count();
+    long ignored = IntStream.range(0, 50).filter(seed -> passesWithKeptJvms(seed, 1)).count();
+
+    assertTrue(counted <= 3 && ignored > 6, "counted=" + counted + " ignored=" + ignored);
+  }
+
+  /** The candidate lies just beyond the margin, and each JVM repeats its value in four blocks. */
+  private static boolean passesWithKeptJvms(long seed, int blocksPerJvm) {
+    StoredRun jvms = Runs.paired(new SplittableRandom(seed).nextLong(), 8, NOISE_OF_AN_ARM, arms(0.9708));
+    List<Observation> blocks = new ArrayList<>();
+    for (int block = 0; block < 32; block++) {
+      for (Observation of : jvms.observations()) {
+        if (of.block() == block / 4) {
+          blocks.add(Runs.ok(of.point(), of.arm(), block, of.cost().commitsPerSecond()));
+        }
+      }
+    }
+    StoredRun run = Runs.stored("kept", jvms.run().startedAt(), blocks, jvms.run().arms());
+    return outcome(outOfTime(run), _ -> true, new GateQuestion(3.0, 1, blocksPerJvm)) == Outcome.SAME;
+  }
+
+  private static StoredRun outOfTime(StoredRun run) {
+    return new StoredRun(
+        run.path(), run.run().withOutOfTime(true), run.environment(), run.observations(), false);
   }
 
   private static Change[] arms(double factor) {
@@ -102,6 +148,10 @@ class RepeatedLooksTest {
 
   private static Outcome outcome(
       StoredRun run, Predicate<Observation> measured, GateQuestion question) {
+    return compared(run, measured, question).outcome();
+  }
+
+  private static Comparison compared(StoredRun run, Predicate<Observation> measured, GateQuestion question) {
     ObjectNode profile = run.run().profile().deepCopy();
     question.putInto(profile);
     StoredRun part =
@@ -112,7 +162,6 @@ class RepeatedLooksTest {
             run.observations().stream().filter(measured).toList(),
             false);
     return PairedComparison.of(
-            part, Runs.CANDIDATE, Margins.all(new Margin(question.marginPercent(), "test")))
-        .outcome();
+            part, Runs.CANDIDATE, Margins.all(new Margin(question.marginPercent(), "test")));
   }
 }

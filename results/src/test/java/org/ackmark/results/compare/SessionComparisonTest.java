@@ -67,25 +67,7 @@ class SessionComparisonTest {
   @Test
   void shouldRejectAnotherMethodVersionOrProfile() {
     StoredRun other = run("e", 96, 1e5);
-    Run was = other.run();
-    Run now =
-        new Run(
-            was.schemaVersion(),
-            2,
-            was.toolVersion(),
-            was.id(),
-            RunStatus.COMPLETE,
-            null,
-            was.profileName(),
-            was.profile(),
-            was.seed(),
-            was.command(),
-            was.git(),
-            was.startedAt(),
-            was.endedAt(),
-            null,
-            null,
-            null);
+    Run now = other.run().withMethodVersion(2);
     StoredRun changed =
         new StoredRun(other.path(), now, other.environment(), other.observations(), false);
     Comparison comparison = compared(FOUR_DAYS, List.of(changed));
