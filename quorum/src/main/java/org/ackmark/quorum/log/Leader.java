@@ -33,6 +33,7 @@ final class Leader implements Acknowledgements.Source {
   private final Rules rules;
   private final Acknowledgements acknowledgements;
   private final AppendGate gate;
+  private final ReturningCallers returning;
   final OwnDisk ownDisk;
   private final Object restarting = new Object(); // a term is stopped under this
   private volatile LeaderStart starting; // the latest; null before the first one
@@ -46,6 +47,7 @@ final class Leader implements Acknowledgements.Source {
     this.rules = rules;
     this.ownDisk = new OwnDisk(cluster, own.log());
     this.gate = new AppendGate(this, cluster, ownDisk, own);
+    this.returning = new ReturningCallers(this, cluster.quorum().level());
     this.acknowledgements =
         new Acknowledgements(
             this, cluster.workers(), cluster.timer(), cluster.options().timeout().toNanos());
@@ -332,10 +334,27 @@ final class Leader implements Acknowledgements.Source {
   void await(long lsn, Epoch epoch, Level level, long deadlineNs)
       throws IOException, InterruptedException {
     if (lsn > lsnAt(level)) {
-      want(level, lsn);
-      awaitReached(lsn, epoch, level, deadlineNs);
+      boolean mayJoin = level == cluster.quorum().level() && Thread.currentThread().isVirtual();
+      if (!mayJoin || !awaitTogether(lsn, epoch, level, deadlineNs)) {
+        want(level, lsn);
+        awaitReached(lsn, epoch, level, deadlineNs);
+      }
     }
     epoch.requireKept(lsn);
+  }
+
+  /** Returns false if the record has not reached the level after a short time. */
+  private boolean awaitTogether(long lsn, Epoch epoch, Level level, long deadlineNs)
+      throws IOException, InterruptedException {
+    try {
+      if (!returning.enter(lsn)) {
+        want(level, lsn);
+      }
+      long endNs = System.nanoTime() + ReturningCallers.PATIENCE_NS;
+      return acknowledgements.await(lsn, epoch, level, deadlineNs - endNs < 0 ? deadlineNs : endNs);
+    } finally {
+      returning.leave();
+    }
   }
 
   /** Calls the listener when the record that had this LSN in {@code epoch} reaches the level. */

@@ -15,6 +15,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -99,6 +102,31 @@ class QuorumCallersTest {
 
       assertNull(failure.get());
       assertNull(chainEnded.get());
+    }
+  }
+
+  @Test
+  void shouldNotLeaveAVirtualThreadBehindWhenOthersOfItsGroupEnd() throws Exception {
+    try (Wal wal = leader(Workers.onNetwork("athens", loop)).open(new SimDisk("athens"), 0);
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      List<Future<?>> callers = new ArrayList<>();
+      for (int caller = 1; caller <= 64; caller++) {
+        int commits = 4 * caller;
+        callers.add(
+            threads.submit(() -> {
+              for (int i = 0; i < commits; i++) {
+                long lsn = wal.append(ByteBuffer.allocate(8));
+                wal.commit(lsn);
+                assertTrue(wal.durableLsn() >= lsn);
+              }
+              return null;
+            }));
+      }
+
+      for (Future<?> caller : callers) {
+        caller.get();
+      }
+      assertEquals(4 * 64 * 65 / 2, wal.durableLsn());
     }
   }
 
