@@ -8,8 +8,8 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Compares the group delay that a log has chosen with fixed delays. Unlike in {@code ackmark run},
- * the logs stay open between their turns, so {@code auto} is measured after it has settled.
+ * Compares the group delay that a log has chosen with fixed delays. The log {@code auto} stays open,
+ * and is measured after it has settled. The others are measured in their first three seconds.
  *
  * <pre>
  *   java @jvm.options -cp 'benchmarks/target/launcher/lib/*' benchmarks/rigs/Delays.java DIR RATE...
@@ -19,7 +19,8 @@ import org.ackmark.wal.WalOptions;
  * time counts from when they were due.
  */
 public final class Delays {
-  private static final long[] DELAYS_NS = {WalOptions.AUTO_DELAY, 0, 800_000, 1_130_000, 1_600_000};
+  private static final long[] DELAYS_NS = {WalOptions.AUTO_DELAY, WalOptions.AUTO_DELAY, 0, 800_000, 1_130_000, 1_600_000};
+  private static final int NEW_AUTO = 1; // its index
   private static final long TURN_NS = 1_000_000_000;
   private static final int SETTLING_TURNS = 20;
   private static final int TURNS = 9;
@@ -31,20 +32,27 @@ public final class Delays {
     }
   }
 
-  private static void compare(Path directory, double perSecond) throws Exception {
+  private static Wal open(Path directory, int index) throws IOException {
     WalOptions options = WalOptions.of(Variant.GROUP).withSegmentBytes(16 << 20).withPreallocation(Preallocation.RECYCLED, 8);
+    return Wal.open(directory.resolve("log" + index), options.withGroup(options.groupCapBytes(), DELAYS_NS[index], options.groupSiblings()));
+  }
+
+  private static void compare(Path directory, double perSecond) throws Exception {
     List<Wal> logs = new ArrayList<>();
-    for (long delayNs : DELAYS_NS) {
-      Wal log = Wal.open(directory.resolve("delay" + delayNs), options.withGroup(options.groupCapBytes(), delayNs, options.groupSiblings()));
-      logs.add(log);
-      for (int turn = 0; turn < (delayNs == WalOptions.AUTO_DELAY ? SETTLING_TURNS : 2); turn++) {
-        turn(log, perSecond);
+    for (int i = 0; i < DELAYS_NS.length; i++) {
+      logs.add(open(directory, i));
+      for (int turn = 0; turn < (i == 0 ? SETTLING_TURNS : 2); turn++) {
+        turn(logs.get(i), perSecond);
       }
     }
     Histogram[][] turns = new Histogram[logs.size()][TURNS];
     for (int turn = 0; turn < TURNS; turn++) {
       for (int i = 0; i < logs.size(); i++) {
         int log = (turn + i) % logs.size();
+        if (log >= NEW_AUTO && turn % 3 == 0) {
+          logs.get(log).close();
+          logs.set(log, open(directory, log));
+        }
         turns[log][turn] = turn(logs.get(log), perSecond);
       }
     }
@@ -54,9 +62,9 @@ public final class Delays {
       Stream.of(turns[i]).forEach(all::add);
       double[] p99Ms = Stream.of(turns[i]).mapToDouble(each -> each.getValueAtPercentile(99) / 1e6).sorted().toArray();
       System.out.printf(
-          "%,.0f/s %7s: p50 %.2f ms, p99 %.2f ms; median p99 of the turns %.2f ms (quartiles %.2f to %.2f)%n",
+          "%,.0f/s %8s: p50 %.2f ms, p99 %.2f ms; median p99 of the turns %.2f ms (quartiles %.2f to %.2f)%n",
           perSecond,
-          DELAYS_NS[i] == WalOptions.AUTO_DELAY ? "auto" : DELAYS_NS[i] / 1000 + " us",
+          i <= NEW_AUTO ? (i == NEW_AUTO ? "new auto" : "auto") : DELAYS_NS[i] / 1000 + " us",
           all.getValueAtPercentile(50) / 1e6,
           all.getValueAtPercentile(99) / 1e6,
           p99Ms[TURNS / 2],

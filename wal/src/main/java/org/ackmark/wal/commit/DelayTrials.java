@@ -10,6 +10,9 @@ import java.util.stream.IntStream;
  * and the next window takes the best one. So a longer delay is tried only while it could win, and
  * never on a machine without stalls. A delay that has lost is tried again at growing intervals.
  *
+ * <p>A stall costs more than a delay. So a new log begins with a delay of a few syncs, and tries
+ * shorter ones only after some seconds.
+ *
  * <p>The score is the eighth-power mean of the time that a commit would wait if it came at a random
  * moment. Like a high percentile it is dominated by stalls, but it needs no histogram. It is
  * weighted by time and not by commits, because a stall often stops the writers too. Thread-safe.
@@ -29,6 +32,14 @@ final class DelayTrials {
   private static final long WINDOW_NS = 200_000_000;
 
   private static final int MIN_WINDOW_GROUPS = 32;
+
+  /** The shortest of so many first syncs sets the first delay; most of them are slow. */
+  private static final int FIRST_GROUPS = 64;
+
+  private static final double FIRST_DELAY_SYNCS = 4;
+
+  /** No shorter delay is tried in so many first windows. */
+  private static final int OPENING_WINDOWS = 16;
 
   /** A score is the mean of about so many windows. */
   private static final int SCORED_WINDOWS = 8;
@@ -77,6 +88,7 @@ final class DelayTrials {
 
   // guarded by this, like the trials
   private double syncNs;
+  private Trial first; // null until the first syncs are known
   private long window;
   private int groups; // of this window, like the next two fields
   private double coveredNs;
@@ -89,9 +101,13 @@ final class DelayTrials {
   /** Notes a group that took the commits from {@code fromNs} on, and its write and sync. */
   synchronized void synced(long fromNs, long beginNs, long endNs) {
     double shortestNs = (double) Math.max(1, endNs - beginNs);
+    if (first == null) {
+      open(shortestNs);
+      return;
+    }
     double longestNs = shortestNs + (double) Math.max(1, beginNs - fromNs);
     double factor = shortestNs > syncNs ? MEDIAN_STEP : 1 / MEDIAN_STEP;
-    syncNs = syncNs == 0 ? shortestNs : syncNs * factor;
+    syncNs *= factor;
     eighthPowers += (ninthPower(longestNs) - ninthPower(shortestNs)) / 9;
     coveredNs += longestNs - shortestNs;
     if (++groups >= MIN_WINDOW_GROUPS && coveredNs >= WINDOW_NS) {
@@ -100,6 +116,17 @@ final class DelayTrials {
       groups = 0;
       coveredNs = 0;
       eighthPowers = 0;
+    }
+  }
+
+  private void open(double ns) {
+    syncNs = groups == 0 ? ns : Math.min(syncNs, ns);
+    if (++groups == FIRST_GROUPS) {
+      groups = 0;
+      for (int i = 0; i < DELAYS && present.delayNs < FIRST_DELAY_SYNCS * syncNs; i++) {
+        present = trials[i];
+      }
+      first = present;
     }
   }
 
@@ -113,6 +140,9 @@ final class DelayTrials {
     Trial best = present;
     Trial shorter = null; // than the present one
     for (Trial each : trials) {
+      if (window < OPENING_WINDOWS && each.delayNs < first.delayNs) {
+        continue;
+      }
       if (each.delayNs == 0
           || (each.delayNs >= MIN_SYNCS * syncNs && each.delayNs <= MAX_SYNCS * syncNs)) {
         best = expectedNs(each) < expectedNs(best) ? each : best;

@@ -35,7 +35,15 @@ class DelayTrialsTest {
   }
 
   @Test
-  void shouldNeverDelayOnAMachineWithoutStalls() {
+  void shouldNotStallInItsFirstSeconds() {
+    TreeMap<Long, Long> usedNs = run(3, delayNs -> delayNs < 700_000);
+    assertEquals(Set.of(0L, 4 * SYNC_NS), usedNs.keySet());
+    assertTrue(usedNs.get(0L) < QUOTA_PERIOD_NS, usedNs::toString);
+  }
+
+  @Test
+  void shouldSoonStopDelayingOnAMachineWithoutStalls() {
+    run(4, _ -> false);
     assertEquals(Set.of(0L), run(20, _ -> false).keySet());
   }
 
