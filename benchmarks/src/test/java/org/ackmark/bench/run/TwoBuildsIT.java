@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.ackmark.bench.cli.Ackmark;
 import org.ackmark.bench.cli.Invocation;
+import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.bench.process.OwnLogSource;
 import org.ackmark.bench.process.TestRepository;
@@ -63,7 +65,11 @@ class TwoBuildsIT {
   }
 
   private static Invocation run(String options, String... more) throws Exception {
-    List<String> words = new ArrayList<>(List.of(("run smoke --allow-busy " + options).split(" ")));
+    return ackmark("run smoke --allow-busy " + options, more);
+  }
+
+  private static Invocation ackmark(String line, String... more) throws Exception {
+    List<String> words = new ArrayList<>(List.of(line.split(" ")));
     words.addAll(List.of(more));
     words.addAll(List.of("--dir", folder.resolve("data").toString()));
     Path said = folder.resolve("said");
@@ -74,7 +80,7 @@ class TwoBuildsIT {
             .redirectOutput(said.toFile())
             .start();
     try {
-      assertTrue(process.waitFor(2, TimeUnit.MINUTES), Files.readString(said));
+      assertTrue(process.waitFor(5, TimeUnit.MINUTES), Files.readString(said));
       return new Invocation(process.exitValue(), Files.readString(said), "");
     } finally {
       process.destroy();
@@ -104,6 +110,24 @@ class TwoBuildsIT {
     assertEquals(List.of("base", "base", "base", "candidate"), opened());
   }
 
+  @Test
+  void shouldKeepEachArmsJvmAndBuildForSomeBlocksIfTheMarginIsNarrow() throws Exception {
+    assumeTrue(WarmWorkers.fitting() >= 3, "the memory does not hold three kept JVMs");
+    Path out = folder.resolve("kept");
+
+    Invocation invocation =
+        ackmark(
+            "run gate --allow-busy --log-path lib --against HEAD^ --margin 3% --time 1s -p"
+                + " observation.time=200ms",
+            BUILD, "--out=" + out);
+
+    assertEquals(0, invocation.code(), invocation.out());
+    StoredRun stored = StoredRun.read(out);
+    assertEquals(4 * 3, stored.observations().size());
+    assertEquals(true, stored.run().outOfTime());
+    assertEquals(List.of("base", "base", "base", "candidate"), opened());
+  }
+
   private static Optional<Object> code(Observation observation) {
     return observation.knobs().value(CrashedLog.CODE_VERSION);
   }
@@ -114,6 +138,7 @@ class TwoBuildsIT {
     try (var files = Files.newDirectoryStream(folder, "opened-*")) {
       for (Path file : files) {
         builds.add(Files.readString(file));
+        Files.delete(file);
       }
     }
     return builds.stream().sorted().toList();

@@ -222,7 +222,9 @@ public final class PairedComparison {
         Spread.median(values.stream().mapToDouble(v -> v[1]).toArray()),
         logs.length,
         sequential ? mean.mean() : SignedRank.center(logs),
-        sequential ? interval(point, mean) : SignedRank.centerInterval(logs, Rules.STANDARD.confidence()),
+        sequential
+            ? interval(point, mean)
+            : SignedRank.centerInterval(logs, Rules.STANDARD.confidence()),
         sequential ? mean.pValue() : SignFlip.pValue(logs, run.seed()),
         mean.deviation(),
         margin,

@@ -20,6 +20,7 @@ import org.ackmark.results.stats.SignedRank;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Wrong verdicts of a run that looks at its results after each block. */
 class RepeatedLooksTest {
@@ -27,14 +28,15 @@ class RepeatedLooksTest {
   private static final int MAX_BLOCKS = 24;
   private static final double NOISE_OF_AN_ARM = 0.03;
 
+  /** A hundred runs can't tell 5 % from 9 %, so the next test checks that rate more closely. */
   @ParameterizedTest
   @CsvSource({
     "10, 1, SAME, 95, 100",
     "10, 0.85, REGRESSED, 95, 100",
-    "10, 0.909, SAME, 0, 5",
+    "10, 0.909, SAME, 0, 10",
     "3, 1, SAME, 90, 100",
     "3, 1, REGRESSED, 0, 1",
-    "3, 0.9708, SAME, 0, 5",
+    "3, 0.9708, SAME, 0, 10",
     "3, 0.93, REGRESSED, 80, 100"
   })
   void shouldKeepItsErrorRates(
@@ -48,6 +50,22 @@ class RepeatedLooksTest {
     System.out.println(found);
     assertTrue(
         100 * count >= minPercent * (long) RUNS && 100 * count <= maxPercent * (long) RUNS, found);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {4, 8, 24, 60})
+  void shouldPassALossAtTheMarginAtMostFiveTimesInAHundred(int lastLook) {
+    SplittableRandom random = new SplittableRandom(1);
+    int passed = 0;
+    for (int run = 0; run < 4_000; run++) {
+      double[] gains = DoubleStream.generate(random::nextGaussian).limit(lastLook).toArray();
+      boolean early =
+          IntStream.range(2, lastLook)
+              .anyMatch(n -> mean(Arrays.copyOf(gains, n)).interval(0.95).low() > 0);
+      passed += early || mean(gains).lastInterval(0.95).low() > 0 ? 1 : 0;
+    }
+
+    assertTrue(passed <= 200, "passed=" + passed);
   }
 
   @Test
@@ -66,12 +84,15 @@ class RepeatedLooksTest {
     assertTrue(sequential <= 20 && fixed > 40, "sequential=" + sequential + " fixed=" + fixed);
   }
 
+  private static SequentialMean mean(double[] values) {
+    return new SequentialMean(
+        values.length,
+        Arrays.stream(values).average().orElseThrow(),
+        Spread.standardDeviation(values));
+  }
+
   private static boolean holdsZero(double[] values) {
-    SequentialMean mean =
-        new SequentialMean(
-            values.length,
-            Arrays.stream(values).average().orElseThrow(),
-            Spread.standardDeviation(values));
+    SequentialMean mean = mean(values);
     assertEquals(mean.pValue() >= 0.05, mean.interval(0.95).contains(0));
     assertEquals(values.length >= SequentialMean.MIN_VALUES, mean.interval(0.95).bounded());
     return mean.pValue() >= 0.05;
@@ -90,7 +111,11 @@ class RepeatedLooksTest {
         Runs.paired(
             new SplittableRandom(seed).nextLong(), MAX_BLOCKS, NOISE_OF_AN_ARM, arms(factor));
     return IntStream.rangeClosed(1, MAX_BLOCKS)
-        .mapToObj(n -> outcome(n < MAX_BLOCKS ? run : outOfTime(run), it -> it.block() < n, new GateQuestion(margin, 1, 1)))
+        .mapToObj(n ->
+            outcome(
+                n < MAX_BLOCKS ? run : outOfTime(run),
+                it -> it.block() < n,
+                new GateQuestion(margin, 1, 1)))
         .filter(outcome -> outcome != Outcome.INCONCLUSIVE)
         .findFirst()
         .orElse(Outcome.INCONCLUSIVE);
@@ -107,7 +132,8 @@ class RepeatedLooksTest {
 
     for (int i = 0; i < early.size(); i++) {
       assertEquals(
-          early.get(i).point().equals(Runs.SYNC), late.get(i).lowPercent() > early.get(i).lowPercent());
+          early.get(i).point().equals(Runs.SYNC),
+          late.get(i).lowPercent() > early.get(i).lowPercent());
     }
     assertEquals(2, early.size());
   }
@@ -122,7 +148,8 @@ class RepeatedLooksTest {
 
   /** The candidate lies just beyond the margin, and each JVM repeats its value in four blocks. */
   private static boolean passesWithKeptJvms(long seed, int blocksPerJvm) {
-    StoredRun jvms = Runs.paired(new SplittableRandom(seed).nextLong(), 8, NOISE_OF_AN_ARM, arms(0.9708));
+    StoredRun jvms =
+        Runs.paired(new SplittableRandom(seed).nextLong(), 8, NOISE_OF_AN_ARM, arms(0.9708));
     List<Observation> blocks = new ArrayList<>();
     for (int block = 0; block < 32; block++) {
       for (Observation of : jvms.observations()) {
@@ -132,7 +159,8 @@ class RepeatedLooksTest {
       }
     }
     StoredRun run = Runs.stored("kept", jvms.run().startedAt(), blocks, jvms.run().arms());
-    return outcome(outOfTime(run), _ -> true, new GateQuestion(3.0, 1, blocksPerJvm)) == Outcome.SAME;
+    return outcome(outOfTime(run), _ -> true, new GateQuestion(3.0, 1, blocksPerJvm))
+        == Outcome.SAME;
   }
 
   private static StoredRun outOfTime(StoredRun run) {
@@ -151,7 +179,8 @@ class RepeatedLooksTest {
     return compared(run, measured, question).outcome();
   }
 
-  private static Comparison compared(StoredRun run, Predicate<Observation> measured, GateQuestion question) {
+  private static Comparison compared(
+      StoredRun run, Predicate<Observation> measured, GateQuestion question) {
     ObjectNode profile = run.run().profile().deepCopy();
     question.putInto(profile);
     StoredRun part =
@@ -162,6 +191,6 @@ class RepeatedLooksTest {
             run.observations().stream().filter(measured).toList(),
             false);
     return PairedComparison.of(
-            part, Runs.CANDIDATE, Margins.all(new Margin(question.marginPercent(), "test")));
+        part, Runs.CANDIDATE, Margins.all(new Margin(question.marginPercent(), "test")));
   }
 }

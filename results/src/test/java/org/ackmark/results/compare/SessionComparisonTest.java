@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.ackmark.results.Run;
-import org.ackmark.results.RunStatus;
 import org.ackmark.results.Samples;
 import org.ackmark.results.files.StoredRun;
 import org.junit.jupiter.api.Test;
