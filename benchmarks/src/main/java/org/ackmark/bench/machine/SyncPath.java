@@ -37,7 +37,10 @@ public record SyncPath(
         .holding(directory)
         .map(mount -> of(mount, files))
         .orElseGet(() ->
-            lostAt("an unknown file system", "the directory's mount is not listed", "mount /proc"));
+            lostAt(
+                "an unknown file system",
+                "the directory's mount is not listed",
+                "use Linux, with /proc mounted"));
   }
 
   /** Follows a sync from a mount of this process. */

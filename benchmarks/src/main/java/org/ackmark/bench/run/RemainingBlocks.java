@@ -20,7 +20,7 @@ import org.ackmark.results.answer.Finalists;
  * @param blocks the measurements still to be taken, grouped by round and in execution order
  */
 record RemainingBlocks(List<Observation> past, List<List<PlannedObservation>> blocks) {
-  static final String STOPPED = "the run was stopped during this round of measurements";
+  static final String STOPPED = "the run was stopped during this block";
 
   /**
    * Returns the blocks that an earlier attempt has left. The device was probed before the blocks

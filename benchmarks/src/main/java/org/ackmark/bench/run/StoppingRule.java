@@ -34,7 +34,8 @@ final class StoppingRule {
   }
 
   /**
-   * Notes that all arms of a benchmark have just been measured. Blocks that share JVMs count as one.
+   * Notes that all arms of a benchmark have just been measured. Blocks that share JVMs count as
+   * one.
    */
   void measured(Point point, boolean inNewJvms) {
     long nowNs = clockNs.getAsLong();

@@ -35,8 +35,7 @@ public record Disturbance(double percent, int limitPercent) {
   }
 
   public String reason() {
-    return "the device became %s during this round of measurements (limit %s %%)"
-        .formatted(change(), limitPercent);
+    return "the device became %s during this block (limit %s %%)".formatted(change(), limitPercent);
   }
 
   /** Returns {@code 50 % slower} or {@code 23 times as fast}. */

@@ -12,7 +12,8 @@ import org.ackmark.results.Status;
  * @param reason the reason why the run failed; null if it succeeded
  * @param outOfTime whether a comparison of builds measured until its time limit
  */
-public record ExperimentEnd(RunStatus status, String reason, List<Objective> objectives, boolean outOfTime) {
+public record ExperimentEnd(
+    RunStatus status, String reason, List<Objective> objectives, boolean outOfTime) {
   public static final ExperimentEnd COMPLETE =
       new ExperimentEnd(RunStatus.COMPLETE, null, List.of());
 
@@ -40,6 +41,6 @@ public record ExperimentEnd(RunStatus status, String reason, List<Objective> obj
   }
 
   public ExperimentEnd withOutOfTime(boolean reached) {
- return new ExperimentEnd(status, reason, objectives, reached);
-}
+    return new ExperimentEnd(status, reason, objectives, reached);
+  }
 }

@@ -202,7 +202,7 @@ public final class RecordedSession {
       ExperimentEnd ending = experiment.measure(recording);
       return run.ended(ending.status(), ending.reason(), Instant.now())
           .withObjectives(ending.objectives())
-.withOutOfTime(ending.outOfTime() ? Boolean.TRUE : null);
+          .withOutOfTime(ending.outOfTime() ? Boolean.TRUE : null);
     } catch (IOException | InterruptedException | RuntimeException e) {
       if (!interruption.requested()) {
         recording.results().write(run.ended(RunStatus.FAILED, Reason.of(e), Instant.now()));

@@ -11,24 +11,20 @@ class DisturbanceTest {
   void shouldMarkASlowerDevice() {
     Disturbance slower = Disturbance.between(1000L, 1500L, 30);
     assertTrue(slower.exceedsLimit());
-    assertEquals(
-        "the device became 50 % slower during this round of measurements (limit 30 %)",
-        slower.reason());
+    assertEquals("the device became 50 % slower during this block (limit 30 %)", slower.reason());
   }
 
   @Test
   void shouldJudgeAFasterDeviceLikeASlowerOne() {
     Disturbance faster = Disturbance.between(1500L, 1000L, 30);
     assertTrue(faster.exceedsLimit());
-    assertEquals(
-        "the device became 50 % faster during this round of measurements (limit 30 %)",
-        faster.reason());
+    assertEquals("the device became 50 % faster during this block (limit 30 %)", faster.reason());
   }
 
   @Test
   void shouldShowALargeChangeAsAFactor() {
     assertEquals(
-        "the device became 23 times as fast during this round of measurements (limit 100 %)",
+        "the device became 23 times as fast during this block (limit 100 %)",
         Disturbance.between(22_760L, 1_000L, 100).reason());
   }
 
