@@ -6,7 +6,7 @@
 
   <groupId>org.ackmark</groupId>
   <artifactId>ackmark</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>Ackmark</name>
   <description>What an acknowledged write costs on this machine, and what it is worth.</description>
@@ -29,7 +29,7 @@
   <!-- Every version is pinned here, once. -->
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
     <!-- The build's folder in each module; the profile build-only moves it. -->
     <ackmark.target>target</ackmark.target>
@@ -41,7 +41,7 @@
     <!-- For fast JVM starts in short tests. The profile deep removes these flags. -->
     <ackmark.test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</ackmark.test-flags>
     <!-- jvm.options holds the flags that the launcher uses too. The class DiskWait explains the last one. -->
-    <ackmark.test-jvm>@"${maven.multiModuleProjectDirectory}/jvm.options" -Xmx2g ${ackmark.test-flags} -Dackmark.longestDiskWaitMs=100</ackmark.test-jvm>
+    <ackmark.test-jvm>@"${maven.multiModuleProjectDirectory}/jvm.options" -XX:ErgoHeapSizeLimit=2g ${ackmark.test-flags} -Dackmark.longestDiskWaitMs=100</ackmark.test-jvm>
     <!-- Failsafe itself does not heed -DskipTests. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
@@ -696,7 +696,8 @@
                   <!-- For the javac that Maven forks if it runs on an older Java itself; otherwise .mvn/jvm.config applies. -->
                   <arg>-J-XX:TieredStopAtLevel=1</arg>
                   <arg>-J-XX:+UseParallelGC</arg>
-                  <arg>-J-Xms1g</arg>
+                  <arg>-J-XX:InitialRAMPercentage=4</arg>
+                  <arg>-J-XX:ErgoHeapSizeLimit=2g</arg>
                   <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
                   <arg>-J-XX:-BytecodeVerificationRemote</arg>
                   <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>

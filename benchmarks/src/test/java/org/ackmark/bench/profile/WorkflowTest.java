@@ -56,6 +56,14 @@ class WorkflowTest {
   }
 
   @Test
+  void shouldNotNameAnOlderVersion() throws IOException {
+    String name = "ackmark-" + Files.readString(Path.of("../pom.xml")).split("</?version>")[1];
+    assertTrue(text("watch").contains("/opt/" + name + "-linux"), name);
+    assertTrue(Files.readString(Path.of("src/main/my-log/ackmark-ci")).contains(name + "}"), name);
+    assertTrue(Files.readString(Path.of("../wal/README.md")).contains(name + "-libraries"), name);
+  }
+
+  @Test
   void shouldCompareAPullRequestWithItsOwnBase() throws IOException {
     String gate = text("gate");
     assertTrue(gate.contains("--against HEAD^1") && gate.contains("fetch-depth: 2"));
