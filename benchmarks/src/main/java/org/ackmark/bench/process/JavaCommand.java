@@ -29,10 +29,10 @@ public final class JavaCommand {
       String classPath, List<String> flags, String program, List<String> words) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(flags);
     if (!ClassPath.plugins().isEmpty()) {
       command.add(ClassPath.argument(ClassPath.plugins()));
     }
+    command.addAll(flags); // after the plugins, because a base build has its own
     command.addAll(List.of("-cp", classPath, program));
     command.addAll(words);
     return command;

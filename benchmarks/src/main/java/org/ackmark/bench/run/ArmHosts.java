@@ -98,7 +98,7 @@ final class ArmHosts implements AutoCloseable {
               .map(log -> new Arm(arm.name(), arm.role(), log.title(), handicap, log.git()))
               .orElse(new Arm(arm.name(), arm.role(), build.title(), handicap, build.git())));
     }
-    if (!armsKeepJvms || !all.warmInTurns) {
+    if (!armsKeepJvms || all.compatible) {
       all.kept.clear();
     }
     if (arms.isEmpty()) {

@@ -272,10 +272,12 @@ record RunPlan(
         .flatMap(point -> point.log().missing().stream())
         .distinct()
         .forEach(why -> notes.add("skipped: " + why));
-    if (question.isSequential() && question.timeLimitNs() < SequentialMean.MIN_VALUES * blockNs()) {
+    // A block in kept JVMs takes about half the time.
+    long verdictNs = SequentialMean.MIN_VALUES * blockNs() * (1 + question.blocksPerJvm()) / 2;
+    if (question.isSequential() && question.timeLimitNs() < verdictNs) {
       notes.add(
           "--time may be too short: a verdict takes about "
-              + Quantities.duration(SequentialMean.MIN_VALUES * blockNs())
+              + Quantities.duration(verdictNs)
               + " or more");
     }
     if (profile.rehearsalNs() > 0 && reuse().rehearsalNs() == 0) {

@@ -27,6 +27,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.Status;
 import org.ackmark.results.answer.Finalists;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.verdict.CountedSyncs;
@@ -274,7 +275,8 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     int firstInJvm = plan.question().firstInJvm(block.getFirst().block());
     List<Observation> soFar =
         observations().stream()
-            .filter(each -> each.block() < firstInJvm) // later ones give no whole value yet
+            // Later blocks give no whole value yet.
+            .filter(each -> each.block() < firstInJvm || each.status() == Status.FAILED)
             .filter(each -> !RemainingBlocks.STOPPED.equals(each.reason()))
             .toList();
     Set<Point> decided =

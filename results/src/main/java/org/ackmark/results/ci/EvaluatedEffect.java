@@ -9,6 +9,7 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Comparison;
+import org.ackmark.results.compare.Design;
 import org.ackmark.results.compare.Effect;
 import org.ackmark.results.compare.EffectCells;
 import org.ackmark.results.compare.Margin;
@@ -44,7 +45,13 @@ record EvaluatedEffect(Comparison comparison, Effect effect) {
             effect.note(),
             comparison.noVerdict(),
             vetoed() ? "not confirmed: two copies of the base build also differed" : null,
-            more == null ? null : "about " + more + " more samples needed for a verdict")
+            more == null
+                ? null
+                : "about "
+                    + more
+                    + " more "
+                    + (comparison.design() == Design.PAIRED_BLOCKS ? "blocks" : "samples")
+                    + " needed for a verdict")
         .filter(Objects::nonNull)
         .collect(Collectors.joining("; "));
   }

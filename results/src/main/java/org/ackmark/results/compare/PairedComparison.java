@@ -96,9 +96,19 @@ public final class PairedComparison {
     return new PairedComparison(stored, margins, question).compared(bases.getFirst(), candidates);
   }
 
-  /** Compares a control with the base as if the number of blocks had been fixed. */
+  /**
+   * Compares a control with the base as if the number of blocks had been fixed, with new JVMs for
+   * each.
+   */
   public static Comparison ofNoise(StoredRun stored, Arm control) {
-    return of(stored, List.of(control), Margins.all(Margin.DEFAULT), GateQuestion.NONE).getFirst();
+    GateQuestion asked = GateQuestion.of(stored.run());
+    List<Observation> inNewJvms =
+        stored.observations().stream()
+            .filter(it -> asked.firstInJvm(it.block()) == it.block())
+            .toList();
+    StoredRun part =
+        new StoredRun(stored.path(), stored.run(), stored.environment(), inNewJvms, stored.torn());
+    return of(part, List.of(control), Margins.all(Margin.DEFAULT), GateQuestion.NONE).getFirst();
   }
 
   private List<Comparison> compared(Arm base, List<Arm> candidates) {

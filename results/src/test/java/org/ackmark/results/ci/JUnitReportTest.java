@@ -79,7 +79,7 @@ class JUnitReportTest {
                     + " samples"),
         failure.getTextContent());
     Element open = child(cases.get(PointName.of(OPEN.point())), "skipped");
-    assertTrue(open.getAttribute("message").endsWith("about 9 more samples needed for a verdict"));
+    assertTrue(open.getAttribute("message").endsWith("about 9 more blocks needed for a verdict"));
     Element unsupported = child(cases.get(PointName.of(UNSUPPORTED.point())), "skipped");
     assertTrue(unsupported.getAttribute("message").endsWith("refuses O_DIRECT"));
     child(cases.get(PointName.of(SAME.point())), "system-out");
