@@ -47,7 +47,7 @@ final class Leader implements Acknowledgements.Source {
     this.rules = rules;
     this.ownDisk = new OwnDisk(cluster, own.log());
     this.gate = new AppendGate(this, cluster, ownDisk, own);
-    this.returning = new ReturningCallers(this, cluster.quorum().level());
+    this.returning = new ReturningCallers(this, cluster.quorum().level(), cluster.timer());
     this.acknowledgements =
         new Acknowledgements(
             this, cluster.workers(), cluster.timer(), cluster.options().timeout().toNanos());
@@ -335,26 +335,18 @@ final class Leader implements Acknowledgements.Source {
       throws IOException, InterruptedException {
     if (lsn > lsnAt(level)) {
       boolean mayJoin = level == cluster.quorum().level() && Thread.currentThread().isVirtual();
-      if (!mayJoin || !awaitTogether(lsn, epoch, level, deadlineNs)) {
-        want(level, lsn);
+      try {
+        if (!mayJoin || !returning.enter(lsn)) {
+          want(level, lsn);
+        }
         awaitReached(lsn, epoch, level, deadlineNs);
+      } finally {
+        if (mayJoin) {
+          returning.leave();
+        }
       }
     }
     epoch.requireKept(lsn);
-  }
-
-  /** Returns false if the record has not reached the level after a short time. */
-  private boolean awaitTogether(long lsn, Epoch epoch, Level level, long deadlineNs)
-      throws IOException, InterruptedException {
-    try {
-      if (!returning.enter(lsn)) {
-        want(level, lsn);
-      }
-      long endNs = System.nanoTime() + ReturningCallers.PATIENCE_NS;
-      return acknowledgements.await(lsn, epoch, level, deadlineNs - endNs < 0 ? deadlineNs : endNs);
-    } finally {
-      returning.leave();
-    }
   }
 
   /** Calls the listener when the record that had this LSN in {@code epoch} reaches the level. */

@@ -2,6 +2,7 @@ package org.ackmark.quorum.log;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.ackmark.quorum.net.Timer;
 import org.ackmark.wal.Level;
 
 /**
@@ -11,10 +12,10 @@ import org.ackmark.wal.Level;
  */
 final class ReturningCallers {
   /**
-   * After this time a caller requests its record itself. It may be pinned to the only carrier on
-   * which the first caller could go on.
+   * After this time the timer requests the records. The first caller may get no carrier, because
+   * others keep them busy, or are pinned to them while they wait for it.
    */
-  static final long PATIENCE_NS = 20_000_000;
+  private static final long MAX_GATHER_NS = 3_000_000;
 
   /** The first caller gives way so often to those that have yet to run. */
   private static final int MAX_YIELDS = 16;
@@ -26,17 +27,19 @@ final class ReturningCallers {
 
   private final Leader leader;
   private final Level level;
+  private final Timer timer;
   private final AtomicInteger blocked =
       new AtomicInteger(); // with those woken that have yet to run
   private final AtomicLong gatheredLsn = new AtomicLong(NOBODY); // NOBODY unless a caller gathers
 
-  ReturningCallers(Leader leader, Level level) {
+  ReturningCallers(Leader leader, Level level, Timer timer) {
+    this.timer = timer;
     this.leader = leader;
     this.level = level;
   }
 
   /**
-   * Begins a wait, which {@link #leave} must end. May block for a millisecond.
+   * Begins a wait, which {@link #leave} must end. May yield, and block for a millisecond.
    *
    * @return whether the record is requested with others; otherwise the caller must request it
    */
@@ -49,11 +52,20 @@ final class ReturningCallers {
       return false;
     }
     try {
+      Timer.Pending late = timer.schedule(MAX_GATHER_NS, this::request);
       gather();
-    } finally { // the log may have been truncated meanwhile
-      leader.pursue(Math.min(gatheredLsn.getAndSet(NOBODY), leader.appendedLsn()), level);
+      late.cancel();
+    } finally {
+      request();
     }
     return true;
+  }
+
+  private void request() {
+    long lsn = gatheredLsn.getAndSet(NOBODY);
+    if (lsn != NOBODY) {
+      leader.pursue(Math.min(lsn, leader.appendedLsn()), level); // the log may have been truncated
+    }
   }
 
   void leave() {
@@ -83,7 +95,7 @@ final class ReturningCallers {
   }
 
   private void giveWay() {
-    for (int i = 0; i < MAX_YIELDS && areReturning(); i++) {
+    for (int i = 0; i < MAX_YIELDS && gatheredLsn.get() != NOBODY && areReturning(); i++) {
       Thread.yield();
     }
   }
