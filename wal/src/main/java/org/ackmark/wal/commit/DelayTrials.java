@@ -38,8 +38,8 @@ final class DelayTrials {
 
   private static final double FIRST_DELAY_SYNCS = 4;
 
-  /** No shorter delay is tried in so many first windows. */
-  private static final int OPENING_WINDOWS = 16;
+  /** No shorter delay is tried until the windows have covered this time. */
+  private static final long OPENING_NS = 3_000_000_000L;
 
   /** A score is the mean of about so many windows. */
   private static final int SCORED_WINDOWS = 8;
@@ -89,6 +89,7 @@ final class DelayTrials {
   // guarded by this, like the trials
   private double syncNs;
   private Trial first; // null until the first syncs are known
+  private double scoredNs; // by all windows
   private long window;
   private int groups; // of this window, like the next two fields
   private double coveredNs;
@@ -112,6 +113,7 @@ final class DelayTrials {
     coveredNs += longestNs - shortestNs;
     if (++groups >= MIN_WINDOW_GROUPS && coveredNs >= WINDOW_NS) {
       present.score(Math.pow(eighthPowers / coveredNs, 1.0 / 8));
+      scoredNs += coveredNs;
       choose();
       groups = 0;
       coveredNs = 0;
@@ -140,7 +142,7 @@ final class DelayTrials {
     Trial best = present;
     Trial shorter = null; // than the present one
     for (Trial each : trials) {
-      if (window < OPENING_WINDOWS && each.delayNs < first.delayNs) {
+      if (scoredNs < OPENING_NS && each.delayNs < first.delayNs) {
         continue;
       }
       if (each.delayNs == 0
