@@ -352,7 +352,7 @@
           <configuration>
             <argLine>${ackmark.test-jvm}</argLine>
             <groups>${ackmark.integration-tests}</groups>
-            <forkCount>2</forkCount>
+            <forkCount>${ackmark.forks}</forkCount>
             <!-- The same on every machine, and the longest classes do not come last. -->
             <runOrder>reversealphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
@@ -409,7 +409,7 @@
             <systemPropertyVariables>
               <junit.jupiter.execution.timeout.default>5m</junit.jupiter.execution.timeout.default>
             </systemPropertyVariables>
-            <forkCount>2</forkCount>
+            <forkCount>${ackmark.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <excludedEnvironmentVariables>${ackmark.hidden-from-tests}</excludedEnvironmentVariables>
             <!-- Without a UTF-8 locale the program prints only ASCII. -->
@@ -424,6 +424,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-toolchains-plugin</artifactId>
           <version>3.3.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.6.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -743,6 +748,22 @@
                     <dependencyConvergence/>
                     <banDuplicatePomDependencyVersions/>
                   </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- Two test JVMs for each of two modules need 4 GiB. Maven's heap is a quarter of the memory. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>as-many-test-JVMs-as-fit</id>
+                <goals>
+                  <goal>bsh-property</goal>
+                </goals>
+                <configuration>
+                  <source>project.getProperties().setProperty("ackmark.forks", Runtime.getRuntime().maxMemory() > 800000000L ? "2" : "1");</source>
                 </configuration>
               </execution>
             </executions>
