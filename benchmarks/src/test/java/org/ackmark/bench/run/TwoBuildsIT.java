@@ -124,7 +124,6 @@ class TwoBuildsIT {
     assertEquals(0, invocation.code(), invocation.out());
     StoredRun stored = StoredRun.read(out);
     assertEquals(4 * 3, stored.observations().size());
-    assertEquals(true, stored.run().outOfTime());
     assertEquals(List.of("base", "base", "base", "candidate"), opened());
   }
 

@@ -2,6 +2,7 @@ package org.ackmark.quorum.ratis;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -78,12 +79,18 @@ final class Replicas implements AutoCloseable {
   /** Waits for one that leads. */
   int leader() {
     AtomicInteger found = new AtomicInteger(); // a second check may fall into the next election
-    await(
-        "a leader",
-        () -> {
-          found.set(leading().findAny().orElse(-1));
-          return found.get() >= 0;
-        });
+    try {
+      await(
+          "a leader",
+          () -> {
+            found.set(leading().findAny().orElse(-1));
+            return found.get() >= 0;
+          });
+    } catch (AssertionError e) { // it is rare, and the tests turn off Ratis' own log
+      String roles = up().stream().map(each -> each.division().toString()).toList().toString();
+      throw new AssertionError(
+          roles + Arrays.toString(ManagementFactory.getThreadMXBean().dumpAllThreads(true, true)), e);
+    }
     return found.get();
   }
 
