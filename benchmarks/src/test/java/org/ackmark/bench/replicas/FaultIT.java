@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -211,17 +212,29 @@ class FaultIT {
     return found;
   }
 
-  /** Returns all that a node has written to standard error. */
   private static void requireNoSecret(Fleet fleet) throws IOException {
-    int searched = 0;
-    try (Stream<Path> files = Files.walk(fleet.folder())) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        String text = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
-        assertFalse(text.contains("a secret of the tests"), file::toString);
-        searched++;
-      }
-    }
+    int searched = searchForSecret(fleet.folder());
     assertTrue(searched > 5, "searched=" + searched);
+  }
+
+  /** Returns the number of files. The replicas still run, and may rename theirs meanwhile. */
+  private static int searchForSecret(Path path) throws IOException {
+    try {
+      if (!Files.isDirectory(path)) {
+        String text = new String(Files.readAllBytes(path), StandardCharsets.ISO_8859_1);
+        assertFalse(text.contains("a secret of the tests"), path::toString);
+        return 1;
+      }
+      int searched = 0;
+      try (Stream<Path> entries = Files.list(path)) {
+        for (Path entry : entries.toList()) {
+          searched += searchForSecret(entry);
+        }
+      }
+      return searched;
+    } catch (NoSuchFileException e) {
+      return 0;
+    }
   }
 
   private static Fleet inNamespaces(long bandwidthBytesPerSecond) throws Exception {

@@ -89,7 +89,8 @@ final class Replicas implements AutoCloseable {
     } catch (AssertionError e) { // it is rare, and the tests turn off Ratis' own log
       String roles = up().stream().map(each -> each.division().toString()).toList().toString();
       throw new AssertionError(
-          roles + Arrays.toString(ManagementFactory.getThreadMXBean().dumpAllThreads(true, true)), e);
+          roles + Arrays.toString(ManagementFactory.getThreadMXBean().dumpAllThreads(true, true)),
+          e);
     }
     return found.get();
   }
