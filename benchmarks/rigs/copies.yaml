@@ -3,7 +3,6 @@ blocks: 4
 observation: {time: 1s, bytes: 768MiB, keptWarmUp: 20s}
 powerCuts: 0s
 log: {segmentBytes: 16MiB}
-variants:
-  - {variant: group, primaryMetric: cpuNsPerCommit}
+variants: [group]
 workloads:
   - {benchmark: store-put, threadKind: virtual, writers: 64, keys: 10000, alone: on, quorum: 3/2/2}
