@@ -1,6 +1,7 @@
 package org.ackmark.wal.format;
 
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
@@ -80,13 +81,7 @@ public final class Place {
 
   private int headerCrc(MemorySegment at, long offset, long fileOffset) {
     long from = offset + EntryHeader.PAYLOAD_CRC;
-    for (int i = 0; i < SUMMED_BYTES - Integer.BYTES; i += Long.BYTES) {
-      LONG.set(summed, i, at.get(EntryHeader.LONG, from + i));
-    }
-    LONG.set(
-        summed,
-        SUMMED_BYTES - Long.BYTES,
-        at.get(EntryHeader.LONG, from + SUMMED_BYTES - Long.BYTES));
+    MemorySegment.copy(at, ValueLayout.JAVA_BYTE, from, summed, 0, SUMMED_BYTES);
     LONG.set(summed, OFFSET_AT, fileOffset);
     crc.reset();
     crc.update(summed, 0, summed.length);

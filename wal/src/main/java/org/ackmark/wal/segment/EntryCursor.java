@@ -21,7 +21,12 @@ public final class EntryCursor implements Closeable {
   private final SegmentHeader header;
   private final Place place;
 
-  private long offset; // of the current entry
+  // of the current entry
+  private long offset;
+  private EntryType type;
+  private long lsn;
+  private int payloadBytes;
+
   private long endOffset = SegmentHeader.BYTES; // where the next one is expected
 
   public EntryCursor(Disk disk, String name, SegmentHeader header) throws IOException {
@@ -77,7 +82,10 @@ public final class EntryCursor implements Closeable {
 
   private boolean accept(long at) {
     offset = at;
-    endOffset = at + EntryHeader.entryBytes(payloadBytes());
+    type = EntryHeader.type(window.memory(), window.index(at));
+    lsn = EntryHeader.lsn(window.memory(), window.index(at));
+    payloadBytes = EntryHeader.payloadBytes(window.memory(), window.index(at));
+    endOffset = at + EntryHeader.entryBytes(payloadBytes);
     return true;
   }
 
@@ -96,12 +104,12 @@ public final class EntryCursor implements Closeable {
   }
 
   public EntryType type() {
-    return EntryHeader.type(window.memory(), window.index(offset));
+    return type;
   }
 
   /** The entry's LSN; for a low-water mark, the mark. */
   public long lsn() {
-    return EntryHeader.lsn(window.memory(), window.index(offset));
+    return lsn;
   }
 
   /** The log's durable LSN when the entry was written. */
@@ -110,7 +118,7 @@ public final class EntryCursor implements Closeable {
   }
 
   public int payloadBytes() {
-    return EntryHeader.payloadBytes(window.memory(), window.index(offset));
+    return payloadBytes;
   }
 
   /** The entry's payload; valid until the cursor moves. */

@@ -159,7 +159,9 @@ final class LogScan {
   private void note(int index, EntryCursor cursor) {
     long lsn = cursor.type() == EntryType.RECORD ? cursor.lsn() : Long.MAX_VALUE;
     Segment segment = segments.get(index);
-    lowestByNumber.merge(segment.number(), lsn, Math::min);
+    if (segment.firstLsn() == 0 || lsn < segment.firstLsn()) { // which was noted before
+      lowestByNumber.merge(segment.number(), lsn, Math::min);
+    }
     if (cursor.type() != EntryType.SEAL) {
       segment.use();
     }
