@@ -17,18 +17,25 @@ import module java.management;
  *   java @jvm.options -cp 'benchmarks/target/launcher/lib/*' benchmarks/rigs/StoreSize.java DIR KEYS OVERWRITES
  * </pre>
  *
- * <p>DIR must not exist. Keys have 16 bytes and values 100. Each is overwritten OVERWRITES times.
+ * <p>Keys have 16 bytes and values 100. Each is overwritten OVERWRITES times. If DIR exists, the
+ * store is only reopened, so the first of the three times is that of a new JVM. To compare builds,
+ * alternate their class paths on one DIR.
  */
 void main(String[] words) throws Exception {
-  Path directory = Files.createDirectory(Path.of(words[0]));
+  Path directory = Path.of(words[0]);
   int keys = Integer.parseInt(words[1]);
-  long emptyBytes = liveBytes();
-  write(directory, keys, Integer.parseInt(words[2]), emptyBytes);
-  liveBytes();
+  if (Files.notExists(directory)) {
+    write(Files.createDirectory(directory), keys, Integer.parseInt(words[2]), liveBytes());
+  }
+  for (int i = 0; i < 3; i++) {
+    reopen(directory, keys);
+  }
+}
+
+void reopen(Path directory, int keys) throws Exception {
   long startNs = System.nanoTime();
   try (LogStore store = open(directory)) {
     IO.println("reopened in %.2f s".formatted((System.nanoTime() - startNs) / 1e9));
-    weigh("reopened", keys, emptyBytes);
     store.get(key(keys - 1)).orElseThrow();
   }
 }

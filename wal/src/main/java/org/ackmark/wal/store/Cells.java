@@ -78,8 +78,22 @@ final class Cells {
     return cell;
   }
 
-  /** Returns the key and the value with another version. */
-  static byte[] withVersion(byte[] cell, long version) {
+  /**
+   * Returns a key's cell after a change, and {@code old} itself if the change is not newer. Null
+   * stands for no cell.
+   */
+  static byte[] after(byte[] old, byte[] change) {
+    long version = old == null ? Change.UNVERSIONED : version(old);
+    if (isVersioned(change)) {
+      return version(change) > version ? change : old;
+    }
+    if (version != Change.UNVERSIONED) {
+      return withVersion(change, version);
+    }
+    return hasValue(change) ? change : null;
+  }
+
+  private static byte[] withVersion(byte[] cell, long version) {
     ByteBuffer source = ByteBuffer.wrap(cell).position(keyFrom(cell));
     return take(source, keyBytes(cell), valueBytes(cell), version);
   }
@@ -90,7 +104,7 @@ final class Cells {
     return take(source, sharedBytes(below, next) + 1, NO_VALUE, Change.UNVERSIONED);
   }
 
-  /** The length of the common prefix of two different keys. */
+  /** The length of the common prefix of two keys; -1 if they are the same. */
   static int sharedBytes(byte[] one, byte[] other) {
     return Arrays.mismatch(one, keyFrom(one), keyTo(one), other, keyFrom(other), keyTo(other));
   }
@@ -101,6 +115,13 @@ final class Cells {
   }
 
   static int compare(byte[] cell, byte[] other) {
+    if (keyBytes(cell) >= Long.BYTES && keyBytes(other) >= Long.BYTES) {
+      long one = Long.reverseBytes((long) LONG.get(cell, keyFrom(cell)));
+      long two = Long.reverseBytes((long) LONG.get(other, keyFrom(other)));
+      if (one != two) {
+        return Long.compareUnsigned(one, two);
+      }
+    }
     return compare(cell, other, keyFrom(other), keyTo(other));
   }
 

@@ -116,15 +116,9 @@ public final class LogStore implements KeyValue {
           "the log ends before the snapshot at lsn=" + syncedLsn + ", so log records are missing");
     }
     List<CorruptSnapshotException> refused = new ArrayList<>();
-    long loadedLsn;
-    long snapshotBytes;
-    StoreState replayed;
-    try (StoreReplay replay = new StoreReplay(files.newest(log.firstLsn(), refused))) {
-      loadedLsn = replay.lastLsn();
-      snapshotBytes = replay.loadedBytes();
-      log.replay(loadedLsn + 1, replay);
-      replayed = replay.state();
-    }
+    StoreReplay.Replayed replayed = files.recover(log, refused);
+    long loadedLsn = replayed.snapshotLsn();
+    StoreState state = replayed.state();
     boolean ofReplica = ReplicaDirectory.holdsTerms(disk);
     boolean readOnly = ofReplica && refusesChanges(log);
     long durableSnapshotLsn = loadedLsn;
@@ -136,9 +130,9 @@ public final class LogStore implements KeyValue {
       }
       files.deleteOlder(durableSnapshotLsn);
     }
-    StoreRecovery how = new StoreRecovery(loadedLsn, replayed.lsn() - loadedLsn, refused);
+    StoreRecovery how = new StoreRecovery(loadedLsn, state.lsn() - loadedLsn, refused);
     return new LogStore(
-        log, replayed, files, durableSnapshotLsn, snapshotBytes, options, how, readOnly);
+        log, state, files, durableSnapshotLsn, replayed.snapshotBytes(), options, how, readOnly);
   }
 
   /** Asks with a call that changes nothing, because a wrapper hides the log's class. */

@@ -55,7 +55,7 @@ final class Node {
     return new Node(edition, keys, children, heads, high, sharedBytes);
   }
 
-  private static long head(byte[] cell, int sharedBytes) {
+  static long head(byte[] cell, int sharedBytes) {
     return head(cell, Cells.keyFrom(cell) + sharedBytes, Cells.keyTo(cell));
   }
 

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.util.function.Consumer;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.WholeFile;
@@ -12,7 +13,12 @@ import org.ackmark.wal.io.WholeFile;
 record OpenSnapshot(long lsn, LogFile file) implements Closeable {
   /** Throws {@link CorruptSnapshotException} when it is damaged. Loads no entry. */
   void check() throws IOException {
-    SnapshotReader.verify(SnapshotName.of(lsn), lsn, file);
+    read(_ -> {});
+  }
+
+  /** Like {@link #check}, and passes on the cells up to any damage. */
+  void read(Consumer<byte[]> cells) throws IOException {
+    new SnapshotReader(SnapshotName.of(lsn), lsn, cells).readRest(file);
   }
 
   Digest addTo(Digest digest) throws IOException {

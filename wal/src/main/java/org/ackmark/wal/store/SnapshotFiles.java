@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
-import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.WholeFile;
 
 /**
@@ -23,25 +23,26 @@ record SnapshotFiles(Disk disk) {
   }
 
   /**
-   * Returns the newest valid snapshot from which a log starting at {@code firstLsn} continues
-   * without a gap, or the empty state when the log has every record.
+   * Replays the log onto the newest valid snapshot from which it continues without a gap, or onto
+   * the empty state when it has every record.
    *
    * @param refused receives the damaged snapshots that were skipped, newest first
    * @throws CorruptSnapshotException when a snapshot that the log needs is damaged or missing
    */
-  StoreState newest(long firstLsn, List<CorruptSnapshotException> refused) throws IOException {
+  StoreReplay.Replayed recover(Wal log, List<CorruptSnapshotException> refused) throws IOException {
+    long firstLsn = log.firstLsn();
     for (long lsn : lsnsDescending()) {
       if (lsn + 1 < firstLsn) {
         break;
       }
-      try {
-        return read(lsn);
+      try (OpenSnapshot snapshot = open(lsn)) {
+        return StoreReplay.of(log, lsn, snapshot.file().sizeBytes(), snapshot::read);
       } catch (CorruptSnapshotException e) {
         refused.add(e);
       }
     }
     if (firstLsn <= 1) {
-      return StoreState.EMPTY;
+      return StoreReplay.of(log, 0, 0, _ -> {});
     }
     throw refused.isEmpty() ? missing(firstLsn) : refused.getFirst();
   }
@@ -53,13 +54,6 @@ record SnapshotFiles(Disk disk) {
         "the snapshot is missing, and the log starts at lsn="
             + firstLsn
             + ", so the earlier records are lost");
-  }
-
-  private StoreState read(long lsn) throws IOException {
-    String name = SnapshotName.of(lsn);
-    try (LogFile file = disk.open(name, FileMethod.FDATASYNC)) {
-      return SnapshotReader.read(name, lsn, file);
-    }
   }
 
   /** Throws {@link java.nio.file.NoSuchFileException} when a newer snapshot has replaced it. */

@@ -5,8 +5,6 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.ackmark.wal.io.LogFile;
@@ -41,14 +39,9 @@ final class SnapshotReader {
 
   /** Throws {@link CorruptSnapshotException} with the offset at which the file is damaged. */
   static StoreState read(String name, long lsn, LogFile file) throws IOException {
-    List<byte[]> cells = new ArrayList<>();
+    TableBuilder cells = new TableBuilder();
     new SnapshotReader(name, lsn, cells::add).readRest(file);
-    return new StoreState(lsn, 0, Table.ofSorted(cells));
-  }
-
-  /** Like {@link #read(String, long, LogFile)}, but keeps only one chunk in memory. */
-  static void verify(String name, long lsn, LogFile file) throws IOException {
-    new SnapshotReader(name, lsn, _ -> {}).readRest(file);
+    return new StoreState(lsn, 0, cells.table());
   }
 
   /** Whether this reader has read the snapshot of {@code ofLsn} at most up to {@code offset}. */

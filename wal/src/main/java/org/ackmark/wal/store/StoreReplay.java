@@ -4,93 +4,172 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.ackmark.wal.RecordVisitor;
+import org.ackmark.wal.Wal;
 
 /**
- * Applies the records of a log to the state of a snapshot. No reader sees the states between, so
- * all records change one table in place, and what they overwrite is garbage at once. A long log is
- * applied by a second thread while this one reads on. Not thread-safe.
+ * Makes a store's state from a snapshot and the records after it. Not thread-safe.
+ *
+ * <p>In the order of the log, each change to a large table waits for memory several times, and
+ * leaves work for the collector. So the changes are gathered into runs, which are sorted and merged
+ * with the table. The first run is merged with the snapshot while that is read, so an entry that
+ * the run overwrites is never kept. Runs take only heap that is spare.
  */
-final class StoreReplay implements RecordVisitor, AutoCloseable {
-  /** A part is handed over when it has so many bytes, which take a few milliseconds to apply. */
-  private static final int PART_BYTES = 256 << 10;
+final class StoreReplay implements RecordVisitor {
+  /** A run grows by this much between two looks at its limits. */
+  private static final int STEP_BYTES = 256 << 10;
 
-  /** A larger part would take much memory while it waits. */
-  private static final int MAX_WAITING_PART_BYTES = 4 * PART_BYTES;
+  /** What a cell takes in a run beside its own bytes: a header, references, and two numbers. */
+  private static final int CELL_OVERHEAD_BYTES = 56;
 
-  private static final String THREAD = "ackmark-replay";
+  /** Keeps the number of cells within an array's length. */
+  private static final long MAX_RUN_BYTES = 16L << 30;
 
-  private final TableEditor editor;
-  private final long loadedBytes;
-  private SecondThread applier = new SecondThread(THREAD);
-  private List<byte[][]> part = new ArrayList<>();
-  private long partBytes;
+  /** The paths of a smaller table stay in the processor's cache, so sorting gains nothing. */
+  private static final int MIN_MERGED_SIZE = 150_000;
+
+  /** A merge visits every key, which pays only if there is a change for so many. */
+  private static final int KEYS_PER_CHANGE = 8;
+
+  /** Passes on the cells of a snapshot, in the order of their keys. */
+  @FunctionalInterface
+  interface Snapshot {
+    void read(Consumer<byte[]> cells) throws IOException;
+  }
+
+  private final Snapshot snapshot;
+  private final long snapshotLsn;
+  private final long fileBytes;
+  private final LongSupplier spareHeapBytes;
+  private final int minMergedSize;
+  private TableEditor editor; // null until the snapshot is read
+  private CorruptSnapshotException damage; // null unless the snapshot has thrown it
+  private List<byte[]> run = new ArrayList<>();
+  private long runBytes;
+  private long checkedBytes;
+  private long loadedBytes;
   private long lastLsn;
   private long logBytes;
 
-  StoreReplay(StoreState loaded) {
-    this.editor = new TableEditor(loaded.table());
-    this.loadedBytes = loaded.table().bytes();
-    this.lastLsn = loaded.lsn();
+  StoreReplay(
+      long snapshotLsn,
+      long fileBytes,
+      Snapshot snapshot,
+      LongSupplier spareHeapBytes,
+      int minMergedSize) {
+    this.snapshot = snapshot;
+    this.snapshotLsn = snapshotLsn;
+    this.fileBytes = fileBytes;
+    this.spareHeapBytes = spareHeapBytes;
+    this.minMergedSize = minMergedSize;
+    this.lastLsn = snapshotLsn;
   }
 
-  long loadedBytes() {
-    return loadedBytes;
+  /**
+   * Blocks while it reads the log and the snapshot, whose file has {@code fileBytes}.
+   *
+   * @throws CorruptSnapshotException if the snapshot throws it, even if the log wraps what its
+   *     visitor throws
+   */
+  static Replayed of(Wal log, long snapshotLsn, long fileBytes, Snapshot snapshot)
+      throws IOException {
+    StoreReplay replay =
+        new StoreReplay(
+            snapshotLsn, fileBytes, snapshot, StoreReplay::spareHeapBytes, MIN_MERGED_SIZE);
+    try {
+      log.replay(snapshotLsn + 1, replay);
+    } catch (IOException | RuntimeException e) {
+      if (replay.damage != null) {
+        throw replay.damage;
+      }
+      throw e;
+    }
+    return replay.finish();
   }
 
-  long lastLsn() {
-    return lastLsn;
+  /** Leaves half of the heap to the rest of the program, and to the entries' overhead. */
+  private static long spareHeapBytes() {
+    Runtime jvm = Runtime.getRuntime();
+    return jvm.maxMemory() / 2 - (jvm.totalMemory() - jvm.freeMemory());
   }
 
   @Override
   public void visit(long lsn, ByteBuffer record) throws IOException {
-    byte[][] cells = StoreRecord.cells(lsn, record);
+    byte[][] batch = StoreRecord.cells(lsn, record);
     if (lsn != lastLsn + 1) {
       throw new CorruptRecordException(
           lsn, 0, "the record is out of sequence; previous lsn=" + lastLsn);
     }
-    part.add(cells);
-    partBytes += record.remaining();
-    if (partBytes >= PART_BYTES) {
-      handOver();
+    if (isConditional(batch)) {
+      applyRun();
+      editor.apply(batch);
+    } else {
+      gather(batch);
     }
     lastLsn = lsn;
     logBytes += record.remaining();
   }
 
-  private void handOver() {
-    if (partBytes > MAX_WAITING_PART_BYTES) {
-      applier.finish();
-      applier = new SecondThread(THREAD); // which runs its first task at once
-    }
-    List<byte[][]> full = part;
-    applier.run(() -> apply(full));
-    part = new ArrayList<>();
-    partBytes = 0;
+  /** Whether the effect on one key may depend on the version of another. */
+  private static boolean isConditional(byte[][] batch) {
+    return batch.length > 1 && (Cells.isVersioned(batch[0]) || TableEditor.mayFailHalfway(batch));
   }
 
-  private void apply(List<byte[][]> batches) {
-    for (int from = 0; from < batches.size(); from += Prefetcher.KEYS) {
-      int to = Math.min(batches.size(), from + Prefetcher.KEYS);
-      for (int i = from; i < to; i++) {
-        editor.expect(batches.get(i)[0]);
-      }
-      editor.prefetch();
-      for (int i = from; i < to; i++) {
-        editor.apply(batches.get(i));
+  private void gather(byte[][] batch) throws IOException {
+    for (byte[] cell : batch) {
+      run.add(cell);
+      runBytes += cell.length + CELL_OVERHEAD_BYTES;
+    }
+    if (runBytes - checkedBytes >= STEP_BYTES) {
+      checkedBytes = runBytes;
+      if (isRunFull()) {
+        applyRun();
       }
     }
   }
 
-  /** Blocks until all records are applied. Call it once, after the last. */
-  StoreState state() {
-    applier.finish();
-    apply(part);
-    return new StoreState(lastLsn, logBytes, editor.table());
+  private boolean isRunFull() {
+    if (editor != null && editor.size() < minMergedSize) {
+      return true;
+    }
+    long storeBytes = editor == null ? fileBytes : editor.bytes();
+    return runBytes >= Math.min(2 * storeBytes, MAX_RUN_BYTES)
+        || spareHeapBytes.getAsLong() <= (editor == null ? fileBytes : 0);
   }
 
-  @Override
-  public void close() {
-    applier.close();
+  private void applyRun() throws IOException {
+    byte[][] changes = run.toArray(new byte[0][]);
+    run = new ArrayList<>();
+    runBytes = 0;
+    checkedBytes = 0;
+    if (editor == null) {
+      Merge merge = new Merge(changes);
+      try {
+        snapshot.read(merge::addOld);
+      } catch (CorruptSnapshotException e) {
+        damage = e;
+        throw e;
+      }
+      loadedBytes = merge.oldBytes();
+      editor = new TableEditor(merge.table());
+    } else if (editor.size() >= minMergedSize && changes.length > editor.size() / KEYS_PER_CHANGE) {
+      Merge merge = new Merge(changes);
+      editor.table().forEach(merge::addOld);
+      editor = new TableEditor(merge.table());
+    } else {
+      editor.applyEach(changes);
+    }
   }
+
+  /** Call it once, after the last record. */
+  Replayed finish() throws IOException {
+    applyRun();
+    return new Replayed(
+        new StoreState(lastLsn, logBytes, editor.table()), snapshotLsn, loadedBytes);
+  }
+
+  /** {@code snapshotBytes} is the total length of the snapshot's cells. */
+  record Replayed(StoreState state, long snapshotLsn, long snapshotBytes) {}
 }

@@ -2,7 +2,6 @@ package org.ackmark.wal.store;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -22,44 +21,6 @@ record Table(Node root, long edition, long size, long bytes) {
   @FunctionalInterface
   interface Visitor {
     void visit(byte[] cell) throws IOException;
-  }
-
-  /** Builds a table of full nodes from cells whose keys ascend strictly. */
-  static Table ofSorted(List<byte[]> cells) {
-    if (cells.isEmpty()) {
-      return EMPTY;
-    }
-    byte[][] keys = cells.toArray(byte[][]::new);
-    long bytes = 0;
-    for (byte[] cell : keys) {
-      bytes += cell.length;
-    }
-    Node[] level = null;
-    do {
-      byte[][] lows = new byte[Math.ceilDiv(keys.length, Node.MAX_KEYS)][];
-      level = levelAbove(keys, level, lows);
-      keys = lows;
-    } while (level.length > 1);
-    return new Table(level[0], 0, cells.size(), bytes);
-  }
-
-  /** Divides the keys evenly among {@code lows.length} nodes, and fills in their lower bounds. */
-  private static Node[] levelAbove(byte[][] keys, Node[] children, byte[][] lows) {
-    Node[] nodes = new Node[lows.length];
-    byte[] low = Cells.LOWEST;
-    for (int i = 0, from = 0; i < nodes.length; i++) {
-      int to = (int) ((i + 1L) * keys.length / nodes.length);
-      byte[] high = null;
-      if (to < keys.length) {
-        high = children == null ? Cells.separator(keys[to - 1], keys[to]) : keys[to];
-      }
-      Node[] below = children == null ? null : Arrays.copyOfRange(children, from, to);
-      nodes[i] = Node.of(0, Arrays.copyOfRange(keys, from, to), below, low, high);
-      lows[i] = low;
-      low = high;
-      from = to;
-    }
-    return nodes;
   }
 
   /** Returns the key's cell; null if it has none. */

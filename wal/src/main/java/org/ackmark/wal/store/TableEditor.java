@@ -42,14 +42,19 @@ final class TableEditor {
     return new Table(root, edition++, size, bytes);
   }
 
+  long size() {
+    return size;
+  }
+
+  long bytes() {
+    return bytes;
+  }
+
   /** Applies the cells of one batch; returns false, and applies none, if one is not newer. */
   boolean apply(byte[][] batch) {
     Table before = mayFailHalfway(batch) ? table() : null;
     for (int i = 0; i < batch.length; i++) {
-      if (i % Prefetcher.KEYS == 0 && prefetches(batch.length - i)) {
-        for (int k = i; k < batch.length && expect(batch[k]); k++) {}
-        prefetch();
-      }
+      prefetchFrom(batch, i);
       if (!apply(batch[i])) {
         if (before != null) {
           continueFrom(before);
@@ -58,6 +63,21 @@ final class TableEditor {
       }
     }
     return true;
+  }
+
+  /** Applies each cell as a batch of its own. */
+  void applyEach(byte[][] changes) {
+    for (int i = 0; i < changes.length; i++) {
+      prefetchFrom(changes, i);
+      apply(changes[i]);
+    }
+  }
+
+  private void prefetchFrom(byte[][] changes, int index) {
+    if (index % Prefetcher.KEYS == 0 && prefetches(changes.length - index)) {
+      for (int k = index; k < changes.length && expect(changes[k]); k++) {}
+      prefetch();
+    }
   }
 
   /** Whether it pays to announce this many changes with {@link #expect}. */
@@ -77,7 +97,7 @@ final class TableEditor {
     prefetcher.fetch(root);
   }
 
-  private static boolean mayFailHalfway(byte[][] batch) {
+  static boolean mayFailHalfway(byte[][] batch) {
     for (int i = 1; i < batch.length; i++) {
       if (Cells.isVersioned(batch[i])) {
         return true;
@@ -86,35 +106,27 @@ final class TableEditor {
     return false;
   }
 
+  @SuppressWarnings("ReferenceEquality") // Cells.after returns the old cell itself
   private boolean apply(byte[] change) {
     int from = Cells.keyFrom(change);
     int to = Cells.keyTo(change);
     Node leaf = seek(change, from, to);
     int index = leaf.search(change, from, to);
-    if (index < 0) {
-      if (Cells.hasValue(change) || Cells.isVersioned(change)) {
-        size++;
-        bytes += change.length;
-        link(leaf.with(edition, -index - 1, change, null));
-      }
-      return true;
+    byte[] old = index < 0 ? null : leaf.keys[index];
+    byte[] cell = Cells.after(old, change);
+    if (cell == old) {
+      return !Cells.isVersioned(change);
     }
-    byte[] old = leaf.keys[index];
-    if (Cells.isVersioned(change)) {
-      boolean newer = Cells.version(change) > Cells.version(old);
-      if (newer) {
-        replace(leaf, index, change);
-      }
-      return newer;
-    }
-    if (Cells.isVersioned(old)) {
-      replace(leaf, index, Cells.withVersion(change, Cells.version(old)));
-    } else if (Cells.hasValue(change)) {
-      replace(leaf, index, change);
-    } else {
+    if (old == null) {
+      size++;
+      bytes += cell.length;
+      link(leaf.with(edition, -index - 1, cell, null));
+    } else if (cell == null) {
       size--;
       bytes -= old.length;
       link(leaf.without(edition, index));
+    } else {
+      replace(leaf, index, cell);
     }
     return true;
   }

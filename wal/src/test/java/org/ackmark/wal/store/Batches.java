@@ -1,5 +1,6 @@
 package org.ackmark.wal.store;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,12 @@ final class Batches {
 
   static Bytes key(int i) {
     return Bytes.utf8(String.format(Locale.ROOT, "key-%02d", i));
+  }
+
+  static Table table(List<byte[]> sortedCells) {
+    TableBuilder builder = new TableBuilder();
+    sortedCells.forEach(builder::add);
+    return builder.table();
   }
 
   static Batch random(SplittableRandom random, int changes) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import org.ackmark.wal.CorruptLogException;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
@@ -111,6 +113,30 @@ class OpeningTest {
       assertEquals(25, store.snapshot());
     }
     assertFalse(disk.list().contains(SnapshotName.of(20)));
+  }
+
+  /** A conditional batch makes the store read its snapshot from within the replay. */
+  @Test
+  void shouldPassOverADamagedSnapshotThoughTheLogWrapsWhatItsVisitorThrows() throws Exception {
+    fill(KEEP_LOG);
+    try (LogStore store = machine.open(KEEP_LOG)) {
+      store.write(Batch.of(new Change.Put(key(1), key(7), 1), new Change.Delete(key(2), 0)));
+    }
+    disk.corrupt(SnapshotName.of(20), 100, 3);
+    LogOpener wrapping =
+        (shared, _) -> {
+          Wal log = Wal.open(shared, WalOptions.of(Variant.GROUP).withSegmentBytes(1 << 16));
+          return (Wal)
+              Proxy.newProxyInstance(
+                  getClass().getClassLoader(),
+                  new Class<?>[] {Wal.class},
+                  (_, method, arguments) -> method.invoke(log, arguments));
+        };
+    try (LogStore store = LogStore.open(disk, wrapping, KEEP_LOG)) {
+      assertEquals(1, store.recovery().refusedSnapshots().size());
+      assertEquals(Optional.of(key(7)), store.get(key(1)));
+      assertEquals(24, store.scan(Bytes.EMPTY, Bytes.EMPTY, 100).size());
+    }
   }
 
   /** To write the snapshot once more takes room; without that its name is not known durable. */

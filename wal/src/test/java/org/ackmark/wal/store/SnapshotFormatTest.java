@@ -42,7 +42,7 @@ class SnapshotFormatTest {
     return new StoreState(
         42,
         0,
-        Table.ofSorted(
+        Batches.table(
             List.of(
                 cell(Bytes.utf8("cost"), Bytes.utf8("120"), 0),
                 cell(Bytes.utf8("gone"), null, 7))));
@@ -183,7 +183,7 @@ class SnapshotFormatTest {
               tombstone ? null : Bytes.of(value),
               tombstone ? 1 : random.nextInt(3)));
     }
-    StoreState state = new StoreState(42, 0, Table.ofSorted(cells));
+    StoreState state = new StoreState(42, 0, Batches.table(cells));
     byte[] bytes = written(state);
     assertEquals(contents(state), contents(read(bytes)), "seed=" + seed);
     assertTrue(chunkStarts(bytes).size() > 4, "chunks=" + chunkStarts(bytes).size());
@@ -208,7 +208,7 @@ class SnapshotFormatTest {
       byte[] value = new byte[SnapshotFormat.CHUNK_BYTES];
       cells.add(cell(Bytes.utf8("" + i), Bytes.of(value), 0));
     }
-    byte[] bytes = written(new StoreState(42, 0, Table.ofSorted(cells)));
+    byte[] bytes = written(new StoreState(42, 0, Batches.table(cells)));
     List<Integer> starts = chunkStarts(bytes);
     assertEquals(5, starts.size());
     int chunkBytes = starts.get(2) - starts.get(1);

@@ -90,9 +90,11 @@ class SnapshotTest {
 
   private static void assertHoldsPrefix(Machine machine, long lsn) throws IOException {
     assertEquals(List.of(SnapshotName.of(lsn)), snapshots(machine));
-    StoreState state = new SnapshotFiles(machine.disk()).newest(lsn + 1, new ArrayList<>());
-    assertEquals(lsn, state.table().size());
-    assertEquals(number((int) lsn), last(state));
+    try (OpenSnapshot snapshot = new SnapshotFiles(machine.disk()).open(lsn)) {
+      StoreState state = SnapshotReader.read(SnapshotName.of(lsn), lsn, snapshot.file());
+      assertEquals(lsn, state.table().size());
+      assertEquals(number((int) lsn), last(state));
+    }
   }
 
   private static Bytes last(StoreState state) throws IOException {

@@ -3,28 +3,85 @@ package org.ackmark.wal.store;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.ackmark.wal.Seeds;
+import org.ackmark.wal.store.TableTest.Shape;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class StoreReplayTest {
-  @Test
-  void shouldNotReorderRecordsBetweenItsTwoThreads() throws IOException {
-    SplittableRandom random = new SplittableRandom(1);
-    Map<Bytes, Integer> expected = new HashMap<>();
-    try (StoreReplay replay = new StoreReplay(new StoreState(0, 0, Table.EMPTY))) {
-      for (int lsn = 1; lsn <= 30_000; lsn++) {
-        Bytes key = Bytes.of(new byte[] {(byte) random.nextInt(200)});
-        int bytes = lsn % 14_000 == 0 ? 2 << 20 : random.nextInt(2_000);
-        Batch put = Batch.builder().put(key, Bytes.of(new byte[bytes])).build();
-        replay.visit(lsn, StoreRecord.encode(put));
-        expected.put(key, bytes);
-      }
-      Table table = replay.state().table();
-      assertEquals(expected.size(), table.size());
-      expected.forEach(
-          (key, bytes) -> assertEquals(bytes, Cells.value(table.find(key)).sizeBytes()));
+  private final SplittableRandom random = new SplittableRandom(Seeds.of(StoreReplayTest.class));
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldNotDifferFromApplyingTheRecordsInTheirOrder(Shape shape) throws IOException {
+    for (int conditionalEvery : new int[] {3, 2_500, Integer.MAX_VALUE}) {
+      replay(shape, conditionalEvery, 1 << 30);
+      replay(shape, conditionalEvery, 1);
     }
+  }
+
+  private void replay(Shape shape, int conditionalEvery, long fileBytes) throws IOException {
+    NavigableMap<Bytes, Change> model = new TreeMap<>();
+    for (int i = 0; i < TableTest.KEYS; i++) {
+      TableTest.apply(List.of(change(shape, true)), model);
+    }
+    List<byte[]> snapshot = model.values().stream().map(Cells::of).toList();
+    StoreReplay replay = new StoreReplay(0, fileBytes, snapshot::forEach, () -> Long.MAX_VALUE, 0);
+    for (int lsn = 1; lsn <= 6_000; lsn++) {
+      boolean conditional = lsn % conditionalEvery == 0;
+      int changes = conditional ? 2 : 1 + random.nextInt(3);
+      List<Change> batch = new ArrayList<>();
+      while (batch.size() < changes) {
+        batch.add(change(shape, conditional || changes == 1));
+      }
+      TableTest.apply(batch, model);
+      replay.visit(lsn, StoreRecord.encode(new Batch(batch)));
+    }
+    StoreReplay.Replayed replayed = replay.finish();
+    TableTest.assertHolds(new TableTest.View(replayed.state().table(), model), shape, random);
+    TableTest.height(replayed.state().table().root());
+    assertEquals(Batches.table(snapshot).bytes(), replayed.snapshotBytes());
+  }
+
+  /** Some keys are changed often enough for their own round of sorting. */
+  private Change change(Shape shape, boolean mayHaveVersion) {
+    Bytes key = shape.key(random.nextInt(random.nextInt(8) == 0 ? 3 : TableTest.KEYS));
+    long version = mayHaveVersion && random.nextInt(3) == 0 ? 1 + random.nextInt(20) : 0;
+    return random.nextInt(4) == 0
+        ? new Change.Delete(key, version)
+        : new Change.Put(key, Bytes.utf8("v" + random.nextInt(100_000)), version);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 1000, false", "100, 100, true", "1, 1000, true"})
+  void shouldNotGatherMoreThanTheHeapAndTheStoreAllow(long fileMib, long spareMib, boolean merged)
+      throws IOException {
+    AtomicBoolean read = new AtomicBoolean();
+    StoreReplay replay =
+        new StoreReplay(0, fileMib << 20, _ -> read.set(true), () -> spareMib << 20, 0);
+    for (int lsn = 1; lsn <= 3; lsn++) {
+      replay.visit(lsn, StoreRecord.encode(Batch.put(Batches.key(1), Bytes.of(new byte[1 << 20]))));
+    }
+    assertEquals(merged, read.get());
+  }
+
+  @Test
+  void shouldSortKeysThatDifferOnlyInTheirNumberOfZeros() {
+    byte[][] cells = new byte[2_000][];
+    Arrays.setAll(
+        cells, _ -> Cells.of(new Change.Delete(Bytes.of(new byte[1 + random.nextInt(90)]), 0)));
+    List<byte[]> expected = Arrays.stream(cells).sorted(Comparator.comparing(Cells::key)).toList();
+    CellSort.sort(cells);
+    assertEquals(expected, List.of(cells));
   }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class TableTest {
-  private static final int KEYS = 6_000; // three levels
+  static final int KEYS = 6_000; // three levels
 
   /** Keys that differ where the heads of a node do not look, or do not reach. */
   enum Shape {
@@ -46,7 +46,7 @@ class TableTest {
   }
 
   /** A table, and for each key the change that it must hold. */
-  private record View(Table table, NavigableMap<Bytes, Change> model) {}
+  record View(Table table, NavigableMap<Bytes, Change> model) {}
 
   @ParameterizedTest
   @EnumSource
@@ -67,7 +67,7 @@ class TableTest {
       } else if (random.nextInt(20) == 0) {
         editor = new TableEditor(editor.table());
       } else if (random.nextInt(10_000) == 0) {
-        editor = new TableEditor(Table.ofSorted(model.values().stream().map(Cells::of).toList()));
+        editor = new TableEditor(Batches.table(model.values().stream().map(Cells::of).toList()));
       }
     }
     for (View view : views) {
@@ -100,7 +100,7 @@ class TableTest {
     return batch;
   }
 
-  private static boolean apply(List<Change> batch, NavigableMap<Bytes, Change> model) {
+  static boolean apply(List<Change> batch, NavigableMap<Bytes, Change> model) {
     NavigableMap<Bytes, Change> changed = new TreeMap<>();
     for (Change change : batch) {
       Change old = changed.getOrDefault(change.key(), model.get(change.key()));
@@ -122,8 +122,7 @@ class TableTest {
     return true;
   }
 
-  private static void assertHolds(View view, Shape shape, SplittableRandom random)
-      throws IOException {
+  static void assertHolds(View view, Shape shape, SplittableRandom random) throws IOException {
     List<byte[]> cells = new ArrayList<>();
     view.table.forEach(cells::add);
     assertEquals(List.copyOf(view.model.values()), cells.stream().map(Cells::change).toList());
@@ -150,7 +149,7 @@ class TableTest {
   }
 
   /** Also checks that the tree is balanced, and that no node below the root is nearly empty. */
-  private static int height(Node node) {
+  static int height(Node node) {
     assertTrue(node.size() <= Node.MAX_KEYS, "size=" + node.size());
     if (node.isLeaf()) {
       return 1;
@@ -182,12 +181,12 @@ class TableTest {
   @ParameterizedTest
   @EnumSource
   void shouldFindEveryKeyOfATableThatWasBuiltAtOnce(Shape shape) throws IOException {
-    for (int size : new int[] {0, 1, 64, 65, 4_096, 4_097, KEYS}) {
+    for (int size : new int[] {0, 1, 64, 65, 79, 80, 81, 4_096, 4_097, KEYS}) {
       NavigableMap<Bytes, Change> model = new TreeMap<>();
       for (int n = 0; n < size; n++) {
         model.put(shape.key(n), new Change.Put(shape.key(n), Bytes.EMPTY, 0));
       }
-      Table table = Table.ofSorted(model.values().stream().map(Cells::of).toList());
+      Table table = Batches.table(model.values().stream().map(Cells::of).toList());
       assertHolds(new View(table, model), shape, new SplittableRandom(size));
       assertEquals(size <= 64 ? 1 : size <= 4_096 ? 2 : 3, height(table.root()));
     }
@@ -196,7 +195,7 @@ class TableTest {
   @Test
   void shouldNotKeepALongValueAliveThroughTheKeyOfAScan() {
     byte[] cell = Cells.of(new Change.Put(Bytes.utf8("k"), Bytes.of(new byte[1 << 20]), 0));
-    Entry entry = Table.ofSorted(List.of(cell)).scan(Bytes.EMPTY, Bytes.EMPTY, 1).getFirst();
+    Entry entry = Batches.table(List.of(cell)).scan(Bytes.EMPTY, Bytes.EMPTY, 1).getFirst();
     assertEquals(1, entry.key().array.length);
     assertEquals(0, entry.value().toBuffer().position());
     assertEquals(1 << 20, entry.value().toBuffer().capacity());

@@ -185,7 +185,7 @@ enum Mutant {
   REPLAY_TOO_LATE(
       "replays from the second record after the snapshot",
       Variant.GROUP,
-      in("store.LogStore", "recover").before("replay", Snippet::addOneBelow)),
+      in("store.StoreReplay", "of").before("replay", Snippet::addOneBelow)),
   CLOSED_UNSYNCED(
       "closes a log without a sync",
       Variant.BUFFERED,
