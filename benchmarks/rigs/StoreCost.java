@@ -15,7 +15,8 @@ import org.ackmark.wal.store.LogStore;
 
 /**
  * For each row of {@code run tradeoffs}, prints the share of the bare log's rate that the store
- * keeps, and the share that a plain sorted map on the same log keeps. The three take turns.
+ * keeps, and the share that a plain sorted map on the same log keeps. They have 64 puts in flight, and
+ * take turns of 60 ms. Cleaning is not timed.
  *
  * <pre>
  *   java @jvm.options -cp 'benchmarks/target/launcher/lib/*' benchmarks/rigs/StoreCost.java DIR [COPIES...]
@@ -78,12 +79,17 @@ String compare(Wal log, LogStore store) throws Exception {
       Thread.sleep(15); // segments are recycled in the background
     }
   }
-  return "log %,.0f/s, store %.2f, map %.2f"
-      .formatted(median(rates, r -> r[0]), median(rates, r -> r[1] / r[0]), median(rates, r -> r[2] / r[0]));
+  return "log %,.0f/s, store %s, map %s".formatted(sorted(rates, r -> r[0])[TURNS / 2], share(rates, 1), share(rates, 2));
 }
 
-double median(double[][] rates, ToDoubleFunction<double[]> figure) {
-  return Arrays.stream(rates).mapToDouble(figure).sorted().toArray()[TURNS / 2];
+/** The median and the quartiles. */
+String share(double[][] rates, int way) {
+  double[] shares = sorted(rates, r -> r[way] / r[0]);
+  return "%.2f (%.2f to %.2f)".formatted(shares[TURNS / 2], shares[TURNS / 4], shares[3 * TURNS / 4]);
+}
+
+double[] sorted(double[][] rates, ToDoubleFunction<double[]> figure) {
+  return Arrays.stream(rates).mapToDouble(figure).sorted().toArray();
 }
 
 double rate(Put put) throws Exception {

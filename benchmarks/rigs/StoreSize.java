@@ -33,9 +33,11 @@ void main(String[] words) throws Exception {
 }
 
 void reopen(Path directory, int keys) throws Exception {
+  long emptyBytes = liveBytes(); // also frees the last store, whose heap this one would not use
   long startNs = System.nanoTime();
   try (LogStore store = open(directory)) {
     IO.println("reopened in %.2f s".formatted((System.nanoTime() - startNs) / 1e9));
+    weigh("reopened", keys, emptyBytes);
     store.get(key(keys - 1)).orElseThrow();
   }
 }

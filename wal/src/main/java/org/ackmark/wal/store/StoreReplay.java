@@ -44,6 +44,10 @@ final class StoreReplay implements RecordVisitor {
   private final long fileBytes;
   private final LongSupplier spareHeapBytes;
   private final int minMergedSize;
+
+  /** A conditional batch and a few after it, which follow the run. They are prefetched together. */
+  private final List<byte[][]> inOrder = new ArrayList<>();
+
   private TableEditor editor; // null until the snapshot is read
   private CorruptSnapshotException damage; // null unless the snapshot has thrown it
   private List<byte[]> run = new ArrayList<>();
@@ -102,9 +106,11 @@ final class StoreReplay implements RecordVisitor {
       throw new CorruptRecordException(
           lsn, 0, "the record is out of sequence; previous lsn=" + lastLsn);
     }
-    if (isConditional(batch)) {
-      applyRun();
-      editor.apply(batch);
+    if (isConditional(batch) || !inOrder.isEmpty()) {
+      inOrder.add(batch);
+      if (inOrder.size() == Prefetcher.KEYS || record.remaining() > STEP_BYTES / Prefetcher.KEYS) {
+        applyAll();
+      }
     } else {
       gather(batch);
     }
@@ -163,9 +169,24 @@ final class StoreReplay implements RecordVisitor {
     }
   }
 
+  private void applyAll() throws IOException {
+    applyRun();
+    if (editor.prefetches(inOrder.size())) {
+      inOrder.forEach(batch -> editor.expect(batch[0]));
+      editor.prefetch();
+    }
+    inOrder.forEach(editor::apply);
+    inOrder.clear();
+  }
+
+  /** For tests: the memory of the changes that are gathered. */
+  long runBytes() {
+    return runBytes;
+  }
+
   /** Call it once, after the last record. */
   Replayed finish() throws IOException {
-    applyRun();
+    applyAll();
     return new Replayed(
         new StoreState(lastLsn, logBytes, editor.table()), snapshotLsn, loadedBytes);
   }

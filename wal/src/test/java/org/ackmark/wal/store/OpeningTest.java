@@ -115,12 +115,13 @@ class OpeningTest {
     assertFalse(disk.list().contains(SnapshotName.of(20)));
   }
 
-  /** A conditional batch makes the store read its snapshot from within the replay. */
+  /** A large conditional batch makes the store read its snapshot from within the replay. */
   @Test
   void shouldPassOverADamagedSnapshotThoughTheLogWrapsWhatItsVisitorThrows() throws Exception {
+    Bytes large = Bytes.of(new byte[10_000]);
     fill(KEEP_LOG);
     try (LogStore store = machine.open(KEEP_LOG)) {
-      store.write(Batch.of(new Change.Put(key(1), key(7), 1), new Change.Delete(key(2), 0)));
+      store.write(Batch.of(new Change.Put(key(1), large, 1), new Change.Delete(key(2), 0)));
     }
     disk.corrupt(SnapshotName.of(20), 100, 3);
     LogOpener wrapping =
@@ -134,7 +135,7 @@ class OpeningTest {
         };
     try (LogStore store = LogStore.open(disk, wrapping, KEEP_LOG)) {
       assertEquals(1, store.recovery().refusedSnapshots().size());
-      assertEquals(Optional.of(key(7)), store.get(key(1)));
+      assertEquals(Optional.of(large), store.get(key(1)));
       assertEquals(24, store.scan(Bytes.EMPTY, Bytes.EMPTY, 100).size());
     }
   }

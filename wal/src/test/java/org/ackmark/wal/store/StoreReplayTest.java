@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.ackmark.wal.Seeds;
 import org.ackmark.wal.store.TableTest.Shape;
 import org.junit.jupiter.api.Test;
@@ -63,16 +62,23 @@ class StoreReplayTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"100, 1000, false", "100, 100, true", "1, 1000, true"})
-  void shouldNotGatherMoreThanTheHeapAndTheStoreAllow(long fileMib, long spareMib, boolean merged)
-      throws IOException {
-    AtomicBoolean read = new AtomicBoolean();
+  @CsvSource({
+    "100, 1000, 0, 20", // nothing limits the first run
+    "100, 100, 0, 1", // the snapshot needs the heap, and then the store is small
+    "1, 1000, 0, 1",
+    "1, 0, 0, 0",
+    "0, 1000, 2, 0"
+  })
+  void shouldNotGatherMoreThanTheHeapAndTheStoreAllow(
+      long fileMib, long spareMib, int minMergedSize, long mostMib) throws IOException {
     StoreReplay replay =
-        new StoreReplay(0, fileMib << 20, _ -> read.set(true), () -> spareMib << 20, 0);
-    for (int lsn = 1; lsn <= 3; lsn++) {
+        new StoreReplay(0, fileMib << 20, _ -> {}, () -> spareMib << 20, minMergedSize);
+    long mostBytes = 0;
+    for (int lsn = 1; lsn <= 20; lsn++) {
       replay.visit(lsn, StoreRecord.encode(Batch.put(Batches.key(1), Bytes.of(new byte[1 << 20]))));
+      mostBytes = Math.max(mostBytes, replay.runBytes());
     }
-    assertEquals(merged, read.get());
+    assertEquals(mostMib, mostBytes >> 20);
   }
 
   @Test
