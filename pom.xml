@@ -39,7 +39,8 @@
     <ackmark.unit-tests>!deep</ackmark.unit-tests>
     <ackmark.integration-tests>quick</ackmark.integration-tests>
     <!-- For fast JVM starts in short tests. The profile deep removes these flags. -->
-    <ackmark.test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</ackmark.test-flags>
+    <ackmark.fast-start>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</ackmark.fast-start>
+    <ackmark.test-flags>${ackmark.fast-start}</ackmark.test-flags>
     <!-- jvm.options holds the flags that the launcher uses too. The class DiskWait explains the last one. -->
     <ackmark.test-jvm>@"${maven.multiModuleProjectDirectory}/jvm.options" -XX:ErgoHeapSizeLimit=2g ${ackmark.test-flags} -Dackmark.longestDiskWaitMs=100</ackmark.test-jvm>
     <!-- Failsafe itself does not heed -DskipTests. -->

@@ -193,6 +193,14 @@
   </build>
 
   <profiles>
+    <!-- These tests start hundreds of JVMs, which would mostly compile. .ci/run also runs the real launcher. -->
+    <profile>
+      <id>rest</id>
+      <properties>
+        <ackmark.test-flags>${ackmark.fast-start}</ackmark.test-flags>
+      </properties>
+    </profile>
+
     <!-- `ackmark package`: the archives that measure where there is neither Maven nor a JDK. -->
     <profile>
       <id>package</id>
