@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.Lab;
+import org.ackmark.bench.crash.lab.NoFileSystemException;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TooSlowException;
 import org.ackmark.results.crash.CrashClass;
@@ -35,6 +36,8 @@ record LabWork<S extends Lab.Subject>(
       lab.with(seed, budget).run(subjects, notes);
     } catch (TooSlowException e) {
       // The unchecked state may hold a loss, so the other states must not make a pass.
+      withholdPasses(e.gap(), notes);
+    } catch (NoFileSystemException e) {
       withholdPasses(e.gap(), notes);
     }
     notes.confirm();

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.NoFileSystemException;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.bench.machine.KernelFiles;
@@ -40,6 +41,7 @@ final class SystemsMeasurement {
   private final Environment here;
   private final Map<ListedSetting, String> versions = new HashMap<>();
   private final Set<Cell> givenUp = new HashSet<>();
+  private boolean lacksFileSystem;
 
   private record Cell(ListedSetting setting, CrashClass crashClass, FileSystemType type) {}
 
@@ -121,7 +123,8 @@ final class SystemsMeasurement {
    * systems, so that a short measurement leaves no column empty.
    *
    * @param endNs {@link System#nanoTime} after which no other run begins
-   * @return false if a control failed, so that nothing was measured
+   * @return false if a control failed, so that nothing was measured, or a file system could not be
+   *     made
    */
   boolean losses(List<CrashClass> classes, List<FileSystemType> types, long endNs)
       throws IOException, InterruptedException {
@@ -134,7 +137,7 @@ final class SystemsMeasurement {
         }
       }
     }
-    return true;
+    return !lacksFileSystem;
   }
 
   private boolean losses(
@@ -175,6 +178,10 @@ final class SystemsMeasurement {
                     "%s: control test \"%s\" failed, so nothing is measured: %s"
                         .formatted(type.text(), control.name(), control.seen())));
         return runs.failedControl().isEmpty();
+      } catch (NoFileSystemException e) {
+        left.forEach(setting -> givenUp.add(new Cell(setting, crashClass, type)));
+        say(e.gap().text());
+        lacksFileSystem = true;
       } catch (UsageException e) {
         skip(runs.running().orElseThrow(() -> e), e.getMessage());
       }

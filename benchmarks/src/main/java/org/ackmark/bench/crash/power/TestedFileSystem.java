@@ -3,12 +3,14 @@ package org.ackmark.bench.crash.power;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.ackmark.bench.crash.lab.NoFileSystemException;
 import org.ackmark.bench.machine.device.FileSystemLike;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.device.MemoryDevice;
 import org.ackmark.bench.machine.device.MountedFileSystem;
 import org.ackmark.bench.machine.device.PagedImage;
 import org.ackmark.bench.process.Tasks.Action;
+import org.ackmark.bench.process.ToolException;
 
 /**
  * The file system on which a crash test runs: its type, mount options and initial disk image.
@@ -34,8 +36,14 @@ record TestedFileSystem(FileSystemType type, String mountOptions, PagedImage emp
       try (MountedFileSystem volume =
           MountedFileSystem.mount(device.path(), folder, type, spec.mountOptions())) {
         Files.createDirectory(volume.folder().resolve(DIRECTORY));
+      } catch (IOException e) { // a new mkfs may choose features that the kernel lacks
+        throw Thread.currentThread().isInterrupted()
+            ? e
+            : new NoFileSystemException(type.text(), e.getMessage(), e);
       }
       return new TestedFileSystem(type, spec.mountOptions(), device.contents());
+    } catch (ToolException e) { // its usage text may follow
+      throw new NoFileSystemException(type.text(), e.firstLine().orElse(e.getMessage()), e);
     }
   }
 
