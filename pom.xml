@@ -42,7 +42,7 @@
     <ackmark.fast-start>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</ackmark.fast-start>
     <ackmark.test-flags>${ackmark.fast-start}</ackmark.test-flags>
     <!-- jvm.options holds the flags that the launcher uses too. The class DiskWait explains the last one. -->
-    <ackmark.test-jvm>@"${maven.multiModuleProjectDirectory}/jvm.options" -XX:ErgoHeapSizeLimit=2g ${ackmark.test-flags} -Dackmark.longestDiskWaitMs=100</ackmark.test-jvm>
+    <ackmark.test-jvm>@"${maven.multiModuleProjectDirectory}/jvm.options" ${ackmark.test-memory} ${ackmark.test-flags} -Dackmark.longestDiskWaitMs=100</ackmark.test-jvm>
     <!-- Failsafe itself does not heed -DskipTests. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
@@ -753,7 +753,8 @@
               </execution>
             </executions>
           </plugin>
-          <!-- Two test JVMs for each of two modules need 4 GiB. Maven's heap is a quarter of the memory. -->
+          <!-- Two test JVMs for each of two modules need 4 GiB. With less there is one, which gives back the memory
+               that it has freed. Maven's heap is a quarter of the memory. -->
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
@@ -764,7 +765,12 @@
                   <goal>bsh-property</goal>
                 </goals>
                 <configuration>
-                  <source>project.getProperties().setProperty("ackmark.forks", Runtime.getRuntime().maxMemory() > 800000000L ? "2" : "1");</source>
+                  <source>
+                    boolean roomy = Runtime.getRuntime().maxMemory() > 800000000L;
+                    project.getProperties().setProperty("ackmark.forks", roomy ? "2" : "1");
+                    project.getProperties().setProperty("ackmark.test-memory", "-XX:ErgoHeapSizeLimit=2g" + (roomy ? "" :
+                        " -XX:NewRatio=8 -XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=30 -XX:-ShrinkHeapInSteps -XX:TrimNativeHeapInterval=1000"));
+                  </source>
                 </configuration>
               </execution>
             </executions>
