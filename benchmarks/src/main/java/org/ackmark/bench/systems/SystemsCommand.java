@@ -55,8 +55,7 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {
       "0:success",
       "2:invalid option or file; readable results are still shown",
-      "3:a self-test of the crash tester failed, or a file system could not be made; nothing was"
-          + " stored for it",
+      "3:the crash tester failed a self-test, or could not make a file system",
       "4:with --cost, the environment checks failed (see ackmark doctor)",
       "130:interrupted; completed measurements are saved"
     },
