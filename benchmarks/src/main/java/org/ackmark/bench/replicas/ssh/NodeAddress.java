@@ -42,7 +42,8 @@ final class NodeAddress {
 
   /**
    * Prefers the address at which ssh arrived. If the name has only other addresses, the host is
-   * behind address translation, and its own address is of no use here.
+   * behind address translation, and its own address is of no use here. Neither is its loopback, at
+   * which a tunnel may end.
    *
    * @param named the addresses that the host's name has on this machine
    * @param connection the value of {@code SSH_CONNECTION} on the host
@@ -53,7 +54,7 @@ final class NodeAddress {
         .filter(address -> arrived.equals(Optional.of(address)))
         .findFirst()
         .or(() -> named.stream().filter(address -> !address.isLoopbackAddress()).findFirst())
-        .or(() -> arrived)
+        .or(() -> arrived.filter(address -> !address.isLoopbackAddress()))
         .or(() -> named.stream().findFirst());
   }
 

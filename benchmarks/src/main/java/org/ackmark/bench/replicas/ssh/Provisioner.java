@@ -93,7 +93,7 @@ final class Provisioner {
     return NodeAddress.choose(named, connection)
         .orElseThrow(() ->
             new UsageException(
-                "the address of %s is not known here; set its HostName in ~/.ssh/config"
+                "the address of %1$s is not known here; write %1$s=ADDRESS in --ssh"
                     .formatted(login.destination())));
   }
 

@@ -112,16 +112,24 @@ public final class SshHosts implements AutoCloseable {
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(address, (int) CONNECT_TIMEOUT.toMillis());
     } catch (IOException e) {
-      String check = login.dataAddress().isPresent() ? "check that this is its address, and " : "";
       throw new NodeException(
-          "%s can't be reached at %s, port %s (%s); %sopen that TCP port for this machine in the firewall"
+          "%s can't be reached at %s, port %s (%s); %s"
               .formatted(
                   login.destination(),
                   address.getAddress().getHostAddress(),
                   address.getPort(),
                   e.getMessage(),
-                  check));
+                  remedy(login, address)));
     }
+  }
+
+  private static String remedy(Login login, InetSocketAddress address) {
+    if (address.getAddress().isLoopbackAddress()) { // a tunnel with a loopback at both ends
+      return "write %s=ADDRESS in --ssh, with its address in the network"
+          .formatted(login.destination());
+    }
+    return (login.dataAddress().isPresent() ? "check that this is its address, and " : "")
+        + "open that TCP port for this machine in the firewall";
   }
 
   /** Returns the nodes. Names neither logins nor directories, because results may store it. */

@@ -21,6 +21,9 @@ class NodeAddressTest {
     "only a jump host knows the name, '', 192.0.2.2, 192.0.2.2",
     "a forwarded port of this machine, 127.0.0.1, 192.0.2.2, 192.0.2.2",
     "a tunnel that ends on the host, 192.0.2.2, 127.0.0.1, 192.0.2.2",
+    "only such a tunnel knows the name, '', 127.0.0.1,",
+    "the same with IPv6, '', ::1,",
+    "this machine, 127.0.0.1, 127.0.0.1, 127.0.0.1",
     "sshd has no socket, 192.0.2.2, UNKNOWN, 192.0.2.2",
     "nothing is known, '', UNKNOWN,"
   })
