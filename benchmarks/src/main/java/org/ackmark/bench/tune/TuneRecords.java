@@ -108,6 +108,9 @@ final class TuneRecords {
 
   private List<String> notes(TuningResult tuning) {
     List<String> notes = new ArrayList<>(unboundedP99(tuning.best()));
+    if (!notes.isEmpty()) {
+      ranking(tuning).ifPresent(notes::add);
+    }
     notes.addAll(new StallNotes(tuning.best()).notes());
     losses.covered(tuning.best().candidate()).ifPresent(notes::add);
     tuning
@@ -138,6 +141,16 @@ final class TuneRecords {
         : List.of(
             "The p99 of %s is %s."
                 .formatted(best.candidate().title(), Quantities.time(best.ns(Slo.Statistic.P99))));
+  }
+
+  /** By the bounded statistic alone, the runner-up may look better. */
+  private static Optional<String> ranking(TuningResult tuning) {
+    return tuning
+        .runnerUp()
+        .filter(rival -> rival.p99Ns() <= LatencyHistogram.LONGEST_NS)
+        .map(rival ->
+            "Its median block has a p99 of %s, the runner-up's %s."
+                .formatted(Quantities.time(tuning.best().p99Ns()), Quantities.time(rival.p99Ns())));
   }
 
   /** Returns each bounded statistic that all blocks have; none if that is only the p99. */

@@ -187,6 +187,14 @@ class TuneRecordsTest {
   }
 
   @Test
+  void shouldNotHideTheP99ByWhichTheRunnerUpLost() {
+    SimulatedTrials trials =
+        new SimulatedTrials(1, 0).log(Variant.GROUP, 1_000_000).log(Variant.MMAP_GROUP, 1_100_000);
+    String text = text(tune("p95<990us,20k/s", trials));
+    assertTrue(text.contains("a p99 of 1.00 ms, the runner-up's 1.10 ms."), text);
+  }
+
+  @Test
   void shouldNotJudgeAP95ByTheP99() {
     TuneResult met =
         tune("p95<990us,20k/s", new SimulatedTrials(1, 0).log(Variant.GROUP, 1_000_000));

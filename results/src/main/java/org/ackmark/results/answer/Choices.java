@@ -258,21 +258,25 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
             .orElse(""));
   }
 
-  private Optional<String> ties(List<Choice> choices) {
-
+  private static Optional<String> ties(List<Choice> choices) {
     List<String> ties = new ArrayList<>();
     Groups.by(choices, Choice::taken)
         .forEach((taken, own) -> {
+          List<Tradeoff> alike = own.stream().flatMap(it -> it.alike.stream()).toList();
           Stream<Tradeoff> first =
               Stream.of(choices.getFirst().taken)
                   .filter(it ->
                       !it.equals(taken) && !beats(it, taken) && !beats(taken, it)); // its price
           List<String> others =
-              Stream.concat(own.stream().flatMap(it -> it.alike.stream()), first)
+              Stream.concat(alike.stream(), first)
                   .distinct()
                   .map(row ->
                       row.name()
-                          + row.ratioTo(taken).map(ratio -> " (" + ratio.times() + ")").orElse(""))
+                          + (alike.contains(row)
+                              ? row.ratioTo(taken)
+                                  .map(ratio -> " (" + ratio.times() + ")")
+                                  .orElse("")
+                              : " (but their guarantees differ)"))
                   .toList();
           if (!others.isEmpty()) {
             ties.add(

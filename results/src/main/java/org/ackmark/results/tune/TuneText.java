@@ -48,7 +48,7 @@ public final class TuneText {
         curve.points().stream()
             .map(point -> Quantities.time(point.p99Ns()) + " at " + point.label())
             .collect(Collectors.joining(", "));
-    return "p99 of %s by %s: %s.".formatted(curve.setting(), curve.knob(), points);
+    return "In the search, p99 of %s by %s: %s.".formatted(curve.setting(), curve.knob(), points);
   }
 
   private static String name(TunedSetting setting) {

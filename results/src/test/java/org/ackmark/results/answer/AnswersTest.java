@@ -29,6 +29,7 @@ import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.tradeoff.LossEvidence;
 import org.ackmark.results.tradeoff.PooledTails;
+import org.ackmark.results.tradeoff.StoreRun;
 import org.junit.jupiter.api.Test;
 
 class AnswersTest {
@@ -75,6 +76,13 @@ class AnswersTest {
     blocks("sync", 1, 4_000, 6_000);
     blocks("group", 1, 4_500, 4_700);
     assertTrue(text().contains("sync is not told apart from group (0.94×)."), text());
+  }
+
+  @Test
+  void shouldNotOfferOneCopyAsTheEqualOfThree() {
+    String text =
+        new StoreRun().add("group", 1, 1, 9_000, 11_000).add("group", 3, 2, 9_500, 9_600).text();
+    assertTrue(text.contains("from group alone (but their guarantees differ)."), text);
   }
 
   @Test
