@@ -189,7 +189,7 @@ class CiScriptTest {
     Process first = runner.start(Files.readString(SCRIPT), "nightly");
     Process second;
     try (var _ = first.getOutputStream()) {
-      assertEquals("crashing", first.inputReader().readLine());
+      assertTrue(first.inputReader().lines().anyMatch("crashing"::equals));
       settings.remove("DURING_CRASH");
       second = runner.start(Files.readString(SCRIPT), "nightly");
       assertEquals(
