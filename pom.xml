@@ -41,6 +41,7 @@
     <!-- For fast JVM starts in short tests. The profile deep removes these flags. -->
     <ackmark.fast-start>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</ackmark.fast-start>
     <ackmark.test-flags>${ackmark.fast-start}</ackmark.test-flags>
+    <ackmark.integration-flags/>
     <!-- jvm.options holds the flags that the launcher uses too. The class DiskWait explains the last one. -->
     <ackmark.test-jvm>@"${maven.multiModuleProjectDirectory}/jvm.options" ${ackmark.test-memory} ${ackmark.test-flags} -Dackmark.longestDiskWaitMs=100</ackmark.test-jvm>
     <!-- Failsafe itself does not heed -DskipTests. -->
@@ -351,7 +352,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>${ackmark.test-jvm}</argLine>
+            <argLine>${ackmark.test-jvm} ${ackmark.integration-flags}</argLine>
             <groups>${ackmark.integration-tests}</groups>
             <forkCount>${ackmark.forks}</forkCount>
             <!-- The same on every machine, and the longest classes do not come last. -->
@@ -514,12 +515,14 @@
     </profile>
 
     <!-- `mvn verify -Pdeep,rest`: only the tests that `mvn verify` leaves out. Those tagged concurrent run again,
-         because the optimising compiler may reorder their memory accesses. -->
+         because the optimising compiler may reorder their memory accesses. The flags save CPU time. -->
     <profile>
       <id>rest</id>
       <properties>
         <ackmark.unit-tests>deep | concurrent</ackmark.unit-tests>
         <ackmark.integration-tests>!quick</ackmark.integration-tests>
+        <ackmark.integration-flags>-XX:+UseSerialGC</ackmark.integration-flags>
+        <ackmark.test-flags>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</ackmark.test-flags>
       </properties>
     </profile>
 

@@ -193,11 +193,11 @@
   </build>
 
   <profiles>
-    <!-- These tests start hundreds of JVMs, which would mostly compile. .ci/run also runs the real launcher. -->
+    <!-- The integration tests start hundreds of JVMs, which would mostly compile. .ci/run also runs the real launcher. -->
     <profile>
       <id>rest</id>
       <properties>
-        <ackmark.test-flags>${ackmark.fast-start}</ackmark.test-flags>
+        <ackmark.integration-flags>${ackmark.fast-start}</ackmark.integration-flags>
       </properties>
     </profile>
 

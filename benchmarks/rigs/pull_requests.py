@@ -84,10 +84,13 @@ def pull_request(repository: pathlib.Path, name: str) -> bool:
 def nights(repository: pathlib.Path) -> bool:
     """Two runs are too few for a verdict, but both must join the baseline unless they were disturbed."""
     git(repository, "switch", "-q", "main")
-    right = [job(repository, f"night {night}", 3, "nightly") for night in (1, 2)]
+    right, valid = [], 0
+    for night in (1, 2):
+        right.append(job(repository, f"night {night}", 3, "nightly"))
+        observations = (repository / "ackmark-out/run/observations.jsonl").read_text()
+        valid += 2 * observations.count('"status":"ok"') >= observations.count("\n")
     kept = list(pathlib.Path(os.environ["BASELINES"]).rglob("run.json"))
-    disturbed = pathlib.Path(os.environ["BASELINES"] + "-lost-nights").exists()
-    return all(right) and (len(kept) == 2 or disturbed) and job(repository, "nothing to accept", 2, "accept")
+    return all(right) and len(kept) == valid and job(repository, "nothing to accept", 2, "accept")
 
 
 def main() -> int:

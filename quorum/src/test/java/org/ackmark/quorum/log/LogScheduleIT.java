@@ -30,9 +30,16 @@ class LogScheduleIT {
    */
   private static final Map<LogMutant, Integer> CAUGHT_BY =
       Map.of(
-          LogMutant.COMPARES_LSNS_ONLY, 44,
-          LogMutant.COUNTS_ITSELF_BEFORE_ITS_SYNC, 193,
-          LogMutant.FORGETS_BEYOND_ITS_DURABLE_LSN, 21);
+          LogMutant.COMPARES_LSNS_ONLY,
+          173,
+          LogMutant.TERMS_NOT_SYNCED,
+          113,
+          LogMutant.LOWER_TERMS_NOT_REFUSED,
+          21,
+          LogMutant.COUNTS_ITSELF_BEFORE_ITS_SYNC,
+          208,
+          LogMutant.FORGETS_BEYOND_ITS_DURABLE_LSN,
+          38);
 
   @Test
   void shouldLoseNothingThatWasAcknowledgedWhateverHappens() {

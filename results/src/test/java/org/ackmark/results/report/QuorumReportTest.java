@@ -76,7 +76,7 @@ class QuorumReportTest {
   @Test
   @Tag("deep")
   void shouldHaveEveryTimeOfTheForecastInTheTableBelowIt() {
-    Element section = section(QuorumRun.everything(folder.resolve("run")), "forecast");
+    Element section = section(QuorumRun.predicting(folder.resolve("run")).written(), "forecast");
     List<String> cells = ParsedPage.cells(section);
     List<String> tooltips = ParsedPage.tooltips(section);
     assertEquals(2 * 15 * 3, tooltips.size(), "p50, p99 and parts of 15 quorums in two widths");

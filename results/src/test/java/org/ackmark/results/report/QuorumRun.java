@@ -44,6 +44,15 @@ public final class QuorumRun {
 
   /** One with quorums in one process and in processes, predictions, and each fault. */
   public static Path everything(Path path) {
+    QuorumRun run = predicting(path);
+    for (String fault : List.of("slow", "down", "back")) {
+      run.fault(fault, 3, 3, 20_000, fault.equals("slow") ? 0.15 : 0, 1);
+    }
+    return run.fault("down", 3, 2, 20_000, 0.96, 2).onHosts(3, 50e6).written();
+  }
+
+  /** One without faults, whose histograms take long to write. */
+  static QuorumRun predicting(Path path) {
     QuorumRun run = at(path);
     for (String placement : List.of(Replication.ONE_PROCESS, "processes")) {
       for (int[] quorum : new int[][] {{1, 1}, {3, 1}, {3, 2}, {3, 3}, {5, 3}, {5, 5}}) {
@@ -52,13 +61,7 @@ public final class QuorumRun {
         }
       }
     }
-    for (String fault : List.of("slow", "down", "back")) {
-      for (int w = 2; w <= 3; w++) {
-        double left = w == 3 ? (fault.equals("slow") ? 0.15 : 0) : 0.96;
-        run.fault(fault, 3, w, 20_000, left, 2);
-      }
-    }
-    return run.onHosts(3, 50e6).written();
+    return run;
   }
 
   /** Adds a setting on three hosts, of which the last has this sync time. */
