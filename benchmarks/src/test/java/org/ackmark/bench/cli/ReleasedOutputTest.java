@@ -31,7 +31,7 @@ class ReleasedOutputTest {
   enum Kind {
     LOCAL(RELEASED + "/runs/local", "run quick"),
     REPLICATED(RELEASED + "/runs/replicated", "run quorum"),
-    STORE("../results/recorded/2026-12-29-2core-virtio-stores", "run"),
+    STORE(RELEASED + "/runs/stores", "run"),
     BUILDS("../results/recorded/2026-12-29-2core-virtio-gate", "run gate"),
     LOAD(RELEASED + "/runs/load", "load --rate 1000/s --rate 2000/s --time 2s"),
     TUNE(RELEASED + "/runs/tune", "tune"),

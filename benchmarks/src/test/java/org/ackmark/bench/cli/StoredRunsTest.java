@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Gives each kind of stored run, with each ending, to each command line that reads runs. */
 class StoredRunsTest {
   private static final String RELEASED = "src/test/resources/released/";
-  private static final String RECORDED = "../results/recorded/2026-12-29-2core-virtio-";
+  private static final String RECORDED = "../results/recorded/";
   private static final List<RunReading> READINGS = RunReading.all();
   private static final Pattern FOR_PROGRAMMERS =
       Pattern.compile(
@@ -49,9 +49,8 @@ class StoredRunsTest {
             RELEASED + "losses/driver",
             RELEASED + "losses/logs",
             RELEASED + "losses/systems",
-            RECORDED + "gate",
-            RECORDED + "stores",
-            RECORDED + "tradeoffs"));
+            RECORDED + "2026-12-29-2core-virtio-gate",
+            RECORDED + "2026-12-31-2core-virtio-tradeoffs"));
   }
 
   @Tag("deep")
