@@ -515,14 +515,13 @@
     </profile>
 
     <!-- `mvn verify -Pdeep,rest`: only the tests that `mvn verify` leaves out. Those tagged concurrent run again,
-         because the optimising compiler may reorder their memory accesses. The flags save CPU time. -->
+         because the optimising compiler may reorder their memory accesses. The flag saves CPU time. -->
     <profile>
       <id>rest</id>
       <properties>
         <ackmark.unit-tests>deep | concurrent</ackmark.unit-tests>
         <ackmark.integration-tests>!quick</ackmark.integration-tests>
         <ackmark.integration-flags>-XX:+UseSerialGC</ackmark.integration-flags>
-        <ackmark.test-flags>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</ackmark.test-flags>
       </properties>
     </profile>
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * No order of threads breaks a promise of the log or the store. Each build tries the same seeds.
  *
  * <ul>
+ *   <li>{@code -Dschedules.count=N} tries so many schedules
  *   <li>{@code -Dschedules.minutes=60} searches for that long, from {@code -Dseed} on
  *   <li>{@code -Dschedules.only=N} repeats the schedule that a failure names
  *   <li>{@code -Dschedules.bugs=true} must find every {@link Bug}, and says in which schedule
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ScheduleSearchIT {
   private static final long FIRST_SEED = Long.getLong("seed", 1);
-  private static final int SCHEDULES = 1500;
+  private static final int SCHEDULES = Integer.getInteger("schedules.count", 1500);
 
   /** The limit of a search for a known race, which ends as soon as it finds it. */
   private static final int MAX_SCHEDULES = 7500;
