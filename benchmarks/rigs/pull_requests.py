@@ -90,6 +90,7 @@ def nights(repository: pathlib.Path) -> bool:
         observations = (repository / "ackmark-out/run/observations.jsonl").read_text()
         valid += 2 * observations.count('"status":"ok"') >= observations.count("\n")
         if not valid:
+            print("WARNING: THE BASELINE SKIPPED: the first night was disturbed, so it can't be stored")
             break  # without a baseline, the second night would only repeat the first
     kept = list(pathlib.Path(os.environ["BASELINES"]).rglob("run.json"))
     return all(right) and len(kept) == valid and job(repository, "nothing to accept", 2, "accept")
