@@ -111,7 +111,7 @@ public record WarmUpStats(
         cutShort
             ? "The warm-up reached its byte limit; raise observation.warmUpBytes, or set --warm-up"
                 + " for ackmark load."
-            : "Use the automatic warm-up, or a longer fixed warm-up.";
+            : "Set a longer observation.warmUp, or --warm-up for ackmark load.";
     return doubt(cost, maxCores)
         .filter(_ -> compilerCores != null)
         .map(why ->

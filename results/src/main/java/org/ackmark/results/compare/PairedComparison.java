@@ -273,11 +273,11 @@ public final class PairedComparison {
     if (!sequential && size > 0 && Holm.largestFamily(smallest, Rules.STANDARD.alpha()) < size) {
       return String.format(
           Locale.ROOT,
-          "too few blocks (%s): the smallest possible p value is %.2g, but %s primary metrics"
-              + " require p below %.2g; at least %s blocks are needed",
+          "too few blocks (%s): the smallest possible p value is %.2g, but judging %s"
+              + " requires p below %.2g; at least %s blocks are needed",
           blocks.count(),
           smallest,
-          size,
+          size == 1 ? "one primary metric" : size + " primary metrics",
           Rules.STANDARD.alpha() / size,
           family.minBlocks(size));
     }
