@@ -44,7 +44,7 @@ public final class Program {
   }
 
   /** The flags by which the build makes its tests quicker. */
-  private static List<String> quickFlags() {
+  public static List<String> quickFlags() {
     return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(flag -> flag.startsWith("-XX:") || flag.startsWith("-Dackmark.longestDiskWaitMs="))
         .toList();

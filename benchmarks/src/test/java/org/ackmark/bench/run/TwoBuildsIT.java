@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.ackmark.bench.cli.Ackmark;
 import org.ackmark.bench.cli.Invocation;
+import org.ackmark.bench.cli.Program;
 import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.bench.process.OwnLogSource;
@@ -72,9 +73,11 @@ class TwoBuildsIT {
     List<String> words = new ArrayList<>(List.of(line.split(" ")));
     words.addAll(List.of(more));
     words.addAll(List.of("--dir", folder.resolve("data").toString()));
+    List<String> flags = new ArrayList<>(JavaCommand.access());
+    flags.addAll(Program.quickFlags());
     Path said = folder.resolve("said");
     Process process =
-        new ProcessBuilder(JavaCommand.of(JavaCommand.access(), Ackmark.class.getName(), words))
+        new ProcessBuilder(JavaCommand.of(flags, Ackmark.class.getName(), words))
             .directory(team.top().toFile())
             .redirectErrorStream(true)
             .redirectOutput(said.toFile())

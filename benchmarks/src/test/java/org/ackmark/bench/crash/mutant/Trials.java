@@ -43,7 +43,7 @@ final class Trials {
    * The time limit for all mutants of a JVM, several times what they need. No lifetime begins after
    * it.
    */
-  static final Duration TIME_LIMIT = Duration.ofMinutes(4);
+  static final Duration TIME_LIMIT = Duration.ofMinutes(10);
 
   /** The place where the device must fail for a bug to show. */
   private record Aim(Operation.Kind kind, String caller) {}

@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.ackmark.bench.cli.Program;
 import org.ackmark.bench.run.DiskFolder;
 import org.junit.jupiter.api.Test;
 
@@ -81,7 +83,8 @@ class ThreeHostsIT {
   /** Lays out this build as an archive, whose launcher never builds. */
   private static Path launcher(Path folder) throws IOException {
     Files.createSymbolicLink(folder.resolve("app"), Path.of("target").toAbsolutePath());
-    Files.copy(Path.of("../jvm.options"), folder.resolve("jvm.options"));
+    Path options = Files.copy(Path.of("../jvm.options"), folder.resolve("jvm.options"));
+    Files.write(options, Program.quickFlags(), StandardOpenOption.APPEND);
     return Files.copy(
         Path.of("../ackmark"), folder.resolve("ackmark"), StandardCopyOption.COPY_ATTRIBUTES);
   }
