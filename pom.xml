@@ -770,7 +770,6 @@
                   <source>
                     boolean roomy = Runtime.getRuntime().maxMemory() > 800000000L;
                     project.getProperties().setProperty("ackmark.forks", roomy ? "2" : "1");
-                    project.getProperties().setProperty("ackmark.last-module-forks", roomy ? "3" : "1");
                     project.getProperties().setProperty("ackmark.test-memory", "-XX:ErgoHeapSizeLimit=2g" + (roomy ? "" :
                         " -XX:NewRatio=8 -XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=30 -XX:-ShrinkHeapInSteps -XX:TrimNativeHeapInterval=1000"));
                   </source>

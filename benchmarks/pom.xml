@@ -199,18 +199,6 @@
       <properties>
         <ackmark.integration-flags>${ackmark.fast-start}</ackmark.integration-flags>
       </properties>
-      <build>
-        <plugins>
-          <!-- Many of these tests wait for a clock, and no other module is still running. -->
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <forkCount>${ackmark.last-module-forks}</forkCount>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
 
     <!-- `ackmark package`: the archives that measure where there is neither Maven nor a JDK. -->
