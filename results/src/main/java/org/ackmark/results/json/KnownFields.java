@@ -20,15 +20,27 @@ import org.ackmark.results.ResultsException;
 final class KnownFields {
   private static final KnownFields ANY = new KnownFields();
 
+  /** Looking into the records takes longer than reading a small file. */
+  private static final ClassValue<KnownFields> OF_RECORD =
+      new ClassValue<>() {
+        @Override
+        protected KnownFields computeValue(Class<?> record) {
+          if (scalar(record)) {
+            return ANY;
+          }
+          KnownFields known = new KnownFields();
+          known.addFields(record);
+          return known;
+        }
+      };
+
   private final Map<String, KnownFields> fields = new HashMap<>();
 
   private KnownFields() {}
 
   static KnownFields of(Type type) {
-    if (type instanceof Class<?> record && record.isRecord() && !scalar(record)) {
-      KnownFields known = new KnownFields();
-      known.addFields(record);
-      return known;
+    if (type instanceof Class<?> record && record.isRecord()) {
+      return OF_RECORD.get(record);
     }
     boolean list = type instanceof ParameterizedType generic && generic.getRawType() != Map.class;
     return list ? of(((ParameterizedType) type).getActualTypeArguments()[0]) : ANY;
