@@ -129,7 +129,6 @@ public final class SeriesComparison {
   }
 
   private Effect judged(LogEffect own) {
-
     ChangeKind verdict = verdict(own);
     if (verdict != ChangeKind.INCONCLUSIVE || own.samples() == 0) {
       return shown(own, own.note());
@@ -138,11 +137,22 @@ public final class SeriesComparison {
       for (int runs : WINDOWS) {
         LogEffect recent = effect(own.point(), own.metric(), runs);
         if (verdict(recent) == ChangeKind.REGRESSED) {
-          return shown(recent, "a lasting loss, shown as the mean of the last " + runs + " runs");
+          return shown(recent, lastingLoss(own.point(), runs));
         }
       }
     }
     return shown(own, doubt(own));
+  }
+
+  /**
+   * A lucky first run gives the same values as a loss just after it. Both must fail: the benchmark
+   * would otherwise stay inconclusive, and so unguarded, for good.
+   */
+  private String lastingLoss(Point point, int runs) {
+    String loss = "a lasting loss, shown as the mean of the last " + runs + " runs";
+    return references.get(point).size() == 1
+        ? loss + "; or the reference, a single run, was lucky: measure its commit again"
+        : loss;
   }
 
   /**

@@ -58,7 +58,12 @@ class SuiteNightsTest {
   @ParameterizedTest
   @EnumSource
   void shouldRarelyFailASteadySuite(Noise noise) {
-    assertTrue(failing("steady", noise, 3, 27, _ -> 1) <= 0.05);
+    List<Comparison> alarms = failures("steady", noise, 3, 27, _ -> 1);
+    long lucky = alarms.stream().filter(SuiteNightsTest::doubtsItsReference).count();
+    System.out.println(lucky + " of them say that the reference may have been lucky");
+    assertTrue(alarms.size() - lucky <= 0.05 * SERIES);
+    // An outlier in the first night looks just like a loss after it, which must fail.
+    assertTrue(alarms.size() <= (noise == Noise.HEAVY_TAILS ? 0.10 : 0.05) * SERIES);
   }
 
   @ParameterizedTest
@@ -79,7 +84,12 @@ class SuiteNightsTest {
   void shouldFailALastingLossThatFollowsAnAcceptance() {
     Job job = new Job(0, Noise.NORMAL, 12);
     job.accepted = 11;
-    assertTrue(IntStream.range(0, 12).anyMatch(_ -> fails(job.night(0.6, 10).outcome())));
+    assertTrue(doubtsItsReference(job.firstFailure(0.6)));
+  }
+
+  @Test
+  void shouldNotDoubtAReferenceOfSeveralRuns() {
+    assertFalse(doubtsItsReference(new Job(0, Noise.NORMAL, 12).firstFailure(0.6)));
   }
 
   @Test
@@ -100,12 +110,24 @@ class SuiteNightsTest {
     assertFalse(job.night(1, 2 * margin).notes().toString().contains("--margin"));
   }
 
-  /**
-   * Returns the share of series that fail. After the steady nights the first benchmark has the
-   * given speed; if it is slower, only its own failure counts.
-   */
+  private static boolean doubtsItsReference(Comparison night) {
+    return night.judged().stream()
+        .filter(effect -> fails(effect.outcome()))
+        .allMatch(effect -> String.valueOf(effect.note()).contains("was lucky"));
+  }
+
   private static double failing(
       String name, Noise noise, int steady, int nights, IntToDoubleFunction speed) {
+    return failures(name, noise, steady, nights, speed).size() / (double) SERIES;
+  }
+
+  /**
+   * Returns the first failed night of each series that has one. After the steady nights the first
+   * benchmark has the given speed; if it is slower, only its own failure counts.
+   */
+  private static List<Comparison> failures(
+      String name, Noise noise, int steady, int nights, IntToDoubleFunction speed) {
+    List<Comparison> failed = new ArrayList<>();
     Map<Integer, Integer> failedIn = new TreeMap<>();
     for (int series = 0; series < SERIES; series++) {
       Job job = new Job(series, noise, steady);
@@ -114,15 +136,15 @@ class SuiteNightsTest {
         if (fails(
             speed.applyAsDouble(n) < 1 ? night.judged().getFirst().outcome() : night.outcome())) {
           failedIn.merge(n, 1, Integer::sum);
+          failed.add(night);
           break;
         }
       }
     }
-    int failed = failedIn.values().stream().mapToInt(Integer::intValue).sum();
     System.out.printf(
         "seed %s, %s, %s after %s nights: %s of %s series fail, by night %s%n",
-        SEED, noise, name, steady, failed, SERIES, failedIn);
-    return failed / (double) SERIES;
+        SEED, noise, name, steady, failed.size(), SERIES, failedIn);
+    return failed;
   }
 
   private static boolean fails(Outcome outcome) {
@@ -157,6 +179,14 @@ class SuiteNightsTest {
         promoted.add(run);
       }
       return comparison;
+    }
+
+    Comparison firstFailure(double speed) {
+      return IntStream.range(0, 12)
+          .mapToObj(_ -> night(speed, 10))
+          .filter(night -> fails(night.outcome()))
+          .findFirst()
+          .orElseThrow();
     }
 
     /** Returns how many of ten steady nights pass. */
