@@ -193,11 +193,11 @@
   </build>
 
   <profiles>
-    <!-- The integration tests start hundreds of JVMs, which would mostly compile. .ci/run also runs the real launcher. -->
+    <!-- The tests' hundreds of JVMs would mostly compile. .ci/first-commands has the launcher's own flags. -->
     <profile>
       <id>rest</id>
       <properties>
-        <ackmark.integration-flags>${ackmark.fast-start}</ackmark.integration-flags>
+        <ackmark.test-flags>${ackmark.fast-start}</ackmark.test-flags>
       </properties>
     </profile>
 

@@ -11,6 +11,10 @@ jobs:
   check:
     runs-on: ubuntu-24.04
     timeout-minutes: 75
+    strategy:
+      fail-fast: false
+      matrix:
+        script: [.ci/run, .ci/first-commands]
     steps:
       - uses: actions/checkout@v7
         with:
@@ -20,10 +24,11 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
-      - name: Run all checks # as root, which installs tools and cuts the power of loop devices
+      - name: Run the checks # as root, which installs tools and cuts the power of loop devices
         run: |
           sudo git config --system --add safe.directory "$PWD"
-          sudo env "PATH=$PATH" "ACKMARK_JAVA_HOME=$JAVA_HOME" .ci/run
+          command -v mkfs.xfs || { sudo apt-get update && sudo apt-get install -y xfsprogs; }
+          sudo env "PATH=$PATH" "ACKMARK_JAVA_HOME=$JAVA_HOME" ${{ matrix.script }}
 
   release:
     if: github.ref_type == 'tag'
