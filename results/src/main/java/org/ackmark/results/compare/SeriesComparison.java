@@ -1,5 +1,6 @@
 package org.ackmark.results.compare;
 
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -113,8 +114,7 @@ public final class SeriesComparison {
   private List<String> changes() {
     StoredRun oldest = base.getFirst();
     StoredRun last = series.getLast();
-    String reference =
-        "the reference of " + oldest.run().startedAt().atZone(ZoneOffset.UTC).toLocalDate();
+    String reference = "the reference of " + day(oldest);
     List<String> notes = new ArrayList<>();
     SetupChange.sentence(reference, oldest, candidate).ifPresent(notes::add);
     if (!SetupChange.between(oldest, last).isEmpty()) {
@@ -130,6 +130,9 @@ public final class SeriesComparison {
 
   private Effect judged(LogEffect own) {
     ChangeKind verdict = verdict(own);
+    if (verdict == ChangeKind.REGRESSED) {
+      return regressed(own, own.note());
+    }
     if (verdict != ChangeKind.INCONCLUSIVE || own.samples() == 0) {
       return shown(own, own.note());
     }
@@ -137,7 +140,8 @@ public final class SeriesComparison {
       for (int runs : WINDOWS) {
         LogEffect recent = effect(own.point(), own.metric(), runs);
         if (verdict(recent) == ChangeKind.REGRESSED) {
-          return shown(recent, lastingLoss(own.point(), runs));
+          return regressed(
+              recent, "a lasting loss, shown as the mean of the last " + runs + " runs");
         }
       }
     }
@@ -148,11 +152,19 @@ public final class SeriesComparison {
    * A lucky first run gives the same values as a loss just after it. Both must fail: the benchmark
    * would otherwise stay inconclusive, and so unguarded, for good.
    */
-  private String lastingLoss(Point point, int runs) {
-    String loss = "a lasting loss, shown as the mean of the last " + runs + " runs";
-    return references.get(point).size() == 1
-        ? loss + "; or the reference, a single run, was lucky: measure its commit again"
-        : loss;
+  private Effect regressed(LogEffect e, String note) {
+    List<Integer> reference = references.getOrDefault(e.point(), List.of());
+    if (reference.size() != 1) {
+      return shown(e, note);
+    }
+    String doubt =
+        "the reference is only the run of %s: repeat it to see whether it was lucky"
+            .formatted(day(series.get(reference.getFirst())));
+    return shown(e, note == null ? doubt : note + "; " + doubt);
+  }
+
+  private static LocalDate day(StoredRun run) {
+    return LocalDate.ofInstant(run.run().startedAt(), ZoneOffset.UTC);
   }
 
   /**

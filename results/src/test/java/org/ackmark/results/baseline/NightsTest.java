@@ -73,6 +73,7 @@ class NightsTest {
     }
     store.accept(last, "main");
     assertEquals(Outcome.REGRESSED, job(0.25), "the accepted level guards at once");
+    assertSaid("the reference is only the run of 20");
     for (int i = 0; i < 9; i++) {
       assertFalse(fails(job(noisy(0.5))), said);
     }

@@ -16,6 +16,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Run;
 import org.ackmark.results.compare.Comparison;
+import org.ackmark.results.compare.Effect;
 import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Margins;
 import org.ackmark.results.compare.Outcome;
@@ -111,9 +112,9 @@ class SuiteNightsTest {
   }
 
   private static boolean doubtsItsReference(Comparison night) {
-    return night.judged().stream()
-        .filter(effect -> fails(effect.outcome()))
-        .allMatch(effect -> String.valueOf(effect.note()).contains("was lucky"));
+    List<Effect> failed = night.judged().stream().filter(it -> fails(it.outcome())).toList();
+    return !failed.isEmpty()
+        && failed.stream().allMatch(it -> String.valueOf(it.note()).contains("was lucky"));
   }
 
   private static double failing(
