@@ -198,6 +198,8 @@
       <id>rest</id>
       <properties>
         <ackmark.test-flags>${ackmark.fast-start}</ackmark.test-flags>
+        <!-- The longest unit tests, of the package cli, come first. -->
+        <surefire.runOrder>alphabetical</surefire.runOrder>
       </properties>
     </profile>
 
