@@ -35,6 +35,8 @@ class GateCommandTest {
       assertSays(0, "Saved", "baseline", "promote", steady, "--to", store);
       String said = assertSays(1, "REGRESSED", "gate", "--baseline", store, jmh("slow", 70));
       assertTrue(said.contains("nothing about durability"), said);
+      assertTrue(said.contains("--accept"), said);
+      assertEquals(night < 3, said.contains("lucky"), said);
       assertFalse(said.contains("ackmark-jmh-") || said.contains("not saved"), said);
     }
   }

@@ -2,6 +2,7 @@ package org.ackmark.results.baseline;
 
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.results.Quantities;
@@ -49,7 +50,8 @@ public final class BaselineGate {
     if (baseline.state(now) == Baseline.State.FORMING && run.fromJmh() && !level.isEmpty()) {
       // Only the first file, so that no later one lowers the level. Its forks are the samples.
       Comparison forks = JmhComparison.of(level.subList(0, 1), List.of(run), margins);
-      return GateResult.of(run.run().profileName(), run.environment(), List.of(forks));
+      return GateResult.of(
+          run.run().profileName(), run.environment(), List.of(withRemedy(forks, run)));
     }
     if (baseline.state(now) == Baseline.State.FORMING) {
       return unable(
@@ -80,6 +82,18 @@ public final class BaselineGate {
             baseline.state(now) == Baseline.State.FORMING
                 ? earlyLoss(baseline, run, margins)
                 : loss(compared(baseline, run, margins), run));
+  }
+
+  /** A failed run is not promoted, so only a person can replace a lucky first one. */
+  private Comparison withRemedy(Comparison forks, StoredRun run) {
+    if (forks.outcome() != Outcome.REGRESSED) {
+      return forks;
+    }
+    List<String> notes = new ArrayList<>(forks.notes());
+    notes.add(
+        "the reference is only one run: measure its commit again to see whether it was lucky");
+    notes.add("to accept this run as the new level: " + acceptance(run));
+    return forks.withNotes(notes);
   }
 
   private Comparison compared(Baseline baseline, StoredRun run, Margins margins) {

@@ -158,7 +158,7 @@ public final class SeriesComparison {
       return shown(e, note);
     }
     String doubt =
-        "the reference is only the run of %s: repeat it to see whether it was lucky"
+        "the reference is only the run of %s: measure its commit again to see whether it was lucky"
             .formatted(day(series.get(reference.getFirst())));
     return shown(e, note == null ? doubt : note + "; " + doubt);
   }
