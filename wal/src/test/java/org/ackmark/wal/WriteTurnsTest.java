@@ -11,6 +11,7 @@ import org.ackmark.wal.Harness.Hold;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -77,5 +78,26 @@ class WriteTurnsTest {
     hold.release();
     all.forEach(each -> assertInstanceOf(WalFailedException.class, each.failure()));
     Harness.close(wal);
+  }
+
+  /** Pinned threads that wait for the turn could keep its holder from ever running again. */
+  @Test
+  void shouldNotKeepTheTurnWhileWaitingForASync() throws Exception {
+    Hold sync = Hold.of(Operation.Kind.SYNC);
+    try (Wal wal =
+        Wal.open(disk, Harness.lazy(Variant.ASYNC).withInterval(1, 1, RECORD_BYTES / 2))) {
+      disk.hook(sync);
+      try {
+        List<Background<Long>> both = new ArrayList<>();
+        for (int i = 0; i < 2; i++) {
+          both.add(commit(wal));
+          both.getLast().awaitBlockedIn("awaitSync");
+        }
+        sync.release();
+        Background.joinAll(both);
+      } finally {
+        sync.release();
+      }
+    }
   }
 }

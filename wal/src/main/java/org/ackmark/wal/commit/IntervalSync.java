@@ -119,6 +119,7 @@ final class IntervalSync extends NeverSync {
   private synchronized void awaitSync() throws IOException, InterruptedException {
     progress.requireWorking();
     hurry();
+    endTurn();
     wait(closed ? 1 : POLL_INTERVAL_MS); // after closing, the closing thread syncs
   }
 

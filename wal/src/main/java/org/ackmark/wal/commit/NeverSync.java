@@ -1,7 +1,7 @@
 package org.ackmark.wal.commit;
 
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.ackmark.wal.Level;
 
 /**
@@ -21,7 +21,7 @@ class NeverSync implements CommitPolicy {
   private final LogCore core;
   private final Progress progress;
   private final Committer committer;
-  private final AtomicBoolean writing = new AtomicBoolean(); // a virtual thread has its turn
+  private final AtomicReference<Thread> turn = new AtomicReference<>(); // null when it is free
   private final Waiters.Settled mayGoOn = this::mayGoOn;
   private volatile boolean crowded; // whether the last turn wrote for several threads
 
@@ -82,7 +82,7 @@ class NeverSync implements CommitPolicy {
     while (progress.acknowledgedLsn() < lsn) {
       progress.requireWorking();
       epoch.requireKept(lsn);
-      if (takesTurns && !writing.compareAndSet(false, true)) {
+      if (takesTurns && !turn.compareAndSet(null, Thread.currentThread())) {
         progress.writers().await(lsn, epoch, mayGoOn, () -> {});
         continue;
       }
@@ -101,13 +101,22 @@ class NeverSync implements CommitPolicy {
       crowded = progress.acknowledgedLsn() - before > CROWD;
       return bytes;
     } finally {
-      writing.set(false);
+      endTurn();
+    }
+  }
+
+  /**
+   * Ends this thread's turn, if it has one. It must do so before it sleeps, because pinned threads
+   * that wait for the turn may occupy every carrier.
+   */
+  final void endTurn() {
+    if (turn.compareAndSet(Thread.currentThread(), null)) {
       progress.writers().wake(mayGoOn);
     }
   }
 
   private boolean mayGoOn(long lsn) {
-    return !writing.get() || lsn <= progress.acknowledgedLsn() || !progress.isWorking();
+    return turn.get() == null || lsn <= progress.acknowledgedLsn() || !progress.isWorking();
   }
 
   private boolean hasWork() {
