@@ -294,7 +294,7 @@ public interface Wal extends AutoCloseable {
 
   /**
    * Returns the log's directory, where a backup looks for a store's snapshot; empty if unknown. A
-   * log that wraps another must pass this call on, or its backup lacks the snapshot.
+   * log that wraps another must pass this call on, as {@link ForwardingWal} does.
    */
   default Optional<Disk> directory() {
     return Optional.empty();

@@ -41,12 +41,22 @@ final class Lineage {
     return run == null ? 0 : run.getValue();
   }
 
-  /** Returns the lineage of a new epoch that keeps the records up to {@code lastLsn}. */
-  Lineage continuedAfter(long lastLsn) {
+  /**
+   * Returns the lineage of a new epoch that keeps the records up to {@code lastLsn}. If the header
+   * is full, it forgets the oldest origin, but not that of the record before {@code firstLsn}: a
+   * backup that ends there has no record to compare.
+   */
+  Lineage continuedAfter(long lastLsn, long firstLsn) {
     TreeMap<Long, Long> runs = new TreeMap<>(originByFirstLsn.headMap(lastLsn, true));
     runs.put(runs.isEmpty() ? lastLsn : lastLsn + 1, UUID.randomUUID().getLeastSignificantBits());
     if (runs.size() > MAX_RUNS) {
-      runs.pollFirstEntry();
+      long secondLsn = runs.higherKey(runs.firstKey());
+      if (secondLsn < firstLsn) {
+        runs.pollFirstEntry();
+      } else {
+        runs.put(secondLsn, 0L);
+        runs.remove(runs.higherKey(secondLsn));
+      }
     }
     return new Lineage(runs);
   }

@@ -119,7 +119,7 @@ public final class Recovery {
     List<Segment> tail = merges ? end.subList(1, 3) : List.of(seal);
     LogScan.readEnd(disk, tail, 1 + (merges ? end.get(1).header().keptLsn() : lastLsn), lastLsn);
     files.adopt(names);
-    files.lineage = Lineage.read(disk, seal).continuedAfter(lastLsn);
+    files.lineage = Lineage.read(disk, seal).continuedAfter(lastLsn, firstLsn);
     return newEpoch(tail, names, takeover(tail, firstLsn, lastLsn), firstLsn, Cut.nothing(lastLsn));
   }
 
@@ -140,7 +140,8 @@ public final class Recovery {
     TailCopy takeover = takeover(prefix, found.lowWaterLsn(), found.lastLsn());
     rewriteAbove(takeover.staying(), found.durableLsn(), takeover.keptLsn());
     files.adopt(names);
-    files.lineage = Lineage.read(disk, segments.getLast()).continuedAfter(found.lastLsn());
+    files.lineage =
+        Lineage.read(disk, segments.getLast()).continuedAfter(found.lastLsn(), found.lowWaterLsn());
     return newEpoch(
         segments,
         names,
@@ -169,7 +170,7 @@ public final class Recovery {
               + " records");
     }
     files.adopt(names);
-    files.lineage = Lineage.UNKNOWN.continuedAfter(0);
+    files.lineage = Lineage.UNKNOWN.continuedAfter(0, 1);
     SegmentHeader header = new SegmentHeader(UUID.randomUUID(), 1, 0, 1, 0, 1, runAlignmentBytes);
     List<Segment> segments = List.of(files.make(header, 0));
     return new Recovered(segments, 1, 0, Cut.nothing(0));
@@ -366,7 +367,7 @@ public final class Recovery {
       Disk disk, WalOptions options, SegmentWriter writer, long lsn, long lowWaterLsn)
       throws IOException {
     writer.abandon();
-    writer.files.lineage = writer.lineage.continuedAfter(lsn);
+    writer.files.lineage = writer.lineage.continuedAfter(lsn, lowWaterLsn);
     Recovery recovery = new Recovery(disk, options, writer.files);
     return recovery.opened(recovery.cutAfter(writer.segments(), lsn, lowWaterLsn));
   }
@@ -379,7 +380,7 @@ public final class Recovery {
   public static Opened skipTo(Disk disk, WalOptions options, SegmentWriter writer, long lsn)
       throws IOException {
     writer.abandon();
-    writer.files.lineage = Lineage.UNKNOWN.continuedAfter(lsn - 1);
+    writer.files.lineage = Lineage.UNKNOWN.continuedAfter(lsn - 1, lsn);
     Recovery recovery = new Recovery(disk, options, writer.files);
     Recovered recovered =
         recovery.newEpoch(

@@ -53,10 +53,23 @@ public final class StoredLog {
 
   /** Returns the ID of the log in a directory, which may be open; empty if it has no segment. */
   public static Optional<UUID> id(Disk disk) throws IOException {
+    return ofNewest(disk, newest -> newest.header().logId());
+  }
+
+  /** Like {@link #originOf(long)}, for the log in a directory, which may be open. */
+  public static long storedOrigin(Disk disk, long lsn) throws IOException {
+    return ofNewest(disk, newest -> Lineage.read(disk, newest).originOf(lsn)).orElse(0L);
+  }
+
+  private interface Reading<T> {
+    T of(Segment segment) throws IOException;
+  }
+
+  private static <T> Optional<T> ofNewest(Disk disk, Reading<T> reading) throws IOException {
     List<Long> numbers = segmentNumbers(disk);
     while (!numbers.isEmpty()) {
       try {
-        return Optional.of(header(disk, numbers.getLast()).logId());
+        return Optional.of(reading.of(new Segment(header(disk, numbers.getLast()))));
       } catch (NoSuchFileException | CorruptLogException e) {
         long tried = numbers.getLast();
         numbers = segmentNumbers(disk);

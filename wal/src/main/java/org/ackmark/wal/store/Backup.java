@@ -23,8 +23,9 @@ import org.ackmark.wal.io.UnfinishedCopy;
  * org.ackmark.wal.io.LogLockedException} if one of them is in use, as the source's own directory
  * is. Any number of restores and checks may read one backup at once.
  *
- * <p>If the source's directory or its files are closed to the group or to other users, the target's
- * are closed to them before anything is copied. The call fails if it may not change their modes.
+ * <p>If the source's directory or its files are closed to the group or to other users, each file of
+ * the copy is closed to them before it is written. So is the target's directory, unless it has
+ * another owner. The call fails on a file system that refuses these modes.
  *
  * <p>A crash, a full disk or another failure leaves one of these states. In each of them, the call
  * can be repeated.
@@ -41,6 +42,8 @@ import org.ackmark.wal.io.UnfinishedCopy;
  *   <tr><td><td>a new snapshot beyond the old records<td>that snapshot, which is newer than the old
  *       backup<td>as a store, a refusal until the old records are discarded; then that snapshot
  *   <tr><td><td>some new records<td>as before this step<td>also those records
+ *   <tr><td><td>of a log that continues the backup: all new records, and only then a new snapshot
+ *       <td>all old records, and the new ones up to that snapshot<td>all records
  *   <tr><td><td>the label has the new LSN<td>the new backup<td>the new backup
  * </table>
  */
@@ -89,8 +92,9 @@ public final class Backup {
    * Backs up a live log: fully into an empty directory, and incrementally into an earlier backup.
    * First syncs the source, so the backup holds every record that was acknowledged before the call.
    * Other threads may append, take snapshots and discard records meanwhile. Records that the source
-   * has discarded stay in the backup. But if the log's {@linkplain Wal#directory directory} holds a
-   * store's snapshot, the backup is that of the store, unless it continues one with all records.
+   * has discarded stay in the backup. If the log's {@linkplain Wal#directory directory} holds a
+   * store's snapshot, the backup gets it beside its records. Only if the store has discarded
+   * records that the backup lacks does the snapshot replace them.
    *
    * <p>If the source's ID and the {@linkplain Wal#originOf origin} of the backup's last record show
    * that the backup is a prefix, the update reads little more than it adds; {@link #check} finds
@@ -122,7 +126,8 @@ public final class Backup {
    *
    * <p>The backup is recognised as for a log. If the store has discarded all that could be
    * compared, its state replaces the backup, provided that its log has the same ID as at the last
-   * update. That check refuses another store and one that {@link #restore} has made.
+   * update, and gives the backup's last record the same origin. If that origin is unknown, each
+   * entry and write of the backup must still be in effect.
    *
    * @return the LSN of the backup's last write
    * @throws BackupMismatchException when the target can't be shown to be an earlier state of the
@@ -142,7 +147,7 @@ public final class Backup {
 
   /**
    * Reads a whole backup, and throws what {@link #restore} would throw because of it. The backup
-   * does not change.
+   * does not change. It can't tell whether the backup of a log should have had a store's snapshot.
    *
    * @return the LSN of the last record that a restore would give
    */
@@ -214,12 +219,11 @@ public final class Backup {
             CopyTarget.lock(target, UnfinishedCopy.RESTORE, names -> requireEmpty(target, names));
         Closeable _ = backup.lockShared()) {
       StoredBackup from = restorable(backup);
-      Readers readers = Readers.of(backup);
-      readers.confine(target);
+      to.admitOnly(Readers.of(backup));
       to.beginAnew();
       Contents contents = copy(from, from.completeLsn(), to);
       finish.run(contents);
-      readers.confine(target);
+      to.confine(UnfinishedCopy.RESTORE);
       to.removeMark();
       return contents;
     }

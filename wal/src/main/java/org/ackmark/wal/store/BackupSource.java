@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.ackmark.wal.CorruptLogException;
+import org.ackmark.wal.ForwardingWal;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
@@ -16,13 +17,13 @@ import org.ackmark.wal.segment.StoredLog;
  * A live log and the snapshots beside it, as a backup reads them. Nothing keeps their owner from
  * replacing either, so the backup starts again if that happens before it has opened both.
  *
- * @param ofStore whether the log is known to be a store's, even without a snapshot
+ * @param store empty if the caller has passed a log, which may still be a store's
  * @param sync makes durable what the backup must hold, and returns its last LSN
  */
 record BackupSource(
     Wal log,
     Optional<Disk> directory,
-    boolean ofStore,
+    Optional<LogStore> store,
     ScopedValue.CallableOp<Long, IOException> sync) {
   private static final int MAX_ATTEMPTS = 100;
 
@@ -50,7 +51,7 @@ record BackupSource(
   }
 
   static BackupSource of(Wal log) {
-    return new BackupSource(log, log.directory(), false, () -> syncAppended(log));
+    return new BackupSource(log, log.directory(), Optional.empty(), () -> syncAppended(log));
   }
 
   private static long syncAppended(Wal log) throws IOException {
@@ -80,13 +81,14 @@ record BackupSource(
       if (damage != null && lsn + 1 < firstLsn) {
         throw damage;
       }
-      try (OpenSnapshot snapshot = lsn == 0 ? null : new SnapshotFiles(directory.get()).open(lsn)) {
+      try (OpenSnapshot snapshot = open(lsn)) {
         long lastLsn = sync.call();
-        if (lastLsn < lsn) {
+        if (snapshot != null && lastLsn < lsn) {
           throw new CorruptLogException(
               SnapshotName.of(lsn), 0, lastLsn + 1, "the source's log ends before its snapshot");
         }
-        copy.of(new State(id, ofStore || !lsns.isEmpty(), snapshot, firstLsn, lastLsn));
+        boolean ofStore = store.isPresent() || snapshot != null || damage != null;
+        copy.of(new State(id, ofStore, snapshot, firstLsn, lastLsn));
         return lastLsn;
       } catch (CorruptSnapshotException e) { // like the store, do without it if the log allows
         if (lsn == 0 || lsn + 1 < firstLsn) {
@@ -104,14 +106,38 @@ record BackupSource(
         "the source discarded its first records before each of " + MAX_ATTEMPTS + " replays");
   }
 
+  /** Returns null for none, and for an application's own file of that name. */
+  private OpenSnapshot open(long lsn) throws IOException {
+    boolean exists =
+        lsn > 0
+            && (store.isPresent() || Author.isSnapshot(directory.get(), lsn, () -> Author.of(log)));
+    return exists ? new SnapshotFiles(directory.get()).open(lsn) : null;
+  }
+
+  /** Empty unless the log is replicated, or wraps one that is. */
+  Optional<Backup.Identified> identified() {
+    Wal inner = log;
+    while (!(inner instanceof Backup.Identified) && inner instanceof ForwardingWal wrapper) {
+      inner = wrapper.delegate();
+    }
+    return inner instanceof Backup.Identified found ? Optional.of(found) : Optional.empty();
+  }
+
+  /** Reads a store's directory if a wrapper hides what the log knows. */
+  long originOf(long lsn) throws IOException {
+    long origin = log.originOf(lsn);
+    boolean hidden = directory.isPresent() && log.directory().isEmpty() && identified().isEmpty();
+    return origin == 0 && hidden ? StoredLog.storedOrigin(directory.get(), lsn) : origin;
+  }
+
   private UUID currentId() throws IOException {
-    if (log instanceof Backup.Identified identified) {
-      identified.requireCurrent();
-      return identified.logId();
+    if (identified().isPresent()) {
+      identified().get().requireCurrent();
+      return identified().get().logId();
     }
     return directory.isEmpty()
         ? BackupLabel.NO_ID
-        : StoredLog.id(directory.get()).orElse(ofStore ? UNKNOWN_ID : BackupLabel.NO_ID);
+        : StoredLog.id(directory.get()).orElse(store.isPresent() ? UNKNOWN_ID : BackupLabel.NO_ID);
   }
 
   private List<Long> snapshotLsns() throws IOException {

@@ -1,7 +1,6 @@
 package org.ackmark.wal.store;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.wal.CorruptLogException;
@@ -17,22 +16,24 @@ import org.ackmark.wal.store.BackupSource.State;
  */
 final class BackupUpdate {
   private final CopyTarget target;
+  private final BackupSource source;
   private final Wal log;
-  private final boolean keepsRecords; // the caller has passed a log, not its store
-  private final List<Readers> readers = new ArrayList<>();
   private StoredBackup old; // null in the first backup
   private Overlap overlap; // null until the backup has been read whole
   private long oldLsn; // the backup's last record that stays
   private long checkedOrigin; // the source's, of the label's last record, before any comparison
+  private boolean
+      keepsRecords; // the caller has passed a log, and it continues the backup without a gap
+  private long durableSnapshotLsn; // of the backup
   private boolean begun;
 
   private BackupUpdate(CopyTarget target, BackupSource source) throws IOException {
     this.target = target;
+    this.source = source;
     this.log = source.log();
-    this.keepsRecords = !source.ofStore();
     for (Optional<Disk> directory : List.of(source.directory(), log.directory())) {
       if (directory.isPresent()) { // a store may keep its log elsewhere
-        readers.add(Readers.of(directory.get()));
+        target.admitOnly(Readers.of(directory.get()));
       }
     }
   }
@@ -86,19 +87,15 @@ final class BackupUpdate {
 
   /** Takes one replay to compare and to copy, so that no truncation comes between them. */
   private void copy(State found) throws IOException {
-    State now = continuesWholeLog(found) ? found.withoutSnapshot() : found;
-    long origin = log.originOf(now.lastLsn());
-    if (old != null) {
-      oldLsn = old.continuesAfter(now);
-    } else if (!now.ofStore()) {
-      oldLsn = now.firstLsn() - 1;
-    }
+    boolean ofLog = source.store().isEmpty();
+    oldLsn = old == null ? requireWhole(found) : old.continuesAfter(found, ofLog);
+    keepsRecords = ofLog && found.firstLsn() <= oldLsn + 1;
+    State now = keepsRecords && holdsEveryRecord() ? found.withoutSnapshot() : found;
+    long origin = source.originOf(now.lastLsn());
     long comparedLsn = old == null ? Long.MAX_VALUE : requirePrefix(now);
-    long heldLsn = Math.max(oldLsn, now.snapshotLsn());
+    long heldLsn = keepsRecords ? oldLsn : Math.max(oldLsn, now.snapshotLsn());
     if (heldLsn + 1 < now.firstLsn()) {
-      throw old == null
-          ? SnapshotFiles.missing(now.firstLsn())
-          : nothingInCommon(now, "it has discarded records that the backup lacks");
+      throw nothingInCommon(now, "it has discarded records that the backup lacks");
     }
     long visitedLsn =
         log.replay(
@@ -112,7 +109,7 @@ final class BackupUpdate {
                 throw mismatch("its record at lsn=" + lsn + " differs from the source's");
               }
             });
-    long originNow = log.originOf(now.lastLsn());
+    long originNow = source.originOf(now.lastLsn());
     if (visitedLsn < now.lastLsn() || (originNow != 0 && originNow != origin)) {
       throw new IOException(
           "the source was truncated below lsn=" + now.lastLsn() + " during the backup");
@@ -121,13 +118,23 @@ final class BackupUpdate {
     finish(now, origin);
   }
 
-  /** Such a backup needs no snapshot, and its owner may rely on records that one would replace. */
-  private boolean continuesWholeLog(State now) throws IOException {
-    return keepsRecords
-        && old != null
-        && old.snapshotLsn() == 0
-        && old.firstLsn() == 1
-        && old.label().lastLsn() >= now.firstLsn();
+  /**
+   * Refuses a store that lacks its snapshot. Returns the LSN after which a first backup may begin.
+   */
+  private long requireWhole(State now) throws IOException {
+    if (now.snapshotLsn() + 1 < now.firstLsn() && (now.ofStore() || StoreRecord.isFormatOf(log))) {
+      throw source.directory().isPresent()
+          ? SnapshotFiles.missing(now.firstLsn())
+          : new IOException(
+              "the log is a store's, but its class hides the directory with the snapshot; back up"
+                  + " the LogStore, or let the class extend ForwardingWal");
+    }
+    return now.firstLsn() - 1;
+  }
+
+  /** Such a backup needs no snapshot. */
+  private boolean holdsEveryRecord() {
+    return old != null && old.snapshotLsn() == 0 && old.firstLsn() == 1;
   }
 
   /**
@@ -145,12 +152,14 @@ final class BackupUpdate {
     } else if (now.ofStore() && old.firstLsn() > newestSnapshotLsn(now) + 1) {
       throw mismatch("it holds a log that starts at lsn=" + old.firstLsn() + ", and no store");
     }
-    checkedOrigin = log.originOf(label.lastLsn());
+    checkedOrigin = source.originOf(label.lastLsn());
     long origin = sameLog && label.origin() != 0 ? checkedOrigin : 0;
     boolean replaced = origin != 0 && origin != label.origin();
-    boolean proven = origin != 0 && !replaced && oldLsn <= label.lastLsn();
-    // A new snapshot discards records, which takes a log that knows all its segments.
-    if (overlap == null && (!proven || now.snapshotLsn() > label.snapshotLsn())) {
+    boolean continued = origin != 0 && !replaced;
+    boolean proven = continued && oldLsn <= label.lastLsn();
+    // Discarding records takes a checked snapshot, and a log that knows all its segments.
+    boolean discards = !keepsRecords && newestSnapshotLsn(now) >= old.firstLsn();
+    if (overlap == null && (!proven || discards)) {
       readOld(() -> StoredBackup.read(target.disk()));
     }
     if (proven) {
@@ -159,16 +168,39 @@ final class BackupUpdate {
     long fromLsn = Math.max(now.firstLsn(), old.firstLsn());
     boolean sameStart =
         old.snapshotLsn() == 0 ? now.firstLsn() <= old.firstLsn() : isSameSnapshot(now);
-    // The source's snapshot then stands for all of the backup, so no two histories can mix. Only
-    // another leader of a replicated log has a reason for an older snapshot than the backup's.
-    long coveredLsn = log instanceof Backup.Identified ? newestSnapshotLsn(now) : now.snapshotLsn();
-    boolean superseded = (sameLog && coveredLsn >= oldLsn) || oldLsn == 0;
-    if (replaced && !sameStart && oldLsn > 0) {
-      throw mismatch("the source has replaced its record at lsn=" + label.lastLsn());
-    } else if (fromLsn > oldLsn && !sameStart && !superseded) {
-      throw nothingInCommon(now, "it may be another log or store, or a restored one");
+    if (!sameStart && oldLsn > 0) {
+      if (replaced) {
+        throw mismatch("the source has replaced its record at lsn=" + label.lastLsn());
+      } else if (fromLsn > oldLsn && !(sameLog && isSuperseded(now, continued))) {
+        throw nothingInCommon(now, doubt(now, continued));
+      }
     }
     return fromLsn <= oldLsn ? fromLsn : Long.MAX_VALUE;
+  }
+
+  /**
+   * Whether a snapshot of the same log stands for all of the backup. The ID alone does not show
+   * that, because an older copy of the source has it too.
+   */
+  private boolean isSuperseded(State now, boolean continued) throws IOException {
+    // Only another leader of a replicated log has a reason for an older snapshot than the backup's.
+    long coveredLsn = source.identified().isPresent() ? newestSnapshotLsn(now) : now.snapshotLsn();
+    return coveredLsn >= oldLsn
+        && (continued
+            || old.label().lastLsn() == 0
+            || (source.store().isPresent() && overlap.isAllIn(source.store().get())));
+  }
+
+  private String doubt(State now, boolean continued) {
+    if (now.id().equals(BackupLabel.NO_ID)) {
+      return "the log's class hides its ID; keep the backup's last record, or extend ForwardingWal";
+    } else if (continued) {
+      return "the last update was interrupted";
+    }
+    return old.label().isOf(now.id()) || old.label().sourceId().equals(BackupLabel.NO_ID)
+        ? "after an upgrade or many restarts, nothing else tells the source from an older copy of"
+            + " it"
+        : "it may be another log or store, or a restored one";
   }
 
   private long newestSnapshotLsn(State now) {
@@ -195,46 +227,46 @@ final class BackupUpdate {
     if (begun) {
       return;
     }
-    // A snapshot that only an interrupted update has named is written again: its sync may have
-    // failed.
-    long snapshotLsn = newestSnapshotLsn(now);
-    boolean isNew = snapshotLsn > (old == null ? 0 : old.label().snapshotLsn());
-    boolean copies = isNew && snapshotLsn == now.snapshotLsn();
-    if (copies) {
+    durableSnapshotLsn = old == null ? 0 : old.label().snapshotLsn();
+    if (now.snapshotLsn() > durableSnapshotLsn) {
       now.snapshot().check();
     }
     begun = true;
-    confine();
     if (old == null) {
       target.beginAnew();
     } else {
       long ownOrigin = reading(() -> target.continueAfter(oldLsn, old));
       old.label().updating(now.id(), checkedOrigin, ownOrigin).store(target.disk());
     }
-    if (copies) {
-      now.snapshot().copyTo(target.disk());
-    } else if (isNew) {
-      new SnapshotFiles(target.disk()).rewrite(snapshotLsn);
-    }
+    // After a crash, a snapshot beyond the last record would replace the records. So it waits for
+    // them.
+    storeSnapshot(now, keepsRecords && old != null ? old.snapshotLsn() : newestSnapshotLsn(now));
     target.reach(heldLsn);
+  }
+
+  private void storeSnapshot(State now, long lsn) throws IOException {
+    if (lsn <= durableSnapshotLsn) {
+      return;
+    }
+    if (lsn == now.snapshotLsn()) {
+      now.snapshot().copyTo(target.disk());
+    } else { // only an interrupted update has named it, and that sync may have failed
+      new SnapshotFiles(target.disk()).rewrite(lsn);
+    }
+    durableSnapshotLsn = lsn;
   }
 
   private void finish(State now, long origin) throws IOException {
     long snapshotLsn = newestSnapshotLsn(now);
-    long firstLsn = target.closeLog(snapshotLsn + 1);
+    long firstLsn = target.closeLog(keepsRecords ? 1 : snapshotLsn + 1);
+    storeSnapshot(now, snapshotLsn);
     new SnapshotFiles(target.disk()).deleteOlder(snapshotLsn);
     long files = StoredBackup.digestOfFiles(target.disk());
     new BackupLabel(false, now.lastLsn(), snapshotLsn, now.id(), origin, firstLsn, files)
         .store(target.disk());
-    confine();
+    target.confine(BackupLabel.NAME);
     if (old == null) {
       target.removeMark();
-    }
-  }
-
-  private void confine() throws IOException {
-    for (Readers allowed : readers) {
-      allowed.confine(target.disk());
     }
   }
 

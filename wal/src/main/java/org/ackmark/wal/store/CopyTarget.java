@@ -3,6 +3,7 @@ package org.ackmark.wal.store;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
@@ -14,6 +15,7 @@ import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FailStopDisk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.ForwardingDisk;
+import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.PosixDisk;
 import org.ackmark.wal.io.Uninterrupted;
 import org.ackmark.wal.segment.StoredLog;
@@ -30,6 +32,7 @@ final class CopyTarget implements Closeable {
   private final Disk disk; // refuses new files once a sync has failed
   private final String mark;
   private final Closeable lock;
+  private final List<Readers> readers = new ArrayList<>();
   private Wal log; // null until it is needed
 
   /** Refuses a directory because of the files that it holds. */
@@ -38,8 +41,8 @@ final class CopyTarget implements Closeable {
   }
 
   private CopyTarget(Disk disk, String mark) throws IOException {
-    this.below = disk;
-    this.disk = new FailStopDisk(disk);
+    this.below = new Private(disk);
+    this.disk = new FailStopDisk(below);
     this.mark = mark;
     this.lock = disk.lock();
   }
@@ -77,6 +80,21 @@ final class CopyTarget implements Closeable {
     return disk;
   }
 
+  /** Closes the files that are created from now on to all other users. */
+  void admitOnly(Readers allowed) {
+    readers.add(allowed);
+  }
+
+  /**
+   * Also closes the directory and its older files, if they have the owner of a file that was just
+   * written.
+   */
+  void confine(String ownFile) throws IOException {
+    for (Readers allowed : readers) {
+      allowed.confineAll(disk, ownFile);
+    }
+  }
+
   /** Leaves only the mark in a directory that is empty or has the mark; durable on return. */
   void beginAnew() throws IOException {
     List<String> names = names(disk);
@@ -92,6 +110,7 @@ final class CopyTarget implements Closeable {
       }
     }
     disk.sync();
+    confine(mark);
   }
 
   private void createMark() throws IOException {
@@ -169,6 +188,22 @@ final class CopyTarget implements Closeable {
       if (log != null) {
         log.close();
       }
+    }
+  }
+
+  /** Makes each new file private, because a directory of another owner stays open. */
+  private final class Private extends ForwardingDisk {
+    Private(Disk open) {
+      super(open);
+    }
+
+    @Override
+    public LogFile create(String name, FileMethod method) throws IOException {
+      super.create(name, method).close();
+      for (Readers allowed : readers) {
+        allowed.confineNew(this, name);
+      }
+      return open(name, method);
     }
   }
 

@@ -182,7 +182,7 @@ public final class LogStore implements KeyValue {
     return visible().scan(from, to, limit);
   }
 
-  private StoreState visible() throws IOException {
+  StoreState visible() throws IOException {
     if (closed.get()) {
       throw new WalClosedException("the store is closed");
     }
@@ -339,7 +339,7 @@ public final class LogStore implements KeyValue {
 
   /** What a backup of every visible write reads. */
   BackupSource backupSource() {
-    return new BackupSource(log, Optional.of(files.disk()), true, this::syncVisible);
+    return new BackupSource(log, Optional.of(files.disk()), Optional.of(this), this::syncVisible);
   }
 
   private long syncVisible() throws IOException {

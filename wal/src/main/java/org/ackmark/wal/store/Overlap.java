@@ -2,6 +2,9 @@ package org.ackmark.wal.store;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Compares a source's records with those of its backup. Only digests of the backup's records are
@@ -33,5 +36,31 @@ final class Overlap {
               (at, held) -> digests[(int) (at - fromLsn)] = digest.add(held).finish());
     }
     return digests[(int) (lsn - fromLsn)] == digest.add(record).finish();
+  }
+
+  /** Whether each entry and each write of the backup is still in effect in the store. */
+  boolean isAllIn(LogStore store) throws IOException {
+    StoreState state = store.visible();
+    boolean[] all = {true};
+    Consumer<byte[]> compare = cell -> all[0] &= isInEffect(Cells.change(cell), state);
+    if (backup.snapshotLsn() > 0) {
+      try (OpenSnapshot snapshot = new SnapshotFiles(backup.disk()).open(backup.snapshotLsn())) {
+        snapshot.read(compare);
+      }
+    }
+    backup
+        .log()
+        .replay(
+            Math.max(backup.firstLsn(), backup.snapshotLsn() + 1),
+            backup.lastLsn(),
+            (lsn, record) -> Arrays.stream(StoreRecord.cells(lsn, record)).forEach(compare));
+    return all[0];
+  }
+
+  private static boolean isInEffect(Change change, StoreState state) {
+    Optional<Bytes> value =
+        change instanceof Change.Put put ? Optional.of(put.value()) : Optional.empty();
+    Versioned held = state.read(change.key());
+    return held.value().equals(value) && held.version() >= change.version();
   }
 }

@@ -5,6 +5,9 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
@@ -49,19 +52,36 @@ record Readers(boolean everybody, int group) {
         .isPresent();
   }
 
-  /** Closes a copy to all other users. Its directory then also guards the files that follow. */
-  void confine(Disk target) throws IOException {
+  /**
+   * Closes a file that this process has just created in a copy, before anything is written to it.
+   */
+  void confineNew(Disk target, String name) throws IOException {
+    if (!everybody && hasModes(target)) {
+      confine(target.path().get().resolve(name));
+    }
+  }
+
+  /**
+   * Closes the directory and the files of a copy, as far as they have the owner of {@code ownFile}.
+   * Only its owner may change a volume that a group shares.
+   */
+  void confineAll(Disk target, String ownFile) throws IOException {
     if (everybody || !hasModes(target)) {
       return;
     }
     Path directory = target.path().get();
-    confine(directory);
+    List<Path> paths = new ArrayList<>(List.of(directory));
     for (String name : target.list()) {
       if (CopyTarget.isOfLogOrStore(name)
-          || name.equals(BackupLabel.NAME)
           || name.equals(PosixDisk.LOCK_NAME)
           || (name.equals(ReplicaDirectory.TERMS) && ReplicaDirectory.holdsTerms(target))) {
-        confine(directory.resolve(name));
+        paths.add(directory.resolve(name));
+      }
+    }
+    UserPrincipal self = Files.getOwner(directory.resolve(ownFile));
+    for (Path path : paths) {
+      if (Files.getOwner(path).equals(self)) {
+        confine(path);
       }
     }
   }
@@ -75,7 +95,9 @@ record Readers(boolean everybody, int group) {
       }
     } catch (FileSystemException e) {
       throw new IOException(
-          "path=" + path + " can't be made as private as the source; copy into your own directory",
+          "path="
+              + path
+              + " can't be made as private as the source; use a file system that stores modes",
           e);
     }
   }

@@ -6,6 +6,10 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.List;
+import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
@@ -44,6 +48,46 @@ public final class SnapshotCopies {
       durablyNamedLsn = lsn;
     }
     return lsn;
+  }
+
+  /**
+   * The LSNs of the snapshots beside this log, newest first. Includes damaged ones, but not an
+   * application's own files with such names. Blocks on disk I/O.
+   */
+  public List<Long> lsns(Wal log) throws IOException {
+    List<Long> lsns = new ArrayList<>();
+    for (long lsn : files.lsnsDescending()) {
+      try {
+        if (Author.isSnapshot(disk, lsn, () -> Author.of(log))) {
+          lsns.add(lsn);
+        }
+      } catch (NoSuchFileException e) { // a newer one has replaced it
+        return lsns(log);
+      }
+    }
+    return lsns;
+  }
+
+  /** The check of one snapshot, in steps of about 1 MiB. It keeps no file open. Not thread-safe. */
+  public interface Check {
+    /**
+     * Blocks on disk I/O.
+     *
+     * @return whether the whole snapshot has been found sound
+     * @throws CorruptSnapshotException when it is damaged
+     * @throws NoSuchFileException when it was removed or replaced
+     */
+    boolean advance() throws IOException;
+  }
+
+  /** Returns a check of that snapshot, which has read nothing yet. */
+  public Check check(long lsn) {
+    SnapshotReader reader = new SnapshotReader(SnapshotName.of(lsn), lsn, _ -> {});
+    return () -> {
+      try (OpenSnapshot snapshot = files.open(lsn)) {
+        return reader.readSome(snapshot.file(), SnapshotFormat.CHUNK_BYTES / 2);
+      }
+    };
   }
 
   /**
@@ -186,6 +230,10 @@ public final class SnapshotCopies {
       disk.rename(SnapshotName.temporary(lsn), SnapshotName.of(lsn));
     }
     disk.sync();
-    files.deleteOlder(lsn);
+    if (files
+        .lsnsDescending()
+        .contains(lsn)) { // otherwise the copy was lost, and nothing replaces them
+      files.deleteOlder(lsn);
+    }
   }
 }

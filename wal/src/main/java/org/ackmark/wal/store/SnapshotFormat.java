@@ -65,6 +65,14 @@ final class SnapshotFormat {
     return header.getLong();
   }
 
+  /** Recognises a header also after a few flipped bits. Missing bytes must be zeros. */
+  static Author author(ByteBuffer header) {
+    if (header.equals(ByteBuffer.allocate(HEADER_BYTES))) {
+      return Author.UNKNOWN;
+    }
+    return Long.bitCount(header.getLong() ^ MAGIC) <= Byte.SIZE ? Author.STORE : Author.OTHER;
+  }
+
   static int entryBytes(byte[] cell) {
     return ENTRY_HEADER_BYTES + cell.length - Cells.keyFrom(cell);
   }

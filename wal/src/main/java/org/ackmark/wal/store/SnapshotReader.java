@@ -51,20 +51,32 @@ final class SnapshotReader {
 
   /** Reads the chunks that the file has gained, and leaves an incomplete one for the next call. */
   void readWritten(LogFile growing) throws IOException {
-    readOn(growing, /* whole= */ false);
+    readOn(growing, /* whole= */ false, Long.MAX_VALUE);
   }
 
   /** Reads up to the end of the snapshot, which must be the end of the file. */
   void readRest(LogFile complete) throws IOException {
-    readOn(complete, /* whole= */ true);
+    var _ = readSome(complete, Long.MAX_VALUE - fileOffset);
+  }
+
+  /**
+   * Like {@link #readRest}, but stops at the first chunk after so many bytes, and then returns
+   * false.
+   */
+  boolean readSome(LogFile complete, long bytes) throws IOException {
+    readOn(complete, /* whole= */ true, fileOffset + bytes);
+    if (!ended) {
+      return false;
+    }
     check(fileOffset == sizeBytes, fileOffset, "unexpected bytes after the end of the snapshot");
     check(
         count == expectedCount,
         fileOffset,
         "entries=" + count + ", but the header specifies " + expectedCount);
+    return true;
   }
 
-  private void readOn(LogFile opened, boolean whole) throws IOException {
+  private void readOn(LogFile opened, boolean whole, long toOffset) throws IOException {
     try (Arena confined = Arena.ofConfined()) {
       arena = confined;
       file = opened;
@@ -75,7 +87,7 @@ final class SnapshotReader {
         crc.update(header.duplicate());
         expectedCount = SnapshotFormat.count(name, lsn, header);
       }
-      while (fileOffset > 0 && !ended && (whole || holdsChunk())) {
+      while (fileOffset > 0 && fileOffset < toOffset && !ended && (whole || holdsChunk())) {
         ended = !chunk();
       }
     }

@@ -1,9 +1,11 @@
 package org.ackmark.wal.store;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
+import org.ackmark.wal.Wal;
 
 /**
  * Encodes and decodes a batch of key-value changes as one log record. Integers are little-endian.
@@ -97,6 +99,13 @@ public final class StoreRecord {
    */
   public static Batch decode(long lsn, ByteBuffer record) throws CorruptRecordException {
     return new Batch(Arrays.stream(cells(lsn, record)).map(Cells::change).toList());
+  }
+
+  /**
+   * Whether the log has written records, and the first few are all a store's. Blocks on disk I/O.
+   */
+  public static boolean isFormatOf(Wal log) throws IOException {
+    return Author.of(log) == Author.STORE;
   }
 
   /** Like {@link #decode}, but returns the changes as cells. */

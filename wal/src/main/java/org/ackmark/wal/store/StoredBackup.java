@@ -55,10 +55,15 @@ record StoredBackup(
             ? BackupLabel.load(disk)
             : new BackupLabel(false, log.lastLsn(), 0, BackupLabel.NO_ID, 0, 0, 0);
     long snapshotLsn = SnapshotFiles.highestLsn(disk);
-    boolean mayBeInstalling =
-        names.stream().anyMatch(SnapshotName::isTemporary) && ReplicaDirectory.holdsTerms(disk);
-    if (snapshotLsn < label.snapshotLsn()
-        || ((snapshotLsn > 0 || mayBeInstalling) && snapshotLsn + 1 < log.firstLsn())) {
+    if (snapshotLsn > label.snapshotLsn()
+        && !Author.isSnapshot(disk, snapshotLsn, () -> Author.of(log))) {
+      snapshotLsn = label.snapshotLsn();
+    }
+    boolean ofReplica = ReplicaDirectory.holdsTerms(disk);
+    boolean mayBeInstalling = ofReplica && names.stream().anyMatch(SnapshotName::isTemporary);
+    boolean ofStore =
+        snapshotLsn > 0 || mayBeInstalling || (ofReplica && Author.of(log) == Author.STORE);
+    if (snapshotLsn < label.snapshotLsn() || (ofStore && snapshotLsn + 1 < log.firstLsn())) {
       throw new CorruptSnapshotException(
           SnapshotName.of(Math.max(label.snapshotLsn(), log.firstLsn() - 1)),
           0,
@@ -108,13 +113,17 @@ record StoredBackup(
   /**
    * The last record that an update keeps. It copies again those that an interrupted update has
    * added, if the source still can, because the source was free to replace them.
+   *
+   * @param ofLog whether records are worth more than a snapshot in their place
    */
-  long continuesAfter(BackupSource.State source) {
+  long continuesAfter(BackupSource.State source, boolean ofLog) {
     boolean added =
         label.updating() && label.state() != 0 && label.state() == log.originOf(lastLsn);
-    boolean supplied =
-        source.firstLsn() <= promisedLsn() + 1
-            || (label.isOf(source.id()) && source.snapshotLsn() > promisedLsn());
+    boolean bySnapshot =
+        label.isOf(source.id())
+            && source.snapshotLsn() > promisedLsn()
+            && !(ofLog && source.firstLsn() <= lastLsn);
+    boolean supplied = source.firstLsn() <= promisedLsn() + 1 || bySnapshot;
     return added && supplied ? Math.min(lastLsn, promisedLsn()) : lastLsn;
   }
 }

@@ -7,6 +7,7 @@ import static org.ackmark.wal.store.Backups.restored;
 import static org.ackmark.wal.store.Backups.store;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,9 +15,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.ForwardingDisk;
 import org.ackmark.wal.io.LogLockedException;
 import org.ackmark.wal.io.PosixDisk;
 import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,6 +69,35 @@ class BackupAccessTest {
             endOfFileModes, mode(copy.resolve(name)).substring(9 - endOfFileModes.length()));
       }
     }
+  }
+
+  @Test
+  void shouldLeaveADirectoryOfAnotherOwnerAsItIsAndWriteOnlyToPrivateFiles() throws Exception {
+    assumeTrue(
+        Files.getAttribute(root, "unix:uid").equals(0), "only root can give a directory away");
+    Disk backup = volume("backup");
+    try (LogStore source = store(directory("live", "rwx------"))) {
+      for (String key : List.of("a", "b")) {
+        put(source, key);
+        source.snapshot();
+        Backup.update(source, backup);
+      }
+    }
+    Backup.restore(backup, volume("restored"));
+    assertEquals("rwxrwx---", mode(root.resolve("backup")));
+    assertEquals("rwxrwx---", mode(root.resolve("restored")));
+  }
+
+  private Disk volume(String name) throws IOException {
+    Disk disk = directory(name, "rwxrwx---");
+    Files.setAttribute(root.resolve(name), "unix:uid", 65534);
+    return new ForwardingDisk(disk) {
+      @Override
+      public void rename(String from, String to) throws IOException {
+        assertEquals("rw-------", mode(root.resolve(name).resolve(from)));
+        super.rename(from, to);
+      }
+    };
   }
 
   @ParameterizedTest

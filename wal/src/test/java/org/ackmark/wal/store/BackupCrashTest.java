@@ -3,6 +3,7 @@ package org.ackmark.wal.store;
 import static org.ackmark.wal.store.Backups.assertRefused;
 import static org.ackmark.wal.store.Backups.commit;
 import static org.ackmark.wal.store.Backups.files;
+import static org.ackmark.wal.store.Backups.keys;
 import static org.ackmark.wal.store.Backups.log;
 import static org.ackmark.wal.store.Backups.put;
 import static org.ackmark.wal.store.Backups.records;
@@ -21,13 +22,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.NoSpaceException;
+import org.ackmark.wal.segment.StoredLog;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Ends each kind of backup and restore before each operation, by a crash and by a failure. What is
@@ -175,6 +180,54 @@ class BackupCrashTest {
     }
     assertEquals(Set.of("ab", "abc"), opened);
     assertEquals(Set.of("ab", "abc"), restored);
+  }
+
+  @Test
+  void shouldNotCutTheArchiveOfAStoresLogForItsSnapshot() throws Exception {
+    SimDisk live = new SimDisk("live");
+    SimDisk backup = new SimDisk("backup");
+    try (Wal log = log(live);
+        LogStore source =
+            LogStore.open(
+                live, (_, _) -> log, StoreOptions.DEFAULTS.withLowWaterMark((lsn, _) -> lsn))) {
+      put(source, "a", "b");
+      source.snapshot();
+      Backup.update(log, backup);
+      put(source, "c");
+      source.snapshot();
+      put(source, "d");
+      interrupt(
+          backup,
+          to -> Backup.update(log, to),
+          disk -> StoredLog.read(disk).firstLsn() + keys(disk),
+          "2abcd");
+    }
+    assertEquals(Set.of("2ab", "2abc", "2abcd"), restored);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldNotTrustTheSnapshotOfAnUpdateWhoseSyncFailed(boolean sourceHasIt) throws Exception {
+    SimDisk live = new SimDisk("live");
+    SimDisk backup = new SimDisk("backup");
+    try (LogStore source =
+        Machine.of(live, Variant.GROUP).open(StoreOptions.DEFAULTS.withLowWaterMark((_, _) -> 1))) {
+      put(source, "a");
+      Backup.update(source, backup);
+      String name = SnapshotName.of(source.snapshot());
+      backup.hook(step -> {
+        if (step.kind() == Operation.Kind.RENAME && step.name().startsWith("snapshot")) {
+          backup.faults().fail(Operation.Kind.SYNC_DIRECTORY, 1);
+        }
+      });
+      assertThrows(IOException.class, () -> Backup.update(source, backup));
+      backup.hook(_ -> {});
+      if (!sourceHasIt) {
+        live.delete(name);
+      }
+      Backup.update(source, backup);
+    }
+    assertEquals("a", keys(restored(backup.crashLosingAll(CrashClass.POWER))));
   }
 
   @Test

@@ -50,6 +50,7 @@ final class BackupSchedule {
   private List<Write> history = new ArrayList<>();
   private int writes = 1000; // so that the keys sort by number
   private long term = 1;
+  private long forgottenLsn = 1; // a replicated log knows no term before it
   private long keptLsn; // where a store's next snapshot puts the low-water mark, at most
   private SimDisk disk = new SimDisk("source");
   private Wal log;
@@ -65,6 +66,8 @@ final class BackupSchedule {
   private boolean interrupted; // a later update has left its snapshot
   private boolean wentBack; // since that interruption
   private long backupFirstLsn;
+  private long keptFromLsn; // the manual promises the records from here on
+  private boolean forgot; // some leader has
   private boolean otherId; // than at that update
 
   /** {@code wrongAnswers} replace the results of the log's methods with these names. */
@@ -148,7 +151,7 @@ final class BackupSchedule {
       return new UUID(1, 2);
     } else if (name.equals("originOf") && replicated) {
       long lsn = (long) arguments[0];
-      boolean known = lsn >= Math.max(1, own.firstLsn() - 1) && lsn <= history.size();
+      boolean known = lsn >= forgottenLsn && lsn <= history.size();
       return known ? history.get((int) lsn - 1).term() : 0L;
     }
     try {
@@ -244,17 +247,18 @@ final class BackupSchedule {
         discard();
       }
     }
+    forgottenLsn = random.nextInt(4) == 0 ? Math.max(1, log.firstLsn() - 1) : 1; // as up to 1.0.0
+    forgot |= forgottenLsn > 1;
   }
 
   /** Copies the source, by a backup or as files; or else replaces it with that copy. */
   private void goBack() throws Exception {
-    if (replicated) {
-      failOver();
-    } else if (olderCopy == null) {
-      boolean restores = reported != null && random.nextBoolean();
+    if (olderCopy == null) {
+      boolean restores = !replicated && reported != null && random.nextBoolean();
       trace.add(restores ? "restore" : "copy");
       olderCopy = restores ? Backups.restored(backup) : disk.crash(CrashClass.PROCESS, 0);
       olderHistory = restores ? held : List.copyOf(history);
+      write();
     } else {
       trace.add("go back to " + olderHistory.size());
       UUID id = StoredLog.id(disk).orElseThrow();
@@ -263,8 +267,10 @@ final class BackupSchedule {
       history = new ArrayList<>(olderHistory);
       olderCopy = null;
       wentBack = interrupted;
-      otherId |= !StoredLog.id(disk).orElseThrow().equals(id);
+      term++;
+      otherId |= !replicated && !StoredLog.id(disk).orElseThrow().equals(id);
       open(ofStore);
+      forgottenLsn = Math.min(forgottenLsn, Math.max(1, log.firstLsn() - 1));
     }
   }
 
@@ -272,10 +278,14 @@ final class BackupSchedule {
     boolean ofLog = store == null || random.nextBoolean();
     trace.add(ofLog ? "update(log)" : "update(store)");
     callsUntilSnapshot = store != null && random.nextInt(4) == 0 ? random.nextInt(1, 14) : 0;
+    Backup.Contents before =
+        reported == null ? null : Backup.restore(backup, new SimDisk("before"));
     try {
       return ofLog ? Backup.update(log, backup) : Backup.update(store, backup);
     } finally {
       callsUntilSnapshot = 0;
+      boolean keeps = ofLog && before != null && log.firstLsn() <= before.lastLsn();
+      keptFromLsn = keeps ? before.firstLsn() : Long.MAX_VALUE;
     }
   }
 
@@ -337,8 +347,9 @@ final class BackupSchedule {
       lsn = callUpdate();
     } catch (BackupMismatchException e) {
       boolean reaches = ofStore || log.firstLsn() <= held.size() + 1;
-      // The snapshot of an interrupted update has no origin, and an older source can't compare it.
-      boolean unprovable = ofStore && wentBack && e.getMessage().contains("no record to compare");
+      // An older source can't vouch for what an interrupted update has added with its snapshot.
+      boolean unprovable =
+          ofStore && (wentBack || (forgot && e.getMessage().contains("no record to compare")));
       assertFalse(beginsWith(held) && reaches && !otherId && !unprovable, "refused: " + e);
       assertEquals(operations, backup.operations(), "changes to a backup that was refused");
       trace.add("refused");
@@ -368,6 +379,7 @@ final class BackupSchedule {
     List<Bytes> found = new ArrayList<>();
     int skipped = 0;
     if (ofStore) {
+      requireRecords(writes, StoredLog.read(restored));
       try (LogStore opened = LogStore.open(restored, opener(), StoreOptions.DEFAULTS)) {
         opened.scan(Bytes.EMPTY, Bytes.EMPTY, 1000).forEach(entry -> found.add(entry.value()));
       }
@@ -380,5 +392,19 @@ final class BackupSchedule {
     }
     List<Bytes> expected = writes.stream().skip(skipped).map(w -> Bytes.utf8(w.text())).toList();
     assertTrue(expected.equals(found), "the restore holds other records");
+  }
+
+  /** The state of a store would not show that its history is gone. */
+  private void requireRecords(List<Write> writes, StoredLog restored) throws IOException {
+    assertTrue(
+        restored.firstLsn() <= keptFromLsn,
+        "the backup has lost its records from lsn=" + keptFromLsn);
+    restored.replay(
+        restored.firstLsn(),
+        restored.lastLsn(),
+        (lsn, record) ->
+            assertEquals(
+                Bytes.utf8("" + writes.get((int) lsn - 1).number()),
+                StoreRecord.decode(lsn, record).changes().getFirst().key()));
   }
 }

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Searches for a backup that does not restore to what it reported, is refused although it is a
- * prefix of its source, or is continued although it is not. {@code -Dbackup.schedules} sets the
- * number of schedules.
+ * prefix of its source, is continued although it is not, or loses records that the manual says it
+ * keeps. {@code -Dbackup.schedules} sets the number of schedules.
  */
 @Tag("quick")
 class BackupScheduleIT {

@@ -12,7 +12,9 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import org.ackmark.wal.ForwardingWal;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
@@ -60,6 +62,21 @@ final class Backups {
                 throw e.getCause();
               }
             });
+  }
+
+  /** A wrapper from before {@link Wal#directory} and {@link Wal#originOf}. */
+  static Wal hiding(Wal log) {
+    return new ForwardingWal(log) {
+      @Override
+      public Optional<Disk> directory() {
+        return Optional.empty();
+      }
+
+      @Override
+      public long originOf(long lsn) {
+        return 0;
+      }
+    };
   }
 
   static LogStore store(Disk disk) throws IOException {

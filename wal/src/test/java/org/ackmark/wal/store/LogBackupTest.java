@@ -25,6 +25,8 @@ import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A log's backup holds one history of its source, or the update is refused. */
 class LogBackupTest {
@@ -287,6 +289,30 @@ class LogBackupTest {
       commit(source, "d");
       assertMismatch("lsn=4 differs", source);
     }
+  }
+
+  @Test
+  void shouldNotMixTheRecordsBeforeAndAfterASkip() throws Exception {
+    try (Wal source = log("a", "b")) {
+      Backup.update(source, backup);
+      source.skipTo(3); // whatever stands for the first two records now
+      commit(source, "x");
+      assertMismatch("has replaced its record at lsn=2", source);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "{\"orders\": 2}"})
+  void shouldNotTakeAnApplicationsOwnFileForASnapshot(String content) throws Exception {
+    SimDisk disk = new SimDisk("source");
+    try (Wal source = log(disk)) {
+      commit(source, "a", "b", "c");
+      Backups.write(disk, SnapshotName.of(9), content.getBytes(UTF_8));
+      source.truncateBefore(3);
+      Backup.update(source, backup);
+    }
+    assertEquals("3: c", records(restored(backup)));
+    assertEquals("3: c", records(restored(disk)));
   }
 
   @Test

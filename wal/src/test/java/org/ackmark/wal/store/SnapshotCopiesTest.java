@@ -1,10 +1,12 @@
 package org.ackmark.wal.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
+import java.util.List;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.sim.CrashClass;
@@ -67,5 +69,26 @@ class SnapshotCopiesTest {
     to.write(RECORDS, 0, from.read(RECORDS, 0, 100));
     assertThrows(CorruptSnapshotException.class, () -> to.seal(RECORDS));
     assertThrows(NoSuchFileException.class, () -> from.read(RECORDS + 1, 0, 100));
+  }
+
+  @Test
+  void shouldNotDeleteASnapshotForACopyThatIsGone() throws Exception {
+    SimDisk disk = new SimDisk("replica");
+    Backups.touch(disk, SnapshotName.of(1));
+    new SnapshotCopies(disk).publish(2);
+    assertEquals(List.of(SnapshotName.of(1)), disk.list());
+  }
+
+  @Test
+  void shouldCheckALargeSnapshotInStepsUpToItsLastByte() throws Exception {
+    SimDisk disk = new SimDisk("large");
+    try (LogStore large = Backups.store(disk)) {
+      large.put(Bytes.utf8("a"), Bytes.of(new byte[600_000]));
+      String name = SnapshotName.of(large.snapshot());
+      disk.corrupt(name, disk.entry(name).sizeBytes() - 1, 0);
+    }
+    SnapshotCopies.Check check = new SnapshotCopies(disk).check(1);
+    assertFalse(check.advance());
+    assertThrows(CorruptSnapshotException.class, check::advance);
   }
 }

@@ -14,6 +14,7 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.ackmark.wal.ForwardingWal;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.sim.CrashClass;
@@ -236,5 +237,75 @@ class StoreBackupTest {
       Backup.update(source, backup);
     }
     assertEquals("ab", keys(restored(backup)));
+  }
+
+  @Test
+  void shouldNotPassTheLogOfAStoreWithoutItsSnapshot() throws Exception {
+    try (Wal log = log(live);
+        LogStore source = LogStore.open(live, (_, _) -> log, StoreOptions.DEFAULTS)) {
+      put(source, "a");
+      source.snapshot();
+      put(source, "b");
+      assertEquals(2, Backup.update(new ForwardingWal(log) {}, new SimDisk("forwarded")));
+      assertRefused("ForwardingWal", backup, () -> Backup.update(Backups.hiding(log), backup));
+      live.delete(SnapshotName.of(1));
+      assertRefused("snapshot is missing", backup, () -> Backup.update(log, backup));
+    }
+    Backups.markAsReplica(live);
+    assertRefused("snapshot is missing", backup, () -> Backup.restore(live, backup));
+  }
+
+  @Test
+  void shouldNotTakeASnapshotWithADamagedHeaderForAnApplicationsFile() throws Exception {
+    try (LogStore source = store(live)) {
+      put(source, "a");
+      source.snapshot();
+    }
+    try (Wal log = log(live)) {
+      live.corrupt(SnapshotName.of(1), 0, 0);
+      assertRefused("magic number", backup, () -> Backup.update(log, backup));
+      live.truncate(SnapshotName.of(1), 0);
+      assertRefused("ends early", backup, () -> Backup.update(log, backup));
+    }
+  }
+
+  private LogStore overwritten(SimDisk disk, String value) throws Exception {
+    LogStore source =
+        LogStore.open(disk, (own, _) -> Backups.hiding(log(own)), StoreOptions.DEFAULTS);
+    source.put(Bytes.utf8("a"), Bytes.utf8(value));
+    source.snapshot();
+    return source;
+  }
+
+  @Test
+  void shouldNotLetAnOlderCopyReplaceABackupThoughAWrapperOrTheLabelHidesTheOrigin()
+      throws Exception {
+    overwritten(live, "1").close();
+    SimDisk older = live.crash(CrashClass.PROCESS, 0);
+    for (String value : List.of("2", "3")) {
+      try (LogStore source = overwritten(live, value)) {
+        Backup.update(source, backup);
+      }
+    }
+    try (LogStore source = overwritten(older, "x")) {
+      put(source, "y", "z");
+      source.snapshot();
+      assertMismatch("has replaced its record", source);
+      UUID id = BackupLabel.load(backup).sourceId();
+      new BackupLabel(false, 3, 3, id, 0, 0, 0).store(backup); // as in version 1 of the label
+      assertMismatch("older copy", source);
+    }
+  }
+
+  @Test
+  void shouldNotDiscardRecordsForADamagedSnapshotOfTheBackup() throws Exception {
+    try (Wal log = log(live);
+        LogStore source = LogStore.open(live, (_, _) -> log, KEEPING)) {
+      put(source, "a");
+      source.snapshot();
+      Backup.update(log, backup);
+      backup.corrupt(SnapshotName.of(1), 40, 0);
+      assertMismatch("it is damaged", source);
+    }
   }
 }
