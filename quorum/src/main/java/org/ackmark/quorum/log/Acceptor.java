@@ -17,6 +17,7 @@ import org.ackmark.quorum.log.LogReply.Stands;
 import org.ackmark.quorum.log.Rules.Guard;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service.Replier;
+import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalFailedException;
 
@@ -205,6 +206,7 @@ final class Acceptor {
     if (finding.role() == IdentityCheck.Role.MISMATCH) {
       return new Failed(finding.reason());
     }
+    installer.stored().ifPresent(StoredSnapshot::tick); // a busy leader sends no probes
     copy.learn(membership -> membership.enrolled(request));
     promise(request.term());
     if (!request.durably() || copy.isMembershipStored()) {
@@ -299,6 +301,9 @@ final class Acceptor {
     if (!follows(request.term()) || records.firstLsn() > copy.lastLsn() + 1) {
       return stands();
     }
+    if (request.isProbe()) {
+      probed(request.level());
+    }
     copy.append(records);
     forgetBelow(request.lowWaterLsn());
     Stands now = stands();
@@ -310,6 +315,13 @@ final class Acceptor {
         request.level(),
         (_, e) -> replier.reply(acknowledgement(request.term(), e)));
     return null;
+  }
+
+  private void probed(Level level) {
+    installer.stored().ifPresent(StoredSnapshot::tick);
+    if (level == Level.SYNCED) {
+      copy.syncs().catchUp();
+    }
   }
 
   /** Whether the log is a prefix of that leader's log. */
@@ -335,9 +347,12 @@ final class Acceptor {
     cleaner.forgetBelow(rules.lowWaterLsn(replacedLsn, log().durableLsn()));
   }
 
-  private LogReply install(LogRequest.Install request, Replier replier) {
+  private LogReply install(LogRequest.Install request, Replier replier) throws IOException {
+    LogRequest.Part part = request.part();
     if (needs(request)) {
-      LogRequest.Part part = request.part();
+      if (part.onlySkips()) {
+        copy.write(); // the records must be read, to see whether they are a store's
+      }
       ByteBuffer bytes =
           ByteBuffer.allocate(part.bytes().remaining()); // the network reuses its own
       bytes.put(part.bytes().duplicate()).flip();
@@ -347,7 +362,9 @@ final class Acceptor {
               receive(request, new LogRequest.Part(part.lsn(), part.offset(), bytes, part.last())));
       return null;
     }
-    return stands();
+    // A leader of version 1.0.0 would offer a snapshot that is too old again at once.
+    boolean lacking = installer.stored().flatMap(StoredSnapshot::fatalDamage).isPresent();
+    return lacking ? new Failed(installer.trouble()) : stands();
   }
 
   /** False for a part that comes too early, too late, or twice. */

@@ -56,9 +56,11 @@ final class FollowerFeed {
     return adopted ? standing : null;
   }
 
-  /** Why the follower lacks a snapshot; empty unless a transfer has failed. */
+  /** Why the follower lacks a snapshot; empty if it does not. */
   String trouble() {
-    return shipping.trouble();
+    return shipping.trouble().isEmpty() && standing != null
+        ? lead.own.troubleWithSnapshotOf(standing)
+        : shipping.trouble();
   }
 
   long retainedLsn() {
@@ -279,6 +281,14 @@ final class FollowerFeed {
           append(Records.noneAfter(0), Level.RECEIVED),
           reply -> probed(Stands.in(reply), nowNs, resumed == resumptions ? expectedLsn : 0));
     }
+  }
+
+  /**
+   * Asks the follower to sync all its records at once. The requests that wait for them bring the
+   * news.
+   */
+  void hurry() {
+    link.ask(append(Records.noneAfter(0), Level.SYNCED), _ -> {});
   }
 
   private void probed(ReplicaStatus reported, long sentNs, long expectedLsn) {

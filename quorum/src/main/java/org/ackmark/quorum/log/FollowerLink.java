@@ -242,6 +242,12 @@ final class FollowerLink {
     }
   }
 
+  synchronized void hurry() {
+    if (session != null && session.isEnrolled()) {
+      feed.hurry();
+    }
+  }
+
   synchronized void stop() {
     if (session != null) {
       feed.end();

@@ -48,9 +48,10 @@ record History(List<TermRun> runs, long lastLsn) {
     return new History(runs, Math.min(lsn, lastLsn));
   }
 
-  /** Drops the terms that a log beginning with {@code firstLsn} no longer needs. */
-  History from(long firstLsn) {
-    return new History(trimmed(runs, firstLsn), lastLsn);
+  /** Like {@link #trimmed}, but keeps up to {@code more} earlier runs. */
+  static List<TermRun> remembered(List<TermRun> runs, long firstLsn, int more) {
+    return runs.subList(
+        Math.max(0, runs.size() - trimmed(runs, firstLsn).size() - more), runs.size());
   }
 
   /** Returns the runs of a log that holds this history and continues in {@code term}. */
@@ -60,6 +61,7 @@ record History(List<TermRun> runs, long lastLsn) {
     return List.copyOf(all);
   }
 
+  /** Drops the terms that a log beginning with {@code firstLsn} no longer needs. */
   static List<TermRun> trimmed(List<TermRun> runs, long firstLsn) {
     int from = 0;
     while (from + 1 < runs.size() && runs.get(from + 1).firstLsn() < firstLsn) {

@@ -1,5 +1,6 @@
 package org.ackmark.quorum.log;
 
+import java.util.Set;
 import java.util.function.Consumer;
 import org.ackmark.quorum.log.LogReply.Fetched;
 import org.ackmark.quorum.log.LogReply.Promise;
@@ -23,6 +24,9 @@ final class HistoryFetch {
 
     /** The own replica has adopted the term. */
     void adopted();
+
+    /** Replicas that could not supply their history to an earlier attempt. */
+    Set<NodeId> failedHolders();
 
     /** Handles a reply that ends this attempt. */
     void stoppedBy(NodeId node, LogReply reply);
@@ -97,6 +101,11 @@ final class HistoryFetch {
               start.received(0, wants.offset());
               ask(new LogRequest.FetchSnapshot(term, wants.lsn(), wants.offset(), portion.bytes()));
             }
+            // The holder's snapshot may be damaged, so another replica gets a chance.
+            case LogReply.Failed _
+                when request instanceof LogRequest.Install
+                    && !start.failedHolders().contains(holder) ->
+                start.stoppedBy(holder, reply);
             default -> start.stoppedBy(cluster.self(), reply);
           }
         });

@@ -132,11 +132,12 @@ record IdentityCheck(LogIdentity log, Roster roster, Rules rules) {
       return behind(Guard.OLDER_COPY, "the directory is out of date and has not caught up yet");
     }
     Position reached = roster.surviving(known.reached());
-    return found.position().compareTo(reached) >= 0
+    // A log that was cut short still has the latest term in its term file.
+    return found.position().compareTo(reached) >= 0 && found.position().lsn() >= reached.lsn()
         ? Optional.empty()
         : behind(
             Guard.OLDER_COPY,
-            "the directory is an older copy: it ends at %s, but had reached %s"
+            "the directory is an older copy, or damaged: it ends at %s, but had reached %s"
                 .formatted(found.position(), reached));
   }
 }

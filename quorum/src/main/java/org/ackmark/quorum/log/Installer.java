@@ -1,21 +1,25 @@
 package org.ackmark.quorum.log;
 
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.quorum.log.LogReply.Wants;
+import org.ackmark.quorum.log.Rules.Guard;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.NoSpaceException;
+import org.ackmark.wal.store.CorruptSnapshotException;
 import org.ackmark.wal.store.SnapshotCopies;
 
 /**
  * Reads and installs snapshots for a lagging replica. A replica needs a snapshot when the log
  * records that it lacks have already been deleted. Snapshots exist only if the log backs a
- * key-value store. For any other log, also one that expects snapshots but never had one, the
- * replica simply skips the deleted records. Thread-safe; a copy is received under this object's
+ * key-value store. For any other log, the replica simply skips the deleted records. A missing
+ * snapshot does not show that there is no store, so both sender and receiver ask {@link
+ * StoredSnapshot#isOfStore} before that. Thread-safe; a copy is received under this object's
  * monitor, which appends do not need.
  */
 final class Installer {
@@ -23,42 +27,53 @@ final class Installer {
   static final long NOTHING_TO_REPLACE = Long.MAX_VALUE - 1;
 
   private final Wal log;
-  private final Optional<SnapshotCopies> copies;
+  private final SnapshotCopies copies;
+  private final Optional<StoredSnapshot> stored; // empty if the log keeps no snapshots
+  private final Rules rules;
   private final IncomingSnapshot incoming;
-  private volatile long snapshotLsn;
+
   private volatile String trouble = "";
   private boolean closed; // guarded by this, like the next
   private boolean madeRoom;
 
-  Installer(Wal log, Optional<SnapshotCopies> copies, IncomingSnapshot incoming)
-      throws IOException {
+  Installer(
+      Wal log,
+      SnapshotCopies copies,
+      Optional<StoredSnapshot> stored,
+      IncomingSnapshot incoming,
+      Rules rules) {
     this.log = log;
     this.copies = copies;
+    this.stored = stored;
     this.incoming = incoming;
-    this.snapshotLsn = newestLsn();
+    this.rules = rules;
   }
 
   boolean keepsSnapshots() {
-    return copies.isPresent();
+    return stored.isPresent();
   }
 
-  /** LSN of the newest snapshot in this directory; 0 when there is none. */
+  Optional<StoredSnapshot> stored() {
+    return stored;
+  }
+
+  /** LSN of the newest sound snapshot in this directory; 0 when there is none. */
   long snapshotLsn() {
-    return snapshotLsn;
+    return stored.isPresent() ? stored.get().lsn() : 0;
   }
 
   /** Reads the directory again, because a store in it may have taken a new snapshot. */
   long newestLsn() throws IOException {
-    if (copies.isPresent()) {
-      // A listing can miss both the new snapshot and the one that it replaces.
-      snapshotLsn = Math.max(snapshotLsn, copies.get().newestLsn());
-    }
-    return snapshotLsn;
+    return stored.isPresent() ? stored.get().refresh() : 0;
   }
 
   /** The LSN up to which records may be deleted. */
   long replacedLsn() {
-    return copies.isPresent() ? snapshotLsn : NOTHING_TO_REPLACE;
+    return stored.isPresent() ? snapshotLsn() : NOTHING_TO_REPLACE;
+  }
+
+  private boolean isOfStore(Guard guard) throws IOException {
+    return stored.isPresent() && stored.get().isOfStore() && rules.guards(guard);
   }
 
   /** An open snapshot. Without a store it has no file, and stands for the deleted records. */
@@ -69,6 +84,9 @@ final class Installer {
       }
       ByteBuffer bytes =
           file.isPresent() ? file.get().read(offset, maxBytes) : ByteBuffer.allocate(0);
+      if (file.isPresent() && !bytes.hasRemaining()) { // an empty part would mean "no store"
+        throw new EOFException("the snapshot of lsn=" + lsn + " ends early, at offset=" + offset);
+      }
       return new LogRequest.Part(lsn, offset, bytes, offset + bytes.remaining() >= sizeBytes);
     }
 
@@ -89,28 +107,30 @@ final class Installer {
   Source openNewest() throws IOException {
     long deletedLsn = log.firstLsn() - 1; // first, because a store takes its snapshot first
     long lsn = newestLsn();
-    if (lsn == 0) {
+    if (lsn == 0 && !isOfStore(Guard.SENDER_OF_STORE)) {
       return new Source(deletedLsn, 0, Optional.empty());
     } else if (lsn < deletedLsn) {
       throw new NoSuchFileException(
-          "no snapshot holds the deleted records from lsn=%s to %s".formatted(lsn + 1, deletedLsn));
+          "no sound snapshot holds the deleted records from lsn=%s to %s"
+              .formatted(lsn + 1, deletedLsn));
     }
     return open(lsn);
   }
 
   private Source open(long lsn) throws IOException {
-    long sizeBytes = copies.orElseThrow().sizeBytes(lsn);
-    return new Source(lsn, sizeBytes, Optional.of(copies.get().open(lsn)));
+    long sizeBytes = copies.sizeBytes(lsn);
+    return new Source(lsn, sizeBytes, Optional.of(copies.open(lsn)));
   }
 
   LogReply read(LogRequest.FetchSnapshot request, int maxBytes) throws IOException {
+
     try {
       Source source =
-          request.offset() == 0 || copies.isEmpty() ? openNewest() : open(request.lsn());
+          request.offset() == 0 || stored.isEmpty() ? openNewest() : open(request.lsn());
       try (Closeable _ = source::close) {
         return new LogReply.FetchedSnapshot(source.part(request.offset(), maxBytes));
       }
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException | EOFException e) {
       return new LogReply.Failed("the snapshot is gone: " + e.getMessage());
     }
   }
@@ -124,7 +144,7 @@ final class Installer {
   synchronized Optional<LogReply> receive(LogRequest.Part part) throws IOException {
     if (closed) {
       return Optional.of(new LogReply.Failed("the replica is closed"));
-    } else if (copies.isEmpty()) {
+    } else if (stored.isEmpty()) {
       return Optional.empty();
     }
     try {
@@ -142,9 +162,9 @@ final class Installer {
   }
 
   private OptionalLong take(LogRequest.Part part) throws IOException {
-    if (!part.last() || part.offset() > 0 || part.bytes().hasRemaining()) {
+    if (!part.onlySkips()) {
       return incoming.take(part);
-    } else if (snapshotLsn > 0) {
+    } else if (isOfStore(Guard.RECEIVER_OF_STORE)) {
       throw new IOException("the sender has none, although this replica holds a store");
     }
     incoming.discard(); // the sender has no store, so there is nothing to publish
@@ -156,9 +176,16 @@ final class Installer {
     return new LogReply.Failed(trouble);
   }
 
-  /** Why the last copy has failed; empty if it has not, or is no longer wanted. */
+  /**
+   * Why the last copy has failed, or what is wrong with the stored snapshot; empty if all is well.
+   */
   String trouble() {
-    return trouble;
+    return !trouble.isEmpty()
+        ? trouble
+        : stored
+            .flatMap(StoredSnapshot::damage)
+            .map(e -> "its snapshot can't be read: " + e.getMessage())
+            .orElse("");
   }
 
   void forgetTrouble() {
@@ -168,13 +195,14 @@ final class Installer {
   /** Waits for a part that is being written, and refuses later ones. */
   synchronized void close() {
     closed = true;
+    stored.ifPresent(StoredSnapshot::close);
   }
 
   /** Gives the sealed copy its final name, durably. */
   void publish(long lsn) throws IOException {
-    if (copies.isPresent()) {
-      copies.get().publish(lsn);
-      var _ = newestLsn();
+    if (stored.isPresent()) {
+      copies.publish(lsn);
+      stored.get().examine(lsn);
       forgetTrouble();
     }
   }
@@ -185,5 +213,26 @@ final class Installer {
       log.skipTo(lsn + 1);
     }
     publish(lsn);
+  }
+
+  /**
+   * Completes an installation that a crash has interrupted, unless its copy was damaged or removed
+   * since.
+   *
+   * @throws CorruptSnapshotException if the records that such a copy should replace are still there
+   */
+  void resume(long lsn) throws IOException {
+    try {
+      if (stored.isPresent() && copies.holdsCopy(lsn)) {
+        copies.seal(lsn);
+      } else if (snapshotLsn() < lsn && isOfStore(Guard.RECEIVER_OF_STORE)) {
+        throw StoredSnapshot.missing(lsn);
+      }
+      complete(lsn);
+    } catch (CorruptSnapshotException e) {
+      if (log.firstLsn() <= lsn) {
+        throw e;
+      } // otherwise the replica reports that it lacks a snapshot, and gets another
+    }
   }
 }

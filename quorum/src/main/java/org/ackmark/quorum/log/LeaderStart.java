@@ -2,11 +2,14 @@ package org.ackmark.quorum.log;
 
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.ackmark.quorum.log.LogReply.Description;
 import org.ackmark.quorum.log.LogReply.Failed;
 import org.ackmark.quorum.log.LogReply.Promise;
@@ -44,6 +47,7 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
 
   // used within steps, like all fields below
   private Optional<Cut> cut;
+  private final Map<NodeId, String> failedHolders = new TreeMap<>(); // with the reasons
   private int attempt;
   private int pauses;
   private boolean pausing; // before the next attempt
@@ -87,6 +91,18 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
   @Override
   public boolean isRenewal() {
     return cut.isPresent() && cut.get().keepsAll();
+  }
+
+  @Override
+  public Set<NodeId> failedHolders() {
+    return failedHolders.keySet();
+  }
+
+  @Override
+  public Optional<IOException> ownDamage() {
+    return own.snapshot()
+        .flatMap(StoredSnapshot::fatalDamage)
+        .filter(_ -> cut.isEmpty() && rules.guards(Rules.Guard.LEADER_WITHOUT_SNAPSHOT));
   }
 
   private void ended(Throwable failure) {
@@ -134,6 +150,10 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
     } else {
       String troubles =
           fetch == null ? promises.troubles() : "the leader's own log has stopped catching up";
+      troubles +=
+          failedHolders.entrySet().stream()
+              .map(each -> "; fetching from " + each.getKey() + ": " + each.getValue())
+              .collect(Collectors.joining());
       abandon(
           TooFewReplicasException.atStart(
               cluster, rules.promisesNeeded(cluster.quorum()), troubles));
@@ -215,11 +235,13 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
       promises.stopWaitingForAll(); // this leader knows the members already
     } else { // a log is not created while a replica that holds it may only have missed one request
       long graceNs = retryNs / 4 + (self.membership().log().established() ? 0 : retryNs);
-      later(
-          Math.min(graceNs, cluster.options().timeout().toNanos() / 4),
-          promises::stopWaitingForAll);
+      afterGrace(graceNs, promises::stopWaitingForAll);
     }
     promises.ask();
+  }
+
+  private void afterGrace(long graceNs, Runnable step) {
+    later(Math.min(graceNs, cluster.options().timeout().toNanos() / 4), step);
   }
 
   @Override
@@ -257,6 +279,7 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
     LogReply reply = own.promiseAbove(highest, cluster.self());
     if (reply instanceof Promise promise) {
       term = promise.term();
+      afterGrace(FIRST_PATIENCE * retryNs, promises::stopWaitingForBest);
       return Optional.of(promise);
     }
     stoppedBy(cluster.self(), reply);
@@ -267,9 +290,12 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
   public void stoppedBy(NodeId node, LogReply reply) {
     if (node.equals(cluster.self()) && reply instanceof Failed failed) {
       abandon(new IOException(node + ": " + failed.reason()));
-    } else {
-      attemptLater();
+      return;
     }
+    if (reply instanceof Failed failed) {
+      failedHolders.put(node, failed.reason());
+    }
+    attemptLater();
   }
 
   @Override

@@ -99,6 +99,12 @@ final class Leadership {
     links.forEach(FollowerLink::pump);
     update();
     nextTick = cluster.runLater(this::tick);
+    LateCommits.watch(this, this::hurry);
+  }
+
+  private void hurry() {
+    own.syncs().catchUp();
+    links.forEach(FollowerLink::hurry);
   }
 
   private void tick() {
@@ -109,6 +115,7 @@ final class Leadership {
       wantAcknowledged();
       noteProgress();
       keeper.tick();
+      own.snapshot().ifPresent(StoredSnapshot::tick);
       lostQuorum = keeper.lostQuorum();
       links.forEach(FollowerLink::tick);
       update();
@@ -131,14 +138,13 @@ final class Leadership {
     }
   }
 
-  /** Tells the own replica, in memory, what is committed and how far each member has come. */
+  /** Tells the own replica, in memory, how far each member has come. */
   private void noteProgress() {
     long committedLsn = marks.lsnAt(Level.SYNCED);
     links.forEach(link -> link.report(committedLsn));
     keeper.leaderReached(Math.min(committedLsn, own.log().durableLsn()));
     Roster roster = keeper.roster();
     own.copy().learn(known -> known.log().id() == logId ? known.knowing(roster) : known);
-    own.copy().committedUpTo(term, committedLsn);
   }
 
   /**
@@ -424,6 +430,9 @@ final class Leadership {
             && marks.adopters() >= rules.adoptersNeeded(cluster.quorum())
             && keeper.establish();
     boolean moved = marks.update();
+    if (moved) { // at once, so that no later leader makes this replica remove what was acknowledged
+      own.copy().committedUpTo(term, marks.lsnAt(Level.SYNCED));
+    }
     if (adopted) {
       serving = true;
       events.serving().run();

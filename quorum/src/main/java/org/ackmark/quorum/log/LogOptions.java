@@ -11,8 +11,8 @@ import java.time.Duration;
  * alone fills the buffer, or the records take 16 times its size on the heap.
  *
  * @param timeout how long a caller waits for a write quorum (W replicas) before it gets an error,
- *     and how long a starting leader may go without progress. On a log that syncs each commit, it
- *     must exceed the syncs of all records in flight, or 3 s
+ *     and how long a starting leader may go without progress. Replicas that sync each record share
+ *     one sync when a caller has waited for about half of it
  * @param retry the time without a reply after which a request to a replica is retried; should be
  *     longer than a sync takes
  * @param bufferBytes the maximum total size of the records that a write quorum has not yet written;

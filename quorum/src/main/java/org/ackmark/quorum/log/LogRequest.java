@@ -73,7 +73,15 @@ sealed interface LogRequest extends Message {
    * @param level the level that the last record must reach before the reply
    * @param lowWaterLsn records below it are no longer needed
    */
-  record Append(Term term, Records records, Level level, long lowWaterLsn) implements LogRequest {}
+  record Append(Term term, Records records, Level level, long lowWaterLsn) implements LogRequest {
+    /**
+     * A probe names no record. At {@link Level#SYNCED} it says that a caller's time is running out;
+     * versions up to 1.0.0 answer it like any other.
+     */
+    boolean isProbe() {
+      return records.lastLsn() == 0;
+    }
+  }
 
   /** Sends a part of a snapshot that replaces records which the leader no longer has. */
   record Install(Term term, History history, Part part) implements LogRequest {}
@@ -86,5 +94,10 @@ sealed interface LogRequest extends Message {
    * @param bytes must not be changed
    * @param last whether the snapshot ends here
    */
-  record Part(long lsn, long offset, ByteBuffer bytes, boolean last) {}
+  record Part(long lsn, long offset, ByteBuffer bytes, boolean last) {
+    /** Whether it stands for the deleted records of a log without a store. */
+    boolean onlySkips() {
+      return last && offset == 0 && !bytes.hasRemaining();
+    }
+  }
 }

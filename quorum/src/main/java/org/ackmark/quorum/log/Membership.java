@@ -36,6 +36,11 @@ record Membership(
         directory, origin, true, log, lost.number(), generation, roster, committed);
   }
 
+  /** A directory that has lost its whole log counts no sooner than a replacement. */
+  Membership emptied() {
+    return new Membership(directory, origin, true, log, node, 0, roster, committed);
+  }
+
   /** Takes over what a leader says. Repeated and late requests of one term undo nothing. */
   Membership enrolled(LogRequest.Enrol by) {
     boolean same = log.id() == by.log().id();

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.ackmark.quorum.log.LogReply.Description;
@@ -38,6 +39,12 @@ final class Promises {
 
     /** Whether callers are being served, who would rather wait for an operator than fail. */
     boolean isRenewal();
+
+    /** Replicas that could not supply their history to an earlier attempt. */
+    Set<NodeId> failedHolders();
+
+    /** Why no store could open on the own replica; empty if one can, or is open. */
+    Optional<IOException> ownDamage();
   }
 
   private final LogCluster cluster;
@@ -48,6 +55,7 @@ final class Promises {
   private final Map<NodeId, Promise> promises = new TreeMap<>();
 
   private boolean waitsForAll = true;
+  private boolean waitsForBest = true;
   private Term term; // null until the own replica has promised
   private String shortfall = "";
   private boolean over;
@@ -74,6 +82,12 @@ final class Promises {
   /** Goes on with a quorum, though a replica that is silent may know better. */
   void stopWaitingForAll() {
     waitsForAll = false;
+    advance();
+  }
+
+  /** Goes on with a quorum, though a replica that is ahead has not promised yet. */
+  void stopWaitingForBest() {
+    waitsForBest = false;
     advance();
   }
 
@@ -140,14 +154,25 @@ final class Promises {
       return;
     }
     Optional<String> refusal = refusal();
+    Optional<IOException> damage = start.ownDamage();
     if (refusal.isPresent()) {
       over = true;
       start.abandon(new ReplicaMismatchException(refusal.get()));
+    } else if (term == null && damage.isPresent() && !needsSnapshot(self)) {
+      over = true; // before any promise, so that a running leader goes on
+      start.abandon(damage.get());
     } else if (term != null) {
       chooseIfEnough();
     } else if (survey.matching().size() >= rules.promisesNeeded(cluster.quorum())) {
       promiseOwn();
     }
+  }
+
+  /** Such a leader fetches a new snapshot anyway. */
+  private boolean needsSnapshot(Description self) {
+    return survey.matching().stream()
+        .anyMatch(
+            node -> survey.description(node).standing().firstLsn() > self.position().lsn() + 1);
   }
 
   private void stopByOwn(LogReply reply) {
@@ -197,8 +222,10 @@ final class Promises {
     if (over || matching.size() < rules.promisesNeeded(cluster.quorum())) {
       return;
     }
-    List<NodeId> members = survey.members(matching);
-    if (members.size() >= rules.witnessesNeeded(cluster.quorum())) {
+    List<NodeId> candidates = candidates();
+    List<NodeId> members = candidates.stream().filter(promises::containsKey).toList();
+    if (members.size() >= rules.witnessesNeeded(cluster.quorum())
+        && !awaitsBest(candidates, members)) {
       choose(members);
     }
     // Only after its promise does a replica's state stand still, so that a loss is certain.
@@ -211,6 +238,33 @@ final class Promises {
               "the leader can't start, because too many replicas have lost data",
               troubles() + survey.wayOut()));
     }
+  }
+
+  /**
+   * The members that have answered; without those that can't supply their history, if enough
+   * remain.
+   */
+  private List<NodeId> candidates() {
+    List<NodeId> members = survey.members(survey.matching());
+    List<NodeId> sound =
+        members.stream().filter(node -> !start.failedHolders().contains(node)).toList();
+    return sound.size() >= rules.witnessesNeeded(cluster.quorum()) ? sound : members;
+  }
+
+  /**
+   * Damage to the end of a log looks like a torn tail. The replica that is ahead may then hold the
+   * only copy of an acknowledged record.
+   */
+  private boolean awaitsBest(List<NodeId> candidates, List<NodeId> promised) {
+    return waitsForBest
+        && rules.guards(Guard.REPLICA_AHEAD)
+        && furthest(candidates).compareTo(furthest(promised)) > 0;
+  }
+
+  private Position furthest(List<NodeId> nodes) {
+    return nodes.stream()
+        .map(node -> survey.description(node).position())
+        .reduce(Position.NONE, Position::laterOf);
   }
 
   /** The leader is the first of {@code members}, and so preferred to others that are as good. */

@@ -87,7 +87,9 @@ public final class QuorumWal implements Wal, AcknowledgesByWatermark, Backup.Ide
    *     start fails
    * @return completes with the log once W replicas hold every acknowledged record, synced. Fails
    *     with a {@link TooFewReplicasException} when the start has made no progress for the timeout,
-   *     with a {@link ReplicaMismatchException}, or with another IOException
+   *     with a {@link ReplicaMismatchException}, with a {@link
+   *     org.ackmark.wal.store.CorruptSnapshotException} for this node's snapshot, or with another
+   *     IOException
    */
   public static CompletionStage<QuorumWal> start(LogCluster cluster, Replica own) {
     return start(cluster, own, Rules.CORRECT);
@@ -256,11 +258,14 @@ public final class QuorumWal implements Wal, AcknowledgesByWatermark, Backup.Ide
     return Optional.of(own.disk());
   }
 
-  /** {@inheritDoc} Derived from the record's term, so all leaders give the same number. */
+  /**
+   * {@inheritDoc} Derived from the record's term, so all leaders give the same number. Known for
+   * the last 240 terms of discarded records.
+   */
   @Override
   public long originOf(long lsn) {
     List<TermRun> runs = own.copy().history().upTo(lsn).runs();
-    if (runs.isEmpty() || lsn < firstLsn() - 1) {
+    if (runs.isEmpty()) {
       return 0;
     }
     Term term = runs.getLast().term();

@@ -21,7 +21,10 @@ import org.ackmark.wal.io.Uninterrupted;
 final class RecordSyncs {
   private static final int MAX_BEHIND_RECORDS = 1024;
 
-  /** Leaves time for one more sync and the reply within the default timeout. */
+  /**
+   * Leaves time for one more sync and the reply within the default timeout. Only the leader knows
+   * of a shorter one, and calls for {@link #catchUp} then.
+   */
   private static final long MAX_WAIT_NS = LogOptions.DEFAULTS.timeout().toNanos() * 3 / 5;
 
   private final Wal log;
@@ -85,8 +88,9 @@ final class RecordSyncs {
     }
   }
 
-  private void catchUp() {
-    if (catchingUp.compareAndSet(false, true)) {
+  /** Syncs all records at once, in the background. */
+  void catchUp() {
+    if (enabled && catchingUp.compareAndSet(false, true)) {
       background.execute(this::syncAll);
     }
   }

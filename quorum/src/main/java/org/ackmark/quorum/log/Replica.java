@@ -44,7 +44,7 @@ public final class Replica implements Service, Closeable {
   private final Acceptor acceptor;
   private final Disk disk;
   private final Rules rules;
-  private final long session;
+  private final long firstSession;
   private volatile boolean leaderIsOutdated;
 
   private Replica(Disk disk, TermedLog copy, Installer installer, Workers workers, Rules rules) {
@@ -53,14 +53,15 @@ public final class Replica implements Service, Closeable {
     this.installer = installer;
     this.acceptor = new Acceptor(copy, installer, workers.background(), this::describe, rules);
     this.rules = rules;
-    this.session = rules.randomId();
+    this.firstSession = rules.randomId();
   }
 
   /**
    * Opens the replica in {@code disk}, or creates a new one. Completes the installation of a
-   * snapshot if a crash interrupted it. Blocks on disk I/O. A directory without a log gives a new,
-   * empty replica, which a log accepts only for a member that has never joined; see {@link
-   * #prepareReplacement}.
+   * snapshot if a crash interrupted it. Reads the whole snapshot; if that is damaged or missing,
+   * {@link #state} says so until a leader has sent another. Blocks on disk I/O. A directory without
+   * a log gives a new, empty replica, which a log accepts only for a member that has never joined;
+   * see {@link #prepareReplacement}.
    *
    * @param opener opens the log in the same directory
    * @param snapshots whether the directory holds a store's snapshots, which replace the records
@@ -68,7 +69,9 @@ public final class Replica implements Service, Closeable {
    *     needs them. Must be the same on all replicas, and at every opening
    * @throws IllegalArgumentException when the directory was written with the other {@code
    *     snapshots}
-   * @throws CorruptLogException when files in the directory are damaged or missing
+   * @throws CorruptLogException when the log or the term file is damaged or missing
+   * @throws org.ackmark.wal.store.CorruptSnapshotException when the copy of an interrupted
+   *     installation is damaged or missing; the records stay
    * @throws org.ackmark.wal.io.LogLockedException when the directory is in use by another log
    */
   public static Replica open(Disk disk, LogOpener opener, boolean snapshots, Workers workers)
@@ -82,12 +85,17 @@ public final class Replica implements Service, Closeable {
     SnapshotCopies copies = new SnapshotCopies(shared);
     IncomingSnapshot incoming = new IncomingSnapshot(copies);
     Disk preferred = snapshots ? incoming.givingWay(shared) : shared;
+    boolean hadSegment = ReplicaFiles.holdsSegment(shared);
     Wal log = ReplicaDirectory.asReplica(() -> opener.open(preferred, 0)); // takes the lock
     try {
-      TermFile.Content stored = ReplicaFiles.load(shared, log, snapshots, rules);
-      Installer installer =
-          new Installer(log, Optional.of(copies).filter(_ -> snapshots), incoming);
-      TermedLog copy = TermedLog.open(preferred, log, stored, installer, workers.background());
+      TermFile.Content stored = ReplicaFiles.load(shared, log, hadSegment, snapshots, rules);
+      Optional<StoredSnapshot> snapshot =
+          snapshots
+              ? Optional.of(new StoredSnapshot(shared, log, workers.background()))
+              : Optional.empty();
+      Installer installer = new Installer(log, copies, snapshot, incoming, rules);
+      TermedLog copy =
+          TermedLog.open(preferred, log, stored, installer, workers.background(), rules);
       if (snapshots && log.level() != Level.RECEIVED) { // an in-memory log has taken no lock
         incoming.discard(); // what a crash has left of a copy only takes space
       }
@@ -136,10 +144,20 @@ public final class Replica implements Service, Closeable {
     return ReplicaState.of(acceptor.standing(), Optional.of(Duration.ZERO), problem);
   }
 
+  /** Within a session no LSN goes back, so the loss of the snapshot begins another. */
+  private long session() {
+    return firstSession + snapshot().map(StoredSnapshot::losses).orElse(0);
+  }
+
+  /** Empty if the log keeps no snapshots. */
+  Optional<StoredSnapshot> snapshot() {
+    return installer.stored();
+  }
+
   /** Does not block. */
   Description describe() {
     return new Description(
-        session, keepsSnapshots(), copy.membership(), acceptor.standing(), acceptor.failure());
+        session(), keepsSnapshots(), copy.membership(), acceptor.standing(), acceptor.failure());
   }
 
   /** For the leader on this node only, to read records and to wait for them. */
@@ -171,7 +189,7 @@ public final class Replica implements Service, Closeable {
 
   /** Whether a store relies on snapshots that this log does not copy. Blocks on disk I/O. */
   boolean hasUncopiedSnapshot() throws IOException {
-    return !keepsSnapshots() && ReplicaFiles.holdsSnapshot(disk);
+    return !keepsSnapshots() && ReplicaFiles.holdsSnapshot(disk, log());
   }
 
   /** Syncs the log and the term file, unless this replica has failed. Shows that the disk works. */
@@ -187,9 +205,25 @@ public final class Replica implements Service, Closeable {
     return installer.openNewest();
   }
 
-  /** Whether that replica still needs a snapshot in place of records that this one has deleted. */
+  /**
+   * Whether that replica needs this one's snapshot, in place of records that either has deleted.
+   */
   boolean owesSnapshot(ReplicaStatus other) {
-    return other.snapshotLsn() < Math.min(installer.snapshotLsn(), log().firstLsn() - 1);
+    long lsn = installer.snapshotLsn();
+    long deletedLsn = Math.max(log().firstLsn(), other.firstLsn()) - 1;
+    return other.snapshotLsn() < Math.min(lsn, deletedLsn) && lsn + 1 >= other.firstLsn();
+  }
+
+  /**
+   * Says if that replica has deleted a store's records, and has no snapshot of them; else empty.
+   */
+  String troubleWithSnapshotOf(ReplicaStatus other) {
+    if (other.snapshotLsn() + 1 >= other.firstLsn()
+        || snapshot().filter(StoredSnapshot::wasOfStore).isEmpty()) {
+      return "";
+    }
+    return "its snapshot is damaged or missing, so it can't lead; "
+        + (owesSnapshot(other) ? "it is getting the leader's" : "take a snapshot on the leader");
   }
 
   /**
@@ -247,7 +281,7 @@ public final class Replica implements Service, Closeable {
     LogReply reply =
         switch (asked) {
           case LogRequest.Addressed addressed -> {
-            if (addressed.session() != session && rules.guards(Guard.OTHER_SESSION)) {
+            if (addressed.session() != session() && rules.guards(Guard.OTHER_SESSION)) {
               yield describe();
             } else if (acceptor.isTooBusyFor(addressed.request())) {
               yield null;

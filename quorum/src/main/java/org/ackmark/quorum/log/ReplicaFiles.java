@@ -8,6 +8,7 @@ import org.ackmark.quorum.log.Rules.Guard;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.CorruptLogException;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.format.SegmentName;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.store.Backup;
 import org.ackmark.wal.store.SnapshotCopies;
@@ -22,9 +23,11 @@ final class ReplicaFiles {
   /**
    * Returns what the directory has stored, with a new directory ID if it has none yet. Changes
    * nothing.
+   *
+   * @param hadSegment before the log was opened, which creates one if all were removed
    */
-  static TermFile.Content load(Disk disk, Wal log, boolean snapshots, Rules rules)
-      throws IOException {
+  static TermFile.Content load(
+      Disk disk, Wal log, boolean hadSegment, boolean snapshots, Rules rules) throws IOException {
     Optional<TermFile.Content> stored = new TermFile(disk).load();
     if (stored.isEmpty() && log.appendedLsn() > 0) {
       throw new CorruptLogException(
@@ -39,7 +42,10 @@ final class ReplicaFiles {
     Membership membership =
         stored.map(TermFile.Content::membership).orElse(Membership.unbound(0, LogIdentity.CREATED));
     if (rules.guards(Guard.OTHER_SNAPSHOT_SETTING)) {
-      requireSetting(disk, membership.log(), snapshots);
+      requireSetting(disk, log, membership.log(), snapshots);
+    }
+    if (membership.log().established() && !hadSegment && holdsSegment(disk)) {
+      membership = membership.emptied();
     }
     return new TermFile.Content(
         stored.map(TermFile.Content::terms).orElse(TermState.NEW),
@@ -48,21 +54,25 @@ final class ReplicaFiles {
             : Membership.unbound(rules.randomId(), membership.origin()));
   }
 
-  private static void requireSetting(Disk disk, LogIdentity log, boolean snapshots)
+  private static void requireSetting(Disk disk, Wal records, LogIdentity log, boolean snapshots)
       throws IOException {
     if (log.id() != 0 && log.snapshots() != snapshots) {
       throw new IllegalArgumentException(
           "snapshots=%s: the log in directory=%s was created with snapshots=%s, which can't change"
               .formatted(snapshots, disk, log.snapshots()));
     }
-    if (log.id() == 0 && !snapshots && holdsSnapshot(disk)) {
+    if (log.id() == 0 && !snapshots && holdsSnapshot(disk, records)) {
       throw new IllegalArgumentException(
           "snapshots=false: directory=" + disk + " holds the snapshot of a store");
     }
   }
 
-  static boolean holdsSnapshot(Disk disk) throws IOException {
-    return new SnapshotCopies(disk).newestLsn() > 0;
+  static boolean holdsSegment(Disk disk) throws IOException {
+    return disk.list().stream().anyMatch(name -> SegmentName.segmentNumber(name).isPresent());
+  }
+
+  static boolean holdsSnapshot(Disk disk, Wal log) throws IOException {
+    return !new SnapshotCopies(disk).lsns(log).isEmpty();
   }
 
   static void prepareReplacement(Disk disk, NodeId lost, Rules rules) throws IOException {

@@ -117,7 +117,7 @@ final class RosterKeeper {
     boolean behind = finding.role() == IdentityCheck.Role.BEHIND;
     Roster.Member member =
         behind
-            ? new Roster.Member(its.directory(), generation + 1, Position.NONE)
+            ? new Roster.Member(its.directory(), generation + 1, regained(known, lastLsn))
             : known.orElse(new Roster.Member(its.directory(), generation, Position.NONE));
     storedVersions.remove(node);
     if (behind || known.isEmpty()) {
@@ -128,6 +128,15 @@ final class RosterKeeper {
     Admission admission = new Admission(found.session(), finding, member, firstVersion, lastLsn);
     admissions.put(node, admission);
     return admission;
+  }
+
+  /**
+   * What a member that is behind has again by the time that it counts, so that a second loss shows
+   * too.
+   */
+  private static Position regained(Optional<Roster.Member> known, long lastLsn) {
+    Position reached = known.map(Roster.Member::reached).orElse(Position.NONE);
+    return new Position(reached.term(), Math.min(reached.lsn(), lastLsn));
   }
 
   /** False when a replica that answered late knew of a later generation of this member. */
@@ -153,9 +162,11 @@ final class RosterKeeper {
     reached(cluster.self(), own, lsn);
   }
 
+  /** A new term does not know yet what is committed, so the LSN of the term before stays. */
   private Roster withProgress(NodeId node, Roster.Member member, long lsn) {
-    return roster.with(
-        node, new Roster.Member(member.directory(), member.generation(), new Position(term, lsn)));
+    long knownLsn = roster.surviving(roster.member(node).orElseThrow().reached()).lsn();
+    Position reached = new Position(term, Math.max(lsn, knownLsn));
+    return roster.with(node, new Roster.Member(member.directory(), member.generation(), reached));
   }
 
   /** Called once in each retry interval. */

@@ -17,7 +17,7 @@ class Rules {
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  /** The checks that protect a log from its operator. */
+  /** The checks that protect a log from its operator, and from a damaged replica. */
   enum Guard {
     OTHER_LOG,
     OTHER_NODE,
@@ -26,11 +26,23 @@ class Rules {
     EMPTY_DIRECTORY,
     OLDER_COPY,
     OTHER_SESSION,
-    COMMITTED_RECORDS
+    COMMITTED_RECORDS,
+    SENDER_OF_STORE,
+    RECEIVER_OF_STORE,
+    LEADER_WITHOUT_SNAPSHOT,
+    REPLICA_AHEAD
   }
 
   boolean guards(Guard guard) {
     return true;
+  }
+
+  /**
+   * How many terms of discarded records a replica remembers. They tell a backup, or a replica that
+   * was away, whether the log continues its records.
+   */
+  int rememberedTerms() {
+    return 240;
   }
 
   /** Returns a number that no other log, directory or opening has; never 0. */

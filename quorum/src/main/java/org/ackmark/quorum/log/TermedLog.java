@@ -24,13 +24,16 @@ final class TermedLog {
   private final Wal log;
   private final RecordSyncs syncs;
   private final TermFile file;
+  private final Rules rules;
   private final AtomicReference<Membership> membership; // may be ahead of the file
   private volatile TermState state; // written under the monitor of file, like the next two
   private volatile Membership stored;
   private boolean closed;
 
-  private TermedLog(Wal log, TermFile file, Membership membership, Executor background) {
+  private TermedLog(
+      Wal log, TermFile file, Membership membership, Executor background, Rules rules) {
     this.log = log;
+    this.rules = rules;
     this.file = file;
     this.membership = new AtomicReference<>(membership);
     this.syncs =
@@ -39,12 +42,18 @@ final class TermedLog {
 
   /** Counts the opening, and completes an installation that a crash interrupted. */
   static TermedLog open(
-      Disk disk, Wal log, TermFile.Content content, Installer installer, Executor background)
+      Disk disk,
+      Wal log,
+      TermFile.Content content,
+      Installer installer,
+      Executor background,
+      Rules rules)
       throws IOException {
-    TermedLog opened = new TermedLog(log, new TermFile(disk), content.membership(), background);
+    TermedLog opened =
+        new TermedLog(log, new TermFile(disk), content.membership(), background, rules);
     opened.store(content.terms().opened());
     if (opened.state.installingLsn() != 0) {
-      installer.complete(opened.state.installingLsn());
+      installer.resume(opened.state.installingLsn());
       opened.store(opened.state.installing(0));
     }
     return opened;
@@ -129,7 +138,11 @@ final class TermedLog {
 
   /** The log's history, as far as its terms are known. */
   History history() {
-    return new History(state.runs(), log.appendedLsn()).from(log.firstLsn());
+    return new History(remembered(state.runs()), log.appendedLsn());
+  }
+
+  private List<TermRun> remembered(List<TermRun> runs) {
+    return History.remembered(runs, log.firstLsn(), rules.rememberedTerms());
   }
 
   ReplicaStatus standing(long snapshotLsn) {
@@ -171,13 +184,15 @@ final class TermedLog {
   void adopt(Term term, History leaders) throws IOException {
     if (!state.adopted().equals(term)) {
       List<TermRun> runs = History.merged(state.runs(), leaders.continuedIn(term));
-      store(state.withAdopted(term, History.trimmed(runs, log.firstLsn())));
+      store(state.withAdopted(term, remembered(runs)));
     }
   }
 
   /** Replaces every record with a snapshot that is complete and sealed. */
   void skipTo(long lsn, Term term, History leaders, Installer installer) throws IOException {
-    boolean whole = lsn >= leaders.lastLsn(); // then nothing of an older term is missing
+    // Nothing of an older term is missing; or damage took it after the adoption, whose run must
+    // stay.
+    boolean whole = lsn >= leaders.lastLsn() || state.adopted().equals(term);
     TermState skipping =
         whole ? state.withAdopted(term, leaders.continuedIn(term)) : state.withRuns(leaders.runs());
     store(skipping.installing(lsn)); // from now on, every opening completes the installation

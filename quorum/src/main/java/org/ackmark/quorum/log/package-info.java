@@ -91,6 +91,7 @@
  *   <tr><td>is empty, in a log whose first directories were not<td>the log's origin<td>joins, but
  *       its promise does not count
  *   <tr><td>is an older copy<td>the roster names a later term, LSN or generation<td>behind
+ *   <tr><td>has lost all segments<td>its term file, when it opens<td>behind
  *   <tr><td>is a prepared replacement<td>its mark<td>behind
  *   <tr><td>is a copy that no roster shows to be older<td>nothing, unless a replica knows a later
  *       record to be committed<td>member; but its terms differ from the lost ones, and the holders of
@@ -162,7 +163,11 @@
  *       installation is stored as pending. The replica advances its log to the end of the snapshot,
  *       renames the file, deletes older snapshots and stores the installation as complete. After a
  *       crash, the replica finishes a pending installation before it answers any request. Each of
- *       these steps can be repeated.
+ *       these steps can be repeated. It checks the copy again first, and does not open if a damaged
+ *       one would replace records.
+ *   <li><b>Mark the log as a store's</b> ({@code StoredSnapshot}), after its first snapshot has a
+ *       name and before the low-water mark rises for it. After a crash, the opening finds the
+ *       snapshot and sets the mark.
  *   <li><b>Truncation by the caller</b> ({@code truncateAfter}). The leader starts again on the
  *       same node, and H is its own log up to the truncation. If that removes committed records,
  *       each replica first stores that its knowledge of them has ended. The truncation is permanent
@@ -177,7 +182,8 @@
  * RestartTest}, {@code CatchUpTest} and {@code IncompleteWriteTest} test single steps. {@code
  * OperatorScheduleIT} adds an operator's mistakes, and removes each guard against them in turn;
  * {@code UpgradeTest} crashes the first start. {@code ServiceScheduleIT} checks that backups
- * restore, and that enough sound replicas serve whatever the others do.
+ * restore, and that enough sound replicas serve whatever the others do. {@code DamageScheduleIT}
+ * damages the files of one replica.
  *
  * <h2>Why simpler rules would be unsafe</h2>
  *

@@ -1,5 +1,7 @@
 package org.ackmark.quorum.log;
 
+import java.util.Collections;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.log.Rules.Guard;
@@ -29,11 +31,16 @@ enum GuardMutant {
 
   /** The seed also decides the IDs, so that a run can be repeated. */
   Rules rules(long seed) {
+    return rules(seed, Collections.singleton(removed));
+  }
+
+  /** Like {@link #rules(long)}, but without these guards. */
+  Rules rules(long seed, Set<Guard> without) {
     SplittableRandom random = new SplittableRandom(seed);
     return new Rules() {
       @Override
       boolean guards(Guard guard) {
-        return guard != removed;
+        return !without.contains(guard);
       }
 
       @Override

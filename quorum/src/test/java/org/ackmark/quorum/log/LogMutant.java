@@ -61,6 +61,12 @@ enum LogMutant {
       return kind == TERM_USED_TWICE && again ? highest : super.next(highest, self);
     }
 
+    /** A short schedule would otherwise never compare logs without a common term. */
+    @Override
+    int rememberedTerms() {
+      return 0;
+    }
+
     @Override
     boolean refuses(Term leader, Term promised) {
       return kind != LOWER_TERMS_NOT_REFUSED && super.refuses(leader, promised);

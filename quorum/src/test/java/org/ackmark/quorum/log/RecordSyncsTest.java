@@ -161,6 +161,17 @@ class RecordSyncsTest {
   }
 
   @Test
+  void shouldNotSyncEachRecordBeyondAShortTimeout() throws Exception {
+    LogOptions hasty =
+        LogOptions.DEFAULTS.withTimes(Duration.ofMillis(2800), Duration.ofSeconds(9));
+    try (LocalLogs logs = LocalLogs.open(disks, copies(Variant.SYNC), ALL, hasty, 0)) {
+      disks.values().forEach(disk -> ((SimDisk) disk).syncDelay(Duration.ofMillis(10)));
+      logs.log().commit(append(logs.log(), 1000));
+      assertEquals(1000, logs.log().durableLsn());
+    }
+  }
+
+  @Test
   void shouldNotStallWritersUntilASlowLeaderHasSyncedHalfOfItsBuffer() throws Exception {
     Semaphore allowed = new Semaphore(0);
     try (LocalLogs logs =

@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.ackmark.quorum.Quorum;
+import org.ackmark.quorum.net.NodeId;
+import org.ackmark.wal.ForwardingWal;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
@@ -21,6 +24,8 @@ import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The backup of a replicated log holds its store's snapshot, and goes on under another leader. */
 class ReplicatedBackupTest {
@@ -28,6 +33,7 @@ class ReplicatedBackupTest {
 
   private final SimLogs logs = new SimLogs(SimLogs.Setup.of(Quorum.majority(3)).withSnapshots());
   private final SimDisk backup = new SimDisk("backup");
+  private int terms;
 
   @AfterEach
   void close() {
@@ -87,5 +93,36 @@ class ReplicatedBackupTest {
     assertSays(
         "has replaced its record at lsn=2",
         assertThrows(BackupMismatchException.class, () -> Backup.update(log, backup)).getMessage());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldTellReplicasThatWentBackFromThoseThatWentOn(boolean goBack) throws Exception {
+    overwriteInNewTerm();
+    List<SimDisk> copies = logs.members.stream().map(logs::copyOf).toList();
+    Backup.update(overwriteInNewTerm(), backup);
+    if (goBack) {
+      logs.members.forEach(id -> logs.mount(id, copies.get(id.number())));
+    }
+    overwriteInNewTerm();
+    overwriteInNewTerm();
+    LogStore store = overwriteInNewTerm();
+    if (goBack) {
+      assertThrows(BackupMismatchException.class, () -> Backup.update(store, backup));
+    } else {
+      assertEquals(5, Backup.update(store, backup));
+    }
+  }
+
+  /** The leaders take turns, behind a wrapper. */
+  private LogStore overwriteInNewTerm() throws Exception {
+    NodeId leader = logs.members.get(++terms % 3);
+    Wal wrapper = new ForwardingWal(logs.lead(leader)) {};
+    LogStore store =
+        LogStore.open(logs.host(leader).disk("log"), (_, _) -> wrapper, StoreOptions.DEFAULTS);
+    logs.cluster.await(store.putAsync(Bytes.utf8("a"), Bytes.utf8("" + terms)));
+    store.snapshot();
+    logs.settle();
+    return store;
   }
 }

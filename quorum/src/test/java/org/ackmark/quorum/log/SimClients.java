@@ -33,6 +33,7 @@ final class SimClients {
   private final List<Acknowledged> acknowledged = new ArrayList<>();
   private final Map<Long, String> byLsn = new HashMap<>();
   private long puts;
+  NodeId damaged; // whose files may be unreadable; null for none
 
   SimClients(SimLogs logs, SplittableRandom random, Consumer<String> lost) {
     this(logs, logs.snapshots, random, lost);
@@ -43,6 +44,11 @@ final class SimClients {
     this.logs = logs;
     this.random = random;
     this.lost = lost;
+  }
+
+  /** The text of each acknowledged write, by LSN. It is a part of the record, also in a store. */
+  Map<Long, String> texts() {
+    return byLsn;
   }
 
   int acknowledged() {
@@ -69,7 +75,9 @@ final class SimClients {
       check(lead);
       return lead;
     } catch (IOException e) {
-      lost.accept(node + " leads, but its store can't be read: " + e.getMessage());
+      if (!node.equals(damaged)) {
+        lost.accept(node + " leads, but its store can't be read: " + e.getMessage());
+      }
       throw new UncheckedIOException(e);
     }
   }

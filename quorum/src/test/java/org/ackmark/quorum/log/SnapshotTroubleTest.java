@@ -21,12 +21,15 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.NoSpaceException;
+import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.SnapshotCopies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A snapshot that is slow, too large or missing stops no records. */
 class SnapshotTroubleTest {
@@ -107,6 +110,22 @@ class SnapshotTroubleTest {
     assertEquals("c", logs.text(CYRENE));
     assertEquals("", problem(log, CYRENE) + problem(log, BYZANTIUM));
     assertEquals(List.of(), snapshots(CYRENE));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldNotTakeAnApplicationsOwnFileForASnapshot(boolean snapshots) throws Exception {
+    try (SimLogs plain = snapshots ? logs : SimLogs.of(3)) {
+      plain.putAll(plain.lead(ATHENS), "a", "b");
+      plain
+          .node(ATHENS)
+          .disk("log")
+          .create("snapshot-%020d".formatted(1), FileMethod.FDATASYNC)
+          .close();
+      plain.lead(ATHENS).truncateBefore(2);
+      plain.restart(ATHENS, CrashClass.PROCESS);
+      assertEquals("", problem(plain.lead(ATHENS), ATHENS));
+    }
   }
 
   @Test

@@ -1,0 +1,181 @@
+package org.ackmark.quorum.log;
+
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Wal;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.FileMethod;
+import org.ackmark.wal.store.CorruptSnapshotException;
+import org.ackmark.wal.store.SnapshotCopies;
+import org.ackmark.wal.store.StoreRecord;
+
+/**
+ * Knows which snapshot in a replica's directory can stand for discarded records. It checks the file
+ * when the replica opens, and then again and again in the background. A damaged file counts as
+ * none, but stays until a sound one replaces it.
+ *
+ * <p>Thread-safe. Methods that throw {@link IOException} block on disk I/O.
+ */
+final class StoredSnapshot {
+  /** An empty file: the log has had a snapshot. Earlier versions neither write nor mind it. */
+  static final String MARK = "terms.store";
+
+  /** One step of the check in so many retry intervals: up to 1 MiB/s by default. */
+  private static final int TICKS_PER_STEP = 5;
+
+  private final Disk disk;
+  private final Wal log;
+  private final SnapshotCopies copies;
+  private final Executor background;
+  private final AtomicInteger ticks = new AtomicInteger();
+  private final AtomicBoolean stepping = new AtomicBoolean();
+  private final AtomicInteger losses = new AtomicInteger();
+
+  // written under this
+  private volatile long lsn;
+  private volatile IOException damage; // null for none
+  private volatile boolean marked;
+  private volatile boolean storeRecords; // at the last look
+  private volatile boolean sampled; // that look has found records
+  private SnapshotCopies.Check check; // null between two passes
+  private boolean closed;
+
+  StoredSnapshot(Disk disk, Wal log, Executor background) throws IOException {
+    this.disk = disk;
+    this.log = log;
+    this.copies = new SnapshotCopies(disk);
+    this.background = background;
+    this.marked = disk.list().contains(MARK);
+    examine(0);
+  }
+
+  /** LSN of the newest sound snapshot; 0 when there is none. */
+  long lsn() {
+    return lsn;
+  }
+
+  /** How often that LSN has gone back. */
+  int losses() {
+    return losses.get();
+  }
+
+  /** What is wrong with the newest snapshot. */
+  Optional<IOException> damage() {
+    return Optional.ofNullable(damage);
+  }
+
+  /** The damage, if no store can open because of it. */
+  Optional<IOException> fatalDamage() {
+    return damage().filter(_ -> marked && lsn + 1 < log.firstLsn());
+  }
+
+  /** Whether the log has had a snapshot, or holds a store's records. */
+  synchronized boolean isOfStore() throws IOException {
+    if (!marked) {
+      sampled = log.writtenLsn() >= log.firstLsn();
+      storeRecords = StoreRecord.isFormatOf(log);
+    }
+    return wasOfStore();
+  }
+
+  /** The last answer of {@link #isOfStore}. */
+  boolean wasOfStore() {
+    return marked || storeRecords;
+  }
+
+  /** Notes a snapshot that a store here has taken, or that was checked as it arrived. */
+  synchronized long refresh() throws IOException {
+    long namedLsn = copies.newestLsn();
+    // A listing can miss both the new snapshot and the one that it replaces.
+    if (namedLsn > lsn || damage != null) {
+      examine(damage == null ? namedLsn : 0);
+    }
+    return lsn;
+  }
+
+  /** Finds the newest sound snapshot, and reads any but that of {@code trustedLsn} for it. */
+  synchronized void examine(long trustedLsn) throws IOException {
+    long deletedLsn = log.firstLsn() - 1; // first, because a store takes its snapshot first
+    IOException found = null;
+    long soundLsn = 0;
+    for (long named : copies.lsns(log)) {
+      mark();
+      try {
+        SnapshotCopies.Check whole = copies.check(named);
+        for (boolean sound = named == trustedLsn; !sound; ) {
+          sound = whole.advance();
+        }
+        soundLsn = named;
+        break;
+      } catch (IOException e) {
+        found = found == null ? e : found;
+      }
+    }
+    var _ = copies.newestLsn(); // which makes the name durable
+    settle(
+        soundLsn,
+        found == null && soundLsn < deletedLsn && isOfStore() ? missing(deletedLsn) : found);
+  }
+
+  static CorruptSnapshotException missing(long lsn) {
+    return new CorruptSnapshotException(
+        String.format(Locale.ROOT, "snapshot-%020d", lsn), 0, "the snapshot is missing");
+  }
+
+  private void mark() throws IOException {
+    if (!marked && log.level() != Level.RECEIVED) { // an in-memory log has taken no lock
+      disk.create(MARK, FileMethod.FDATASYNC).close();
+      marked = true;
+      disk.sync();
+    }
+  }
+
+  private void settle(long soundLsn, IOException found) {
+    boolean lost = soundLsn < lsn;
+    damage = found;
+    lsn = soundLsn;
+    check = null;
+    ticks.set(0);
+    losses.addAndGet(lost ? 1 : 0); // last, so that the next session reports the lower LSN
+  }
+
+  /** Called about once in each retry interval, while a leader runs. Does not block. */
+  void tick() {
+    boolean due = ticks.incrementAndGet() % TICKS_PER_STEP == 0;
+    if (due && (lsn > 0 || !(marked || sampled)) && stepping.compareAndSet(false, true)) {
+      background.execute(this::step);
+    }
+  }
+
+  private synchronized void step() {
+    stepping.set(false);
+    try {
+      if (!closed && isOfStore() && lsn > 0 && !advance()) {
+        examine(0);
+      }
+    } catch (IOException e) { // reported, but no reason to refuse records
+      settle(0, e);
+    }
+  }
+
+  /** Returns false if the file is damaged or gone; a store here may just have replaced it. */
+  private boolean advance() {
+    try {
+      check = check == null ? copies.check(lsn) : check;
+      check = check.advance() ? null : check;
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Waits for a step of the check, and takes no more. */
+  synchronized void close() {
+    closed = true;
+  }
+}
