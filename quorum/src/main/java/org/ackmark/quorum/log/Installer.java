@@ -19,8 +19,8 @@ import org.ackmark.wal.store.SnapshotCopies;
  * records that it lacks have already been deleted. Snapshots exist only if the log backs a
  * key-value store. For any other log, the replica simply skips the deleted records. A missing
  * snapshot does not show that there is no store, so both sender and receiver ask {@link
- * StoredSnapshot#isOfStore} before that. Thread-safe; a copy is received under this object's
- * monitor, which appends do not need.
+ * StoredSnapshot} before that. Thread-safe; a copy is received under this object's monitor, which
+ * appends do not need.
  */
 final class Installer {
   /** The result of {@link #replacedLsn} without a store: every record may be deleted. */
@@ -62,9 +62,11 @@ final class Installer {
     return stored.isPresent() ? stored.get().lsn() : 0;
   }
 
-  /** Reads the directory again, because a store in it may have taken a new snapshot. */
-  long newestLsn() throws IOException {
-    return stored.isPresent() ? stored.get().refresh() : 0;
+  /** Notes a store's new snapshot, or that there is no store, before a leader discards records. */
+  void noteSnapshot() throws IOException {
+    if (stored.isPresent() && stored.get().refresh() == 0 && stored.get().isPlain()) {
+      stored.get().markPlain();
+    }
   }
 
   /** The LSN up to which records may be deleted. */
@@ -72,8 +74,8 @@ final class Installer {
     return stored.isPresent() ? snapshotLsn() : NOTHING_TO_REPLACE;
   }
 
-  private boolean isOfStore(Guard guard) throws IOException {
-    return stored.isPresent() && stored.get().isOfStore() && rules.guards(guard);
+  private boolean isOfStore() throws IOException {
+    return stored.isPresent() && stored.get().isOfStore() && rules.guards(Guard.RECEIVER_OF_STORE);
   }
 
   /** An open snapshot. Without a store it has no file, and stands for the deleted records. */
@@ -106,8 +108,9 @@ final class Installer {
    */
   Source openNewest() throws IOException {
     long deletedLsn = log.firstLsn() - 1; // first, because a store takes its snapshot first
-    long lsn = newestLsn();
-    if (lsn == 0 && !isOfStore(Guard.SENDER_OF_STORE)) {
+    long lsn = stored.isPresent() ? stored.get().refresh() : 0;
+    if (lsn == 0
+        && (stored.isEmpty() || stored.get().isPlain() || !rules.guards(Guard.SENDER_OF_STORE))) {
       return new Source(deletedLsn, 0, Optional.empty());
     } else if (lsn < deletedLsn) {
       throw new NoSuchFileException(
@@ -164,9 +167,10 @@ final class Installer {
   private OptionalLong take(LogRequest.Part part) throws IOException {
     if (!part.onlySkips()) {
       return incoming.take(part);
-    } else if (isOfStore(Guard.RECEIVER_OF_STORE)) {
+    } else if (isOfStore()) {
       throw new IOException("the sender has none, although this replica holds a store");
     }
+    stored.orElseThrow().markPlain();
     incoming.discard(); // the sender has no store, so there is nothing to publish
     return OptionalLong.empty();
   }
@@ -225,7 +229,7 @@ final class Installer {
     try {
       if (stored.isPresent() && copies.holdsCopy(lsn)) {
         copies.seal(lsn);
-      } else if (snapshotLsn() < lsn && isOfStore(Guard.RECEIVER_OF_STORE)) {
+      } else if (snapshotLsn() < lsn && isOfStore()) {
         throw StoredSnapshot.missing(lsn);
       }
       complete(lsn);

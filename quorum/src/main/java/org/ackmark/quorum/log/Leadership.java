@@ -308,11 +308,12 @@ final class Leadership {
           "snapshots=false: the followers would delete records without getting the store's"
               + " snapshot");
     }
-    own.noteSnapshot();
+
     try {
       if (lsn - 1 > own.log().durableLsn()) { // the local log may be among the last to sync
         Uninterrupted.run(() -> own.log().await(lsn - 1, Level.SYNCED));
       }
+      own.noteSnapshot();
       own.log().truncateBefore(Math.min(lsn, retainedLsn()));
       wantedFirstLsn = Math.max(wantedFirstLsn, lsn);
     } catch (IllegalArgumentException e) {

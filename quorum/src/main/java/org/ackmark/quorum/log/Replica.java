@@ -184,7 +184,7 @@ public final class Replica implements Service, Closeable {
 
   /** Notes a snapshot that the store on this node has taken. Blocks on disk I/O. */
   void noteSnapshot() throws IOException {
-    var _ = installer.newestLsn();
+    installer.noteSnapshot();
   }
 
   /** Whether a store relies on snapshots that this log does not copy. Blocks on disk I/O. */

@@ -36,8 +36,9 @@ final class ReplicaFiles {
           log.appendedLsn(),
           "the file of leader terms is missing from directory="
               + disk
-              + ", although the log holds records: this is not a replica's directory;"
-              + " Replica.restore makes one from a backup");
+              + ", although the log holds records: replace a damaged replica with"
+              + " Replica.prepareReplacement, or make a new log from a backup with"
+              + " Replica.restore");
     }
     Membership membership =
         stored.map(TermFile.Content::membership).orElse(Membership.unbound(0, LogIdentity.CREATED));

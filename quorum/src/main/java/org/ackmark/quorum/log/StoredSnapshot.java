@@ -10,6 +10,7 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
+import org.ackmark.wal.io.ReplicaDirectory;
 import org.ackmark.wal.store.CorruptSnapshotException;
 import org.ackmark.wal.store.SnapshotCopies;
 import org.ackmark.wal.store.StoreRecord;
@@ -22,8 +23,8 @@ import org.ackmark.wal.store.StoreRecord;
  * <p>Thread-safe. Methods that throw {@link IOException} block on disk I/O.
  */
 final class StoredSnapshot {
-  /** An empty file: the log has had a snapshot. Earlier versions neither write nor mind it. */
-  static final String MARK = "terms.store";
+  /** An empty file: the log has discarded records that were no store's. */
+  private static final String PLAIN_MARK = "terms.plain";
 
   /** One step of the check in so many retry intervals: up to 1 MiB/s by default. */
   private static final int TICKS_PER_STEP = 5;
@@ -50,7 +51,7 @@ final class StoredSnapshot {
     this.log = log;
     this.copies = new SnapshotCopies(disk);
     this.background = background;
-    this.marked = disk.list().contains(MARK);
+    this.marked = disk.list().contains(ReplicaDirectory.STORE_MARK);
     examine(0);
   }
 
@@ -83,6 +84,19 @@ final class StoredSnapshot {
     return wasOfStore();
   }
 
+  /**
+   * Whether its records show that the log has no store, or did before they were discarded. An
+   * emptied log of version 1.0.0 shows neither this nor the opposite.
+   */
+  synchronized boolean isPlain() throws IOException {
+    return !isOfStore() && (sampled || disk.list().contains(PLAIN_MARK));
+  }
+
+  /** Must be called before a plain log discards records, which may be its last. */
+  synchronized void markPlain() throws IOException {
+    mark(PLAIN_MARK);
+  }
+
   /** The last answer of {@link #isOfStore}. */
   boolean wasOfStore() {
     return marked || storeRecords;
@@ -104,7 +118,10 @@ final class StoredSnapshot {
     IOException found = null;
     long soundLsn = 0;
     for (long named : copies.lsns(log)) {
-      mark();
+      if (!marked) {
+        mark(ReplicaDirectory.STORE_MARK);
+        marked = true;
+      }
       try {
         SnapshotCopies.Check whole = copies.check(named);
         for (boolean sound = named == trustedLsn; !sound; ) {
@@ -127,10 +144,10 @@ final class StoredSnapshot {
         String.format(Locale.ROOT, "snapshot-%020d", lsn), 0, "the snapshot is missing");
   }
 
-  private void mark() throws IOException {
-    if (!marked && log.level() != Level.RECEIVED) { // an in-memory log has taken no lock
-      disk.create(MARK, FileMethod.FDATASYNC).close();
-      marked = true;
+  private void mark(String name) throws IOException {
+    // An in-memory log has taken no lock.
+    if (log.level() != Level.RECEIVED && !disk.list().contains(name)) {
+      disk.create(name, FileMethod.FDATASYNC).close();
       disk.sync();
     }
   }
@@ -147,15 +164,22 @@ final class StoredSnapshot {
   /** Called about once in each retry interval, while a leader runs. Does not block. */
   void tick() {
     boolean due = ticks.incrementAndGet() % TICKS_PER_STEP == 0;
-    if (due && (lsn > 0 || !(marked || sampled)) && stepping.compareAndSet(false, true)) {
+    if (due
+        && (lsn > 0 || mayPass() || !(marked || sampled))
+        && stepping.compareAndSet(false, true)) {
       background.execute(this::step);
     }
+  }
+
+  /** An error such as too many open files says nothing about the file's content. */
+  private boolean mayPass() {
+    return damage != null && !(damage instanceof CorruptSnapshotException);
   }
 
   private synchronized void step() {
     stepping.set(false);
     try {
-      if (!closed && isOfStore() && lsn > 0 && !advance()) {
+      if (!closed && (mayPass() || (isOfStore() && lsn > 0 && !advance()))) {
         examine(0);
       }
     } catch (IOException e) { // reported, but no reason to refuse records

@@ -45,7 +45,8 @@ final class DamageSchedule {
   /**
    * What a schedule did.
    *
-   * @param undetectable whether it ended at the limit that OPERATING.md states
+   * @param undetectable whether it met the limit that OPERATING.md states. From then on, replicas
+   *     must keep only what they know to be committed
    * @param loss what was taken from a sound replica; empty for nothing
    * @param violation anything else that went wrong
    */
@@ -92,19 +93,17 @@ final class DamageSchedule {
       run.lead(run.any(logs.members));
       run.write();
       run.calm();
-      for (int i = 0; i < STEPS && !run.undetectable; i++) {
+      for (int i = 0; i < STEPS; i++) {
         run.step();
         run.check();
       }
-      if (!run.undetectable) {
-        run.recover();
-      }
+      run.recover();
       return new Outcome(run.damages, run.undetectable, run.loss, run.violation, run.trace);
     }
   }
 
   private void violated(String what) {
-    violation = violation.isEmpty() ? what : violation;
+    violation = violation.isEmpty() && !undetectable ? what : violation;
   }
 
   private <T> T any(List<T> all) {
@@ -232,6 +231,7 @@ final class DamageSchedule {
       if (!logs.node(node).isUp()) {
         trace.add("start " + node);
         logs.node(node).start();
+        excuse(node);
       }
     } catch (UncheckedIOException e) {
       assertEquals(victim, node, e::toString);
@@ -242,10 +242,15 @@ final class DamageSchedule {
 
   private void lead(NodeId node) {
     undetectable |= hasLostUnseen();
-    if (!undetectable) {
-      trace.add("lead " + node);
-      CompletableFuture<SimClients.Lead> start = clients.start(node, logs.members, logs.quorum.w());
-      lead = succeeds(start) ? start.join() : null;
+    running().forEach(this::excuse);
+    trace.add("lead " + node);
+    CompletableFuture<SimClients.Lead> start = clients.start(node, logs.members, logs.quorum.w());
+    lead = succeeds(start) ? start.join() : null;
+  }
+
+  private void excuse(NodeId id) {
+    if (undetectable) {
+      held.get(id).tailSet(logs.replica(id).copy().membership().committedLsn(), false).clear();
     }
   }
 
@@ -316,6 +321,7 @@ final class DamageSchedule {
             loss = "the sound %s has lost the acknowledged lsn=%s".formatted(id, lsn);
           }
         });
+    excuse(id);
   }
 
   /** Reads the file itself, whatever the replica says. */

@@ -32,7 +32,7 @@ class DamageScheduleIT {
       undetectable += outcome.undetectable() ? 1 : 0;
     }
     String counts =
-        "schedules=%s seed=%s damaged files=%s, ended at an undetectable loss=%s"
+        "schedules=%s seed=%s damaged files=%s, with an undetectable loss=%s"
             .formatted(SCHEDULES, SEED, damages, undetectable);
     System.out.println(counts);
     assertTrue(damages > 2 * SCHEDULES && undetectable < SCHEDULES / 10, "vacuous: " + counts);

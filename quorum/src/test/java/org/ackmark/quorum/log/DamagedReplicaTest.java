@@ -23,6 +23,7 @@ import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.log.Rules.Guard;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.io.FileMethod;
+import org.ackmark.wal.io.ReplicaDirectory;
 import org.ackmark.wal.segment.StoredLog;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
@@ -114,6 +115,7 @@ class DamagedReplicaTest {
   @CsvSource({
     "true, false, true, 0, 3",
     "true, false, false, 1, 3",
+    "true, false, false, 0, 3",
     "false, true, false, 0, 3",
     "false, false, true, 0, 0"
   })
@@ -124,7 +126,7 @@ class DamagedReplicaTest {
     logs.stop(ATHENS, BYZANTIUM);
     damage(SimDamage.REMOVED, "snapshot");
     if (!marked) {
-      damage(SimDamage.REMOVED, StoredSnapshot.MARK);
+      damage(SimDamage.REMOVED, ReplicaDirectory.STORE_MARK);
     }
     without.addAll(sender ? Set.of() : Set.of(Guard.SENDER_OF_STORE));
     without.addAll(receiver ? Set.of() : Set.of(Guard.RECEIVER_OF_STORE));
@@ -211,6 +213,9 @@ class DamagedReplicaTest {
     logs.ailing(BYZANTIUM).copyRoomBytes = 0;
     damage(SimDamage.FLIPPED, "snapshot");
     pause();
+    logs.awaitFailure(CorruptSnapshotException.class, logs.start(BYZANTIUM));
+    damage(SimDamage.REMOVED, "snapshot");
+    logs.restart(BYZANTIUM, CrashClass.POWER);
     logs.awaitFailure(CorruptSnapshotException.class, logs.start(BYZANTIUM));
     put(1);
   }
@@ -313,6 +318,45 @@ class DamagedReplicaTest {
     loseRecordsFrom("key4");
     start(CYRENE);
     assertSays("older copy, or damaged", logs.refusal(logs.start(CYRENE)));
+  }
+
+  @Test
+  void shouldNoticeASecondLossRightAfterTheFirstIsMended() throws Exception {
+    loseRecordsFrom("key3");
+    logs.cluster
+        .loop()
+        .runUntil(
+            () ->
+                logs.replica(BYZANTIUM).copy().membership().generation() > 0
+                    && problem(log, BYZANTIUM).isEmpty(),
+            SimLogs.TIMEOUT);
+    logs.stop(ATHENS);
+    loseRecordsFrom("key3");
+    assertSays("older copy, or damaged", logs.refusal(logs.start(BYZANTIUM)));
+  }
+
+  @Test
+  void shouldNotLetALaterTermMakeUpForLostRecords() throws Exception {
+    Term before = log.term();
+    var _ = logs.start(ATHENS);
+    logs.cluster
+        .loop()
+        .runUntil(() -> logs.replica(BYZANTIUM).copy().adopted().isAbove(before), SimLogs.TIMEOUT);
+    logs.stop(ATHENS);
+    loseRecordsFrom("key3");
+    assertSays("older copy, or damaged", logs.refusal(logs.start(BYZANTIUM)));
+  }
+
+  @Test
+  void shouldNotReportAReadErrorThatHasPassed() throws Exception {
+    lead(BYZANTIUM);
+    snapshot();
+    disk().faults().failReads(SimDamage.files(disk(), "snapshot").getFirst(), 0);
+    pause();
+    assertSays("can't be read", problem(log, BYZANTIUM));
+    disk().faults().clear();
+    pause();
+    assertEquals("", problem(log, BYZANTIUM));
   }
 
   @Test

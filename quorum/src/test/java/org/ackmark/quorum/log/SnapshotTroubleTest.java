@@ -129,6 +129,19 @@ class SnapshotTroubleTest {
   }
 
   @Test
+  void shouldRememberThatALogWithoutRecordsHadNoStore() throws Exception {
+    QuorumWal log = logs.lead(ATHENS);
+    logs.stop(CYRENE);
+    logs.putAll(log, "a", "b");
+    log.truncateBefore(3);
+    logs.stop(BYZANTIUM);
+    logs.restart(ATHENS, CrashClass.POWER);
+    logs.node(CYRENE).start();
+    assertEquals(3, logs.lead(CYRENE).firstLsn());
+    assertEquals(2, logs.replica(CYRENE).openSnapshot().lsn(), "it can pass the skip on");
+  }
+
+  @Test
   void shouldNotSkipRecordsOfAStoreWhoseSnapshotWasDeleted() throws Exception {
     QuorumWal log = logs.lead(ATHENS);
     LogStore store = logs.store(ATHENS, log);

@@ -22,6 +22,12 @@ public final class ReplicaDirectory {
   /** The name of a replica's term file. An application may have its own file of that name. */
   public static final String TERMS = "terms";
 
+  /**
+   * An empty file beside it: the log has had a store's snapshot. Versions up to 1.0.0 neither write
+   * nor mind it.
+   */
+  public static final String STORE_MARK = "terms.store";
+
   private static final byte[] MAGIC = "ACKTERM1".getBytes(StandardCharsets.US_ASCII);
   private static final int MIN_BYTES = 60;
   private static final int MAX_BYTES = 4 << 20;

@@ -8,6 +8,7 @@ import java.nio.file.AccessDeniedException;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.ReplicaDirectory;
 import org.ackmark.wal.segment.StoredLog;
 
 /**
@@ -62,11 +63,12 @@ enum Author {
    */
   static boolean isSnapshot(Disk disk, long lsn, ScopedValue.CallableOp<Author, IOException> ofLog)
       throws IOException {
-    return switch (ofFile(disk, lsn)) {
-      case STORE -> true;
-      case OTHER -> ofLog.call() == STORE;
-      case UNKNOWN -> ofLog.call() != OTHER;
-    };
+    return disk.list().contains(ReplicaDirectory.STORE_MARK)
+        || switch (ofFile(disk, lsn)) {
+          case STORE -> true;
+          case OTHER -> ofLog.call() == STORE;
+          case UNKNOWN -> ofLog.call() != OTHER;
+        };
   }
 
   private static Author ofFile(Disk disk, long lsn) throws IOException {
@@ -74,11 +76,9 @@ enum Author {
         OpenSnapshot snapshot = new SnapshotFiles(disk).open(lsn)) {
       MemorySegment header = arena.allocate(SnapshotFormat.HEADER_BYTES);
       var _ = snapshot.file().read(header, 0, header.byteSize(), 0);
-      return SnapshotFormat.author(header.asByteBuffer().order(ByteOrder.LITTLE_ENDIAN));
-    } catch (
-        AccessDeniedException
-            e) { // a disk opens files for writing, which an application may forbid
-      return OTHER;
+      return SnapshotFormat.author(header.asByteBuffer().order(ByteOrder.LITTLE_ENDIAN), lsn);
+    } catch (AccessDeniedException e) { // a disk opens files for writing too
+      return UNKNOWN;
     }
   }
 }

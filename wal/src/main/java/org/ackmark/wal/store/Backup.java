@@ -126,8 +126,8 @@ public final class Backup {
    *
    * <p>The backup is recognised as for a log. If the store has discarded all that could be
    * compared, its state replaces the backup, provided that its log has the same ID as at the last
-   * update, and gives the backup's last record the same origin. If that origin is unknown, each
-   * entry and write of the backup must still be in effect.
+   * update, and gives the backup's last record the same origin. If that origin is unknown, the
+   * store must still have each key as the backup has it.
    *
    * @return the LSN of the backup's last write
    * @throws BackupMismatchException when the target can't be shown to be an earlier state of the

@@ -122,12 +122,17 @@ final class BackupUpdate {
    * Refuses a store that lacks its snapshot. Returns the LSN after which a first backup may begin.
    */
   private long requireWhole(State now) throws IOException {
-    if (now.snapshotLsn() + 1 < now.firstLsn() && (now.ofStore() || StoreRecord.isFormatOf(log))) {
-      throw source.directory().isPresent()
-          ? SnapshotFiles.missing(now.firstLsn())
-          : new IOException(
-              "the log is a store's, but its class hides the directory with the snapshot; back up"
-                  + " the LogStore, or let the class extend ForwardingWal");
+    if (now.snapshotLsn() + 1 < now.firstLsn()) {
+      Optional<Disk> directory = source.directory();
+      if (now.ofStore()
+          || (directory.isPresent()
+              && directory.get().list().contains(ReplicaDirectory.STORE_MARK))) {
+        throw SnapshotFiles.missing(now.firstLsn());
+      } else if (directory.isEmpty() && StoreRecord.isFormatOf(log)) {
+        throw new IOException(
+            "the log is a store's, but its class hides the directory with the snapshot; back up the"
+                + " LogStore, or let the class extend ForwardingWal");
+      }
     }
     return now.firstLsn() - 1;
   }
@@ -171,18 +176,21 @@ final class BackupUpdate {
     if (!sameStart && oldLsn > 0) {
       if (replaced) {
         throw mismatch("the source has replaced its record at lsn=" + label.lastLsn());
-      } else if (fromLsn > oldLsn && !(sameLog && isSuperseded(now, continued))) {
-        throw nothingInCommon(now, doubt(now, continued));
+      } else if (fromLsn > oldLsn && !(sameLog && vouches(now, continued))) {
+        throw nothingInCommon(now, doubt(now));
       }
     }
     return fromLsn <= oldLsn ? fromLsn : Long.MAX_VALUE;
   }
 
   /**
-   * Whether a snapshot of the same log stands for all of the backup. The ID alone does not show
-   * that, because an older copy of the source has it too.
+   * Whether the same log stands for all of the backup, without a record to compare. The ID alone
+   * does not show that, because an older copy of the source has it too.
    */
-  private boolean isSuperseded(State now, boolean continued) throws IOException {
+  private boolean vouches(State now, boolean continued) throws IOException {
+    if (keepsRecords && oldLsn > old.promisedLsn()) { // what an interrupted update has added stays
+      return continued && old.endsWithAdded() && source.originOf(oldLsn) == checkedOrigin;
+    }
     // Only another leader of a replicated log has a reason for an older snapshot than the backup's.
     long coveredLsn = source.identified().isPresent() ? newestSnapshotLsn(now) : now.snapshotLsn();
     return coveredLsn >= oldLsn
@@ -191,10 +199,10 @@ final class BackupUpdate {
             || (source.store().isPresent() && overlap.isAllIn(source.store().get())));
   }
 
-  private String doubt(State now, boolean continued) {
+  private String doubt(State now) {
     if (now.id().equals(BackupLabel.NO_ID)) {
       return "the log's class hides its ID; keep the backup's last record, or extend ForwardingWal";
-    } else if (continued) {
+    } else if (oldLsn > old.label().lastLsn()) {
       return "the last update was interrupted";
     }
     return old.label().isOf(now.id()) || old.label().sourceId().equals(BackupLabel.NO_ID)

@@ -2,8 +2,10 @@ package org.ackmark.wal.store;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -38,23 +40,34 @@ final class Overlap {
     return digests[(int) (lsn - fromLsn)] == digest.add(record).finish();
   }
 
-  /** Whether each entry and each write of the backup is still in effect in the store. */
+  /** Whether the store still has each key as the backup has it. */
   boolean isAllIn(LogStore store) throws IOException {
     StoreState state = store.visible();
-    boolean[] all = {true};
-    Consumer<byte[]> compare = cell -> all[0] &= isInEffect(Cells.change(cell), state);
+    Set<Bytes> differing = new HashSet<>();
+    Consumer<List<Change>> compare =
+        batch -> {
+          boolean certain = batch.stream().allMatch(it -> it.version() == Change.UNVERSIONED);
+          for (Change change : batch) {
+            if (!isInEffect(change, state)) {
+              differing.add(change.key());
+            } else if (certain) {
+              differing.remove(change.key());
+            }
+          }
+        };
     if (backup.snapshotLsn() > 0) {
       try (OpenSnapshot snapshot = new SnapshotFiles(backup.disk()).open(backup.snapshotLsn())) {
-        snapshot.read(compare);
+        snapshot.read(cell -> compare.accept(List.of(Cells.change(cell))));
       }
     }
+    long firstLsn = Math.max(backup.firstLsn(), backup.snapshotLsn() + 1);
     backup
         .log()
         .replay(
-            Math.max(backup.firstLsn(), backup.snapshotLsn() + 1),
+            firstLsn,
             backup.lastLsn(),
-            (lsn, record) -> Arrays.stream(StoreRecord.cells(lsn, record)).forEach(compare));
-    return all[0];
+            (lsn, record) -> compare.accept(StoreRecord.decode(lsn, record).changes()));
+    return differing.isEmpty();
   }
 
   private static boolean isInEffect(Change change, StoreState state) {

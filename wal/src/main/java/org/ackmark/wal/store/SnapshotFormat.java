@@ -66,11 +66,12 @@ final class SnapshotFormat {
   }
 
   /** Recognises a header also after a few flipped bits. Missing bytes must be zeros. */
-  static Author author(ByteBuffer header) {
-    if (header.equals(ByteBuffer.allocate(HEADER_BYTES))) {
-      return Author.UNKNOWN;
+  static Author author(ByteBuffer header, long lsn) {
+    if (Long.bitCount(header.getLong(0) ^ MAGIC) <= Byte.SIZE) {
+      return Author.STORE;
     }
-    return Long.bitCount(header.getLong() ^ MAGIC) <= Byte.SIZE ? Author.STORE : Author.OTHER;
+    boolean blank = header.equals(ByteBuffer.allocate(HEADER_BYTES));
+    return blank || header.getLong(16) == lsn ? Author.UNKNOWN : Author.OTHER;
   }
 
   static int entryBytes(byte[] cell) {

@@ -59,10 +59,10 @@ record StoredBackup(
         && !Author.isSnapshot(disk, snapshotLsn, () -> Author.of(log))) {
       snapshotLsn = label.snapshotLsn();
     }
-    boolean ofReplica = ReplicaDirectory.holdsTerms(disk);
-    boolean mayBeInstalling = ofReplica && names.stream().anyMatch(SnapshotName::isTemporary);
+    boolean mayBeInstalling =
+        names.stream().anyMatch(SnapshotName::isTemporary) && ReplicaDirectory.holdsTerms(disk);
     boolean ofStore =
-        snapshotLsn > 0 || mayBeInstalling || (ofReplica && Author.of(log) == Author.STORE);
+        snapshotLsn > 0 || mayBeInstalling || names.contains(ReplicaDirectory.STORE_MARK);
     if (snapshotLsn < label.snapshotLsn() || (ofStore && snapshotLsn + 1 < log.firstLsn())) {
       throw new CorruptSnapshotException(
           SnapshotName.of(Math.max(label.snapshotLsn(), log.firstLsn() - 1)),
@@ -106,7 +106,7 @@ record StoredBackup(
     return promisedLsn();
   }
 
-  private long promisedLsn() {
+  long promisedLsn() {
     return Math.max(label.lastLsn(), Math.max(snapshotLsn, firstLsn - 1));
   }
 
@@ -117,13 +117,17 @@ record StoredBackup(
    * @param ofLog whether records are worth more than a snapshot in their place
    */
   long continuesAfter(BackupSource.State source, boolean ofLog) {
-    boolean added =
-        label.updating() && label.state() != 0 && label.state() == log.originOf(lastLsn);
+
     boolean bySnapshot =
         label.isOf(source.id())
             && source.snapshotLsn() > promisedLsn()
-            && !(ofLog && source.firstLsn() <= lastLsn);
+            && !(ofLog && source.firstLsn() <= lastLsn + 1);
     boolean supplied = source.firstLsn() <= promisedLsn() + 1 || bySnapshot;
-    return added && supplied ? Math.min(lastLsn, promisedLsn()) : lastLsn;
+    return endsWithAdded() && supplied ? Math.min(lastLsn, promisedLsn()) : lastLsn;
+  }
+
+  /** Whether an interrupted update, and no user, has appended the last record. */
+  boolean endsWithAdded() {
+    return label.updating() && label.state() != 0 && label.state() == log.originOf(lastLsn);
   }
 }

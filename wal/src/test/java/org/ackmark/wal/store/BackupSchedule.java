@@ -284,7 +284,7 @@ final class BackupSchedule {
       return ofLog ? Backup.update(log, backup) : Backup.update(store, backup);
     } finally {
       callsUntilSnapshot = 0;
-      boolean keeps = ofLog && before != null && log.firstLsn() <= before.lastLsn();
+      boolean keeps = ofLog && before != null && log.firstLsn() <= before.lastLsn() + 1;
       keptFromLsn = keeps ? before.firstLsn() : Long.MAX_VALUE;
     }
   }
@@ -349,7 +349,9 @@ final class BackupSchedule {
       boolean reaches = ofStore || log.firstLsn() <= held.size() + 1;
       // An older source can't vouch for what an interrupted update has added with its snapshot.
       boolean unprovable =
-          ofStore && (wentBack || (forgot && e.getMessage().contains("no record to compare")));
+          ofStore
+              && (wentBack
+                  || ((forgot || endsAtMark()) && e.getMessage().contains("no record to compare")));
       assertFalse(beginsWith(held) && reaches && !otherId && !unprovable, "refused: " + e);
       assertEquals(operations, backup.operations(), "changes to a backup that was refused");
       trace.add("refused");
@@ -369,6 +371,17 @@ final class BackupSchedule {
     durable = held.size();
     otherId = interrupted = wentBack = false;
     requireHolding(reported, Backups.restored(backup.crashLosingAll(CrashClass.POWER)));
+  }
+
+  /**
+   * Whether the source begins just after the records of an interrupted update, with another origin.
+   */
+  private boolean endsAtMark() throws IOException {
+    BackupLabel label = BackupLabel.load(backup);
+    long lsn = StoredLog.read(backup).lastLsn();
+    return lsn > label.lastLsn()
+        && lsn + 1 == log.firstLsn()
+        && log.originOf(lsn) != label.origin();
   }
 
   private boolean beginsWith(List<Write> writes) {

@@ -278,6 +278,21 @@ class LogBackupTest {
   }
 
   @Test
+  void shouldNotGiveUpAnArchiveThatAnInterruptedUpdateHasBroughtUpToTheSnapshot() throws Exception {
+    SimDisk disk = new SimDisk("source");
+    try (Wal source = log(disk);
+        LogStore store = LogStore.open(disk, (_, _) -> source, StoreOptions.DEFAULTS)) {
+      put(store, "a");
+      Backup.update(source, backup);
+      put(store, "b");
+      failBeforeLastLabel(source);
+      store.snapshot();
+      assertEquals(2, Backup.update(source, backup));
+    }
+    assertEquals(1, Backup.restore(backup, new SimDisk("target")).firstLsn());
+  }
+
+  @Test
   void shouldNotDropWhatAUserHasAppendedToAnInterruptedBackup() throws Exception {
     try (Wal source = log("a")) {
       Backup.update(source, backup);

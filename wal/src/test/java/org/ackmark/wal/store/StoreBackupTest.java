@@ -6,6 +6,7 @@ import static org.ackmark.wal.store.Backups.log;
 import static org.ackmark.wal.store.Backups.put;
 import static org.ackmark.wal.store.Backups.restored;
 import static org.ackmark.wal.store.Backups.store;
+import static org.ackmark.wal.store.Backups.touch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -17,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.ackmark.wal.ForwardingWal;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.io.ReplicaDirectory;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.Test;
@@ -249,6 +251,7 @@ class StoreBackupTest {
       assertEquals(2, Backup.update(new ForwardingWal(log) {}, new SimDisk("forwarded")));
       assertRefused("ForwardingWal", backup, () -> Backup.update(Backups.hiding(log), backup));
       live.delete(SnapshotName.of(1));
+      touch(live, ReplicaDirectory.STORE_MARK);
       assertRefused("snapshot is missing", backup, () -> Backup.update(log, backup));
     }
     Backups.markAsReplica(live);
@@ -262,8 +265,10 @@ class StoreBackupTest {
       source.snapshot();
     }
     try (Wal log = log(live)) {
-      live.corrupt(SnapshotName.of(1), 0, 0);
-      assertRefused("magic number", backup, () -> Backup.update(log, backup));
+      for (int offset = 0; offset < 16; offset++) {
+        live.corrupt(SnapshotName.of(1), offset / 2, offset % 2);
+        assertRefused("magic number", backup, () -> Backup.update(log, backup));
+      }
       live.truncate(SnapshotName.of(1), 0);
       assertRefused("ends early", backup, () -> Backup.update(log, backup));
     }
@@ -306,6 +311,17 @@ class StoreBackupTest {
       Backup.update(log, backup);
       backup.corrupt(SnapshotName.of(1), 40, 0);
       assertMismatch("it is damaged", source);
+    }
+  }
+
+  @Test
+  void shouldNotRefuseALabelWithoutAnOriginIfNoKeyHasChanged() throws Exception {
+    try (LogStore source = overwritten(live, "1")) {
+      put(source, "a");
+      Backup.update(source, backup);
+      new BackupLabel(false, 2, 1, BackupLabel.load(backup).sourceId(), 0, 0, 0).store(backup);
+      source.snapshot();
+      assertEquals(2, Backup.update(source, backup));
     }
   }
 }
