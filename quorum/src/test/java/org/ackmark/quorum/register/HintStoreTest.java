@@ -93,6 +93,7 @@ class HintStoreTest {
     assertEquals(1, scheduled.size());
     scheduled.removeFirst().run();
     assertEquals(List.of(store(1), store(2), store(3)), sent);
+    asking.get(0).replied(ATHENS, new RegisterMessage.Refused("the disk is full"));
     asking.get(1).replied(ATHENS, new RegisterMessage.Stored());
     while (hints.size() > 2) {
       Thread.sleep(1); // it deletes when its log has synced that
