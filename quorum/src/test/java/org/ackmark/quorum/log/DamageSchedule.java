@@ -246,6 +246,13 @@ final class DamageSchedule {
     trace.add("lead " + node);
     CompletableFuture<SimClients.Lead> start = clients.start(node, logs.members, logs.quorum.w());
     lead = succeeds(start) ? start.join() : null;
+    if (!logs.replica(node)
+        .describe()
+        .failure()
+        .isEmpty()) { // a store that does not open closes it
+      logs.stop(node);
+      start(node);
+    }
   }
 
   private void excuse(NodeId id) {

@@ -67,6 +67,12 @@ enum LogMutant {
       return 0;
     }
 
+    /** The guard against lost data would refuse most of the histories that this mutant chooses. */
+    @Override
+    boolean guards(Guard guard) {
+      return kind != COMPARES_LSNS_ONLY || guard != Guard.COMMITTED_RECORDS;
+    }
+
     @Override
     boolean refuses(Term leader, Term promised) {
       return kind != LOWER_TERMS_NOT_REFUSED && super.refuses(leader, promised);

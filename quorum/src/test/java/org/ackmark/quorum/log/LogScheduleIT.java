@@ -31,13 +31,13 @@ class LogScheduleIT {
   private static final Map<LogMutant, Integer> CAUGHT_BY =
       Map.of(
           LogMutant.COMPARES_LSNS_ONLY,
-          173,
+          193,
           LogMutant.TERMS_NOT_SYNCED,
-          113,
+          192,
           LogMutant.LOWER_TERMS_NOT_REFUSED,
           21,
           LogMutant.COUNTS_ITSELF_BEFORE_ITS_SYNC,
-          208,
+          259,
           LogMutant.FORGETS_BEYOND_ITS_DURABLE_LSN,
           38);
 
