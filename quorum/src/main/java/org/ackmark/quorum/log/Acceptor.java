@@ -264,7 +264,9 @@ final class Acceptor {
   /** Only replicas that have lost data can lead to this. */
   private boolean cutsCommitted(OptionalLong kept, History leaders) {
     History own = copy.history();
-    long committedLsn = Math.min(copy.membership().committedLsn(), own.lastLsn());
+    // A snapshot holds only committed records, and may be newer than the term file.
+    long knownLsn = Math.max(copy.membership().committedLsn(), installer.snapshotLsn());
+    long committedLsn = Math.min(knownLsn, own.lastLsn());
     // Without a common term, the logs differ wherever both know the term.
     long sharedLsn = kept.orElse(Math.max(own.knownFromLsn(), leaders.knownFromLsn()) - 1);
     return committedLsn > sharedLsn && rules.guards(Guard.COMMITTED_RECORDS);

@@ -274,8 +274,13 @@ final class Promises {
             .reduce((one, next) -> rules.better(promises.get(next), promises.get(one)) ? next : one)
             .orElseThrow();
     Position committed = survey.committed(term);
-    if (promises.get(best).description().position().compareTo(committed) < 0
-        && rules.guards(Guard.COMMITTED_RECORDS)) {
+    Position reached = promises.get(best).description().position();
+    for (NodeId member : members) { // a snapshot holds only committed records
+      committed =
+          committed.laterOf(
+              new Position(reached.term(), promises.get(member).standing().snapshotLsn()));
+    }
+    if (reached.compareTo(committed) < 0 && rules.guards(Guard.COMMITTED_RECORDS)) {
       shortfall = "; none of %s has the records committed up to %s".formatted(members, committed);
     } else {
       over = true;

@@ -250,6 +250,10 @@ final class DamageSchedule {
         .describe()
         .failure()
         .isEmpty()) { // a store that does not open closes it
+      loss =
+          loss.isEmpty() && !node.equals(victim)
+              ? "the store of the sound " + node + " does not open"
+              : loss;
       logs.stop(node);
       start(node);
     }

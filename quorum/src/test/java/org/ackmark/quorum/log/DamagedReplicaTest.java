@@ -31,6 +31,7 @@ import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.CorruptSnapshotException;
 import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.SnapshotCopies;
+import org.ackmark.wal.store.StoreOptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -305,6 +306,30 @@ class DamagedReplicaTest {
     pause();
     assertEquals(4, logs.contents(ATHENS).size());
     assertSays("records that were committed", problem(log, ATHENS));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldTakeASnapshotAsProofThatItsRecordsWereCommitted(boolean ofDamaged) throws Exception {
+    NodeId leader = ofDamaged ? BYZANTIUM : ATHENS;
+    log = logs.lead(leader);
+    store =
+        LogStore.open(
+            logs.host(leader).disk("log"),
+            (_, _) -> log,
+            StoreOptions.DEFAULTS.withLowWaterMark((_, _) -> 1));
+    pause();
+    logs.stop(CYRENE);
+    put(1);
+    store.snapshot();
+    logs.stop(ATHENS);
+    loseRecordsFrom("key4");
+    start(CYRENE);
+    assertEquals(
+        ofDamaged, logs.cluster.await(logs.start(CYRENE).handle((_, refusal) -> refusal != null)));
+    start(ATHENS);
+    pause();
+    assertEquals(4, logs.contents(ATHENS).size());
   }
 
   @Test
