@@ -1,5 +1,6 @@
 package org.ackmark.results;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.function.Function;
 
 /**
@@ -20,6 +21,7 @@ import java.util.function.Function;
  *     pages, the file system's journal and the writes of other processes included. Since 1.3
  * @param cpuNsPerCommit CPU time, user and system, of the measured processes per commit. Since 1.3
  */
+@RecordBuilder
 public record Cost(
     Long commits,
     Double commitsPerSecond,
@@ -30,8 +32,8 @@ public record Cost(
     Double efficiency,
     Double allocatedBytesPerCommit,
     Double deviceBytesPerCommit,
-    Double cpuNsPerCommit) {
-
+    Double cpuNsPerCommit)
+    implements CostBuilder.With {
   private static final Cost NONE = of(null, _ -> null);
 
   public Cost {

@@ -147,6 +147,8 @@ public enum Metric {
   THROTTLED_CORES("throttledCores", "cores", Use.STORED),
   /** Cores that the JIT compilers of all JVMs used. */
   COMPILER_CORES("compilerCores", "cores", Use.STORED),
+  /** CPU time of the one thread that starts all asynchronous puts. */
+  GENERATOR_CPU_NS("generatorCpuNs", "ns", Use.STORED),
   WARM_UP_NS("warmUpNs", "ns", Use.EXPORTED),
   /** Operations of this kind that the JVM had completed before. */
   WARM_UP_COMMITS("warmUpCommits", "commits", Use.STORED),

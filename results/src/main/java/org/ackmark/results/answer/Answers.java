@@ -41,6 +41,7 @@ public record Answers(List<Answer> all, List<String> notes) {
             .map(main ->
                 new Choices(
                         run.status(),
+                        run.profile().path("observation").has("sustainNs"),
                         tables.stream().filter(it -> it.work().equals(main.work())).toList(),
                         main,
                         evidence.findings())
@@ -68,6 +69,14 @@ public record Answers(List<Answer> all, List<String> notes) {
     return Replication.of(observation.point())
         .filter(it -> it.protocol().equals(observation.point().variant()))
         .isPresent();
+  }
+
+  /** Returns the names of the rows that are chosen for the heaviest load. */
+  public List<String> advised() {
+    return all.stream()
+        .flatMap(it -> it.picks().stream().limit(1))
+        .map(Answer.Pick::variant)
+        .toList();
   }
 
   /** Returns the first choice as a sentence; empty if no row was chosen. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -22,9 +23,11 @@ import org.ackmark.results.crash.MeasuredLoad;
 import org.ackmark.results.stats.PairedRatio;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.HostBottleneck;
+import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.tradeoff.RowLoss;
 import org.ackmark.results.tradeoff.Survival;
+import org.ackmark.results.tradeoff.Sustained;
 import org.ackmark.results.tradeoff.Tradeoff;
 import org.ackmark.results.tradeoff.Tradeoffs;
 import org.ackmark.results.verdict.CountedSyncs;
@@ -34,10 +37,16 @@ import org.ackmark.results.verdict.Gap;
  * Chooses a row of a table for each {@link Need}: the fastest that meets it, or a safer one that is
  * not told apart from the fastest. Immutable.
  *
+ * @param sustains whether the run was to try its advised stores for some seconds on end
  * @param loads the tables of one work, the lightest load first
  * @param main the one of them for which the advice is printed
  */
-record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Finding> findings) {
+record Choices(
+    RunStatus status,
+    boolean sustains,
+    List<Tradeoffs> loads,
+    Tradeoffs main,
+    List<Finding> findings) {
   /** Further names are only counted. */
   private static final int MAX_NAMED = 3;
 
@@ -45,6 +54,14 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
   private static final int MAX_NAMES_LENGTH = 26;
 
   private static final MathContext DIGITS = new MathContext(3); // the fourth digit is noise
+
+  /** A write is a stall if it takes this long, and so many times the p99. */
+  private static final long STALL_NS = 50_000_000;
+
+  private static final int STALL_FACTOR = 10;
+
+  /** A disturbed row that is slower by a larger factor is no rival. */
+  private static final int MAX_DISTURBANCE = 5;
 
   /** Among rows that are not told apart: no further machines, then no further risk. */
   private static final Comparator<Tradeoff> PREFERRED =
@@ -80,15 +97,19 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
     if (main.rows().stream().allMatch(row -> row.observations().size() == 1)) {
       notes.add("Each log was measured only once, so small differences may be noise.");
     }
+    stalls(choices).ifPresent(notes::add);
     named(this::broken)
         .ifPresent(names -> notes.add("Left out: the guarantee of " + names + " does not hold."));
-    named(row -> !counts(row) && !broken(row) && row.summary().worst() != Status.SKIPPED)
+    named(this::isLeftOut)
         .ifPresent(names -> notes.add("Left out: the disturbed or failed rows of " + names + "."));
     named(Choices::onlyCold)
         .ifPresent(names ->
             notes.add(
                 "The JIT compiler slowed a measurement of %s; a longer observation.warmUp or observation.rehearsal may change this answer."
                     .formatted(names)));
+    if (sustains && !choices.isEmpty()) {
+      notes.add("For your own load: ackmark tune --slo 'p99<2ms' --rate 20k/s --lose nothing");
+    }
     return new Answers(needs.stream().map(need -> answer(need, choices)).toList(), notes);
   }
 
@@ -184,10 +205,55 @@ record Choices(RunStatus status, List<Tradeoffs> loads, Tradeoffs main, List<Fin
                         || taken.loses().powerLoss().maxNs() == null
                         || taken.loses().powerLoss().caveat() == null,
                     "no test shows that " + taken.name() + " always keeps its time limit",
-                    "rely on its limit in commits"));
+                    "rely on its limit in commits"))
+            .or(() -> unmeasured(need, taken));
     return judge(replicated(taken))
         .answer(need.words(), picks, remark(need, taken), need.power() != null, untested)
         .priced(price(taken, all.getFirst().taken));
+  }
+
+  /** Returns what keeps the rates from showing that this row is the one to take. */
+  private Optional<Gap> unmeasured(Need need, Tradeoff taken) {
+    return named(row ->
+            need.metBy(row)
+                && isLeftOut(row)
+                && (row.perSecond() == null
+                    || MAX_DISTURBANCE * row.perSecond() > taken.perSecond()))
+        .flatMap(
+            names -> Gap.unless(false, names + " may be faster, but was left out", "run again"))
+        .or(() ->
+            Gap.unless(
+                taken.summary().used() > 1,
+                "a choice rests on a single window",
+                "run more blocks on an idle machine"))
+        .or(() ->
+            Gap.unless(
+                !sustains || taken.ranOnEnd(),
+                "a chosen row has not run for some seconds on end",
+                taken.sustained() == null
+                    ? "try it with ackmark load"
+                    : taken.sustained().window().why()));
+  }
+
+  private boolean isLeftOut(Tradeoff row) {
+    return !counts(row) && !broken(row) && row.summary().worst() != Status.SKIPPED;
+  }
+
+  private Optional<String> stalls(List<Choice> choices) {
+    List<String> found = new ArrayList<>();
+    for (Tradeoff row : choices.stream().map(Choice::taken).distinct().toList()) {
+      Stream.concat(
+              Summary.used(row.observations()).stream(),
+              Stream.ofNullable(row.sustained()).map(Sustained::window))
+          .map(it -> it.latency().maxNs())
+          .filter(Objects::nonNull)
+          .max(Long::compare)
+          .filter(ns -> row.p99Ns() != null && ns >= Math.max(STALL_NS, STALL_FACTOR * row.p99Ns()))
+          .ifPresent(ns -> found.add(row.name() + " " + Quantities.time(ns)));
+    }
+    return found.isEmpty()
+        ? Optional.empty()
+        : Optional.of("Stalls that p99 hides: " + String.join(", ", found) + ".");
   }
 
   private static boolean replicated(Tradeoff row) {

@@ -7,6 +7,7 @@ import java.util.Objects;
 import org.ackmark.results.Cost;
 import org.ackmark.results.CpuLoss;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Replication;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
@@ -22,15 +23,34 @@ public final class MachineNotes {
   /** Syncs per commit from which a log counts as sharing none. */
   private static final double EACH_COMMIT = 0.9;
 
+  private static final double WHOLE_CORE = 0.9;
+
   private MachineNotes() {}
 
-  /** Returns a sentence for replicas that share a machine or their syncs, and one for pauses. */
+  /**
+   * Returns a sentence for replicas that share a machine or their syncs, and one each for falls, a
+   * busy load generator and pauses.
+   */
   public static List<String> of(List<Tradeoff> rows) {
     List<String> notes = new ArrayList<>();
     if (rows.stream()
         .flatMap(row -> Replication.of(row.point()).stream())
         .anyMatch(it -> it.replicas() > 1 && !it.placement().equals("hosts"))) {
       notes.add("The replicas share this machine's disk and CPUs; --ssh gives each its own.");
+    }
+    List<String> falls =
+        rows.stream()
+            .filter(row -> row.fall() != null)
+            .map(row -> row.name() + " " + row.fall().words())
+            .toList();
+    if (!falls.isEmpty()) {
+      notes.add("v fell, and has its lower rate: " + Phrases.first(MAX_NAMED, "; ", falls) + ".");
+    }
+    List<String> busy =
+        rows.stream().filter(MachineNotes::fillsGeneratorsCore).map(Tradeoff::name).toList();
+    if (!busy.isEmpty()) {
+      notes.add(
+          "The load generator's one core limits " + Phrases.first(MAX_NAMED, ", ", busy) + ".");
     }
     List<String> batching =
         rows.stream()
@@ -59,6 +79,16 @@ public final class MachineNotes {
                     .formatted(
                         who, Phrases.first(MAX_NAMED, ", ", names.stream().distinct().toList()))));
     return notes;
+  }
+
+  private static boolean fillsGeneratorsCore(Tradeoff row) {
+    long busy =
+        Summary.used(row.observations()).stream()
+            .filter(it ->
+                it.metrics().getOrDefault(Metric.GENERATOR_CPU_NS.label(), 0.0)
+                    > WHOLE_CORE * it.durationNs())
+            .count();
+    return 2 * busy > row.summary().used();
   }
 
   /** Returns whether a log that syncs each commit when alone made fewer syncs on W replicas. */

@@ -106,9 +106,9 @@ public record ResultTable(List<Tradeoffs> tradeoffs, boolean isBrief) {
         "What is lost if all machines lose power at once. A bound is the log's configured limit, in"
             + " time and in commits. An unbounded log never syncs by itself.");
     terms.put(
-        "machine loss",
-        "What is lost if the leader's machine is gone for good. Writes wait until you start another"
-            + " leader.");
+        "machines may fail",
+        "How many may stay away or reboot at once while nothing is lost and a leader can start."
+            + " Writes wait until you start it.");
     terms.put(
         "guarantee",
         "The worst failure that the log promises to survive. This run has no test of it.");

@@ -1,11 +1,14 @@
 package org.ackmark.results.table;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.ackmark.results.HostUse;
+import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
@@ -103,7 +106,8 @@ final class Section {
         rows.isEmpty()
             ? "no valid block"
             : (used.getMin() < used.getMax() ? used.getMin() + " to " : "")
-                + Quantities.count(used.getMax(), "block");
+                + Quantities.count(used.getMax(), "block")
+                + window();
     return Phrases.joined(
         " · ",
         work.titled(" · "),
@@ -111,8 +115,27 @@ final class Section {
         blocks);
   }
 
+  /** The rate of a store depends on how long it has run. A window includes its last sync. */
+  private String window() {
+    long[] ns =
+        loads.getLast().rows().stream()
+            .filter(row -> row.summary().measured() && row.point().benchmark().equals("store-put"))
+            .flatMap(row -> Summary.used(row.observations()).stream())
+            .mapToLong(Observation::durationNs)
+            .sorted()
+            .toArray();
+    return ns.length == 0
+        ? ""
+        : " of "
+            + Quantities.exactTime(
+                BigDecimal.valueOf(ns[ns.length / 2]).round(new MathContext(2)).longValue());
+  }
+
   private Columns<Tradeoff> arranged(Columns<Tradeoff> table) {
-    table.marked(row -> row.loses().broken() ? "x" : row.status().sign());
+    table.marked(row ->
+        row.loses().broken()
+            ? "x"
+            : row.fall() != null && row.status() == Status.OK ? "v" : row.status().sign());
     return loads.size() > 1
         ? table.grouped(row -> row.point().loadWords())
         : table.grouped(Tradeoff::copies, _ -> "");

@@ -3,6 +3,8 @@ package org.ackmark.results.tradeoff;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.results.Observation;
@@ -19,7 +21,10 @@ import org.ackmark.results.summary.Throughput;
  * @param summary its medians; the percentiles are of the pooled histograms if the run has them
  * @param ratio its rate divided by that of the reference row; null for that row, or if unknown
  * @param lone the same log with one writer; null if that is a row of its own, or was not measured
+ * @param sustained null unless it has run on end
+ * @param fall null if its rate lasted; otherwise the summary has the lower rate
  */
+@RecordBuilder
 public record Tradeoff(
     String name,
     @JsonIgnore Summary summary,
@@ -27,7 +32,72 @@ public record Tradeoff(
     @JsonIgnore boolean isReference,
     PairedRatio ratio,
     @JsonIgnore Summary lone,
-    @JsonUnwrapped Survival loses) {
+    @JsonUnwrapped Survival loses,
+    @JsonIgnore Sustained sustained,
+    Fall fall)
+    implements TradeoffBuilder.With {
+
+  /** Returns the row of one point, with the rate that lasts. Blocks while it reads histograms. */
+  static Tradeoff of(
+      List<Observation> all, LossEvidence evidence, PooledTails tails, List<Sustained> onEnd) {
+    Point point = all.getFirst().point();
+    Optional<Fall> early = Fall.inBlocks(windows(all));
+    List<Observation> lasting =
+        all.stream()
+            .filter(it ->
+                early.isEmpty()
+                    || it.block() >= early.get().block()
+                    || it.status() == Status.FAILED)
+            .toList();
+    Summary summary = tails.summary(lasting);
+    Sustained run =
+        onEnd.stream().filter(it -> it.window().point().equals(point)).findFirst().orElse(null);
+    Tradeoff row =
+        new Tradeoff(
+            point.variant(),
+            summary,
+            lasting,
+            false,
+            null,
+            null,
+            evidence.of(all),
+            run,
+            early.orElse(null));
+    if (!row.ranOnEnd() || windows(lasting).isEmpty()) {
+      return row;
+    }
+    return Fall.onEnd(windows(lasting), run)
+        .map(fall ->
+            row.withFall(fall)
+                .withSummary(
+                    summary.withCost(summary.cost().withCommitsPerSecond(fall.toPerSecond()))))
+        .orElse(row);
+  }
+
+  /** Compared builds share a fall, and an offered load has the rates that it was given. */
+  private static List<Observation> windows(List<Observation> all) {
+    return Summary.used(all).stream()
+        .filter(it ->
+            it.arm() == null
+                && Tradeoffs.WRITES.contains(it.point().benchmark())
+                && Throughput.of(it) != null)
+        .sorted(Comparator.comparingInt(Observation::block))
+        .toList();
+  }
+
+  /** Returns whether it has a long window with a result. */
+  public boolean ranOnEnd() {
+    return sustainedPerSecond() != null;
+  }
+
+  /** Returns the rate of its long window; null without one. */
+  @JsonProperty
+  public Double sustainedPerSecond() {
+    return sustained == null || sustained.window().status() == Status.FAILED
+        ? null
+        : Throughput.of(sustained.window());
+  }
+
   @JsonProperty
   @JsonUnwrapped
   public Point point() {
@@ -70,6 +140,11 @@ public record Tradeoff(
 
   /** Returns its rate divided by that of another row; empty if they share no block. */
   public Optional<PairedRatio> ratioTo(Tradeoff other) {
-    return Throughput.ratio(observations, other.observations);
+    return Throughput.ratio(
+        observations, other.observations, lastingShare() / other.lastingShare());
+  }
+
+  private double lastingShare() {
+    return fall == null || fall.block() != null ? 1 : fall.toPerSecond() / fall.fromPerSecond();
   }
 }

@@ -28,6 +28,7 @@ import org.ackmark.results.summary.Work;
  */
 public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> rows) {
   private static final String PUTS = "store-put";
+  static final List<String> WRITES = List.of("commit", PUTS);
 
   /** The logs against which the others are priced; the last one that a table has is taken. */
   private static final List<String> BASELINES = List.of("group", "sync");
@@ -51,12 +52,10 @@ public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> 
   public static List<Tradeoffs> of(
       List<Observation> observations, LossEvidence evidence, PooledTails tails) {
     List<Tradeoff> all = new ArrayList<>();
+    List<Sustained> onEnd = tails.run() == null ? List.of() : Sustained.in(tails.run());
     for (List<Observation> own :
         Groups.by(observations, it -> Arrays.<Object>asList(it.point(), it.arm())).values()) {
-      Summary summary = tails.summary(own);
-      all.add(
-          new Tradeoff(
-              summary.point().variant(), summary, own, false, null, null, evidence.of(own)));
+      all.add(Tradeoff.of(own, evidence, tails, onEnd));
     }
     List<Tradeoffs> tables = new ArrayList<>();
     byWork(all).forEach((work, rows) -> tables.addAll(byLoad(work, rows)));
@@ -76,7 +75,7 @@ public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> 
 
   /** Builds, faults, zones and background I/O have comparisons of their own. */
   private boolean comparesWrites() {
-    return List.of("commit", PUTS).contains(work.benchmark())
+    return WRITES.contains(work.benchmark())
         && rows.stream()
             .allMatch(row ->
                 row.arm() == null
@@ -146,15 +145,7 @@ public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> 
       Work work, RowNames names, List<Tradeoff> plain, List<Tradeoff> lone) {
     List<Tradeoff> rows =
         plain.stream()
-            .map(row ->
-                new Tradeoff(
-                    names.of(row.point()),
-                    row.summary(),
-                    row.observations(),
-                    false,
-                    null,
-                    twin(row, lone),
-                    row.loses()))
+            .map(row -> row.withName(names.of(row.point())).withLone(twin(row, lone)))
             .sorted(ORDER)
             .toList();
     List<Tradeoff> priced =
@@ -172,14 +163,9 @@ public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> 
             .map(row ->
                 !priced.contains(row)
                     ? row
-                    : new Tradeoff(
-                        row.name(),
-                        row.summary(),
-                        row.observations(),
-                        row.equals(base),
-                        row.equals(base) ? null : row.ratioTo(base).orElse(null),
-                        row.lone(),
-                        row.loses()))
+                    : row.equals(base)
+                        ? row.withIsReference(true)
+                        : row.withRatio(row.ratioTo(base).orElse(null)))
             .toList());
   }
 }

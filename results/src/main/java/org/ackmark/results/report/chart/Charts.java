@@ -19,6 +19,7 @@ public final class Charts {
           new ForecastChart(),
           new FaultChart(),
           new LoadChart(),
+          new SustainedChart(),
           new PercentileChart(),
           new HeatChart(),
           new ThroughputChart(),

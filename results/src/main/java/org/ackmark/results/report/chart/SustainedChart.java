@@ -1,0 +1,79 @@
+package org.ackmark.results.report.chart;
+
+import java.util.List;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.LinearScale;
+import org.ackmark.results.report.svg.Plot;
+import org.ackmark.results.report.svg.Plot.Spot;
+import org.ackmark.results.report.svg.SeriesStyle;
+import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.tradeoff.Sustained;
+import org.ackmark.results.tradeoff.Sustained.Interval;
+import org.ackmark.results.tradeoff.Tradeoff;
+
+/** Plots the rate over time of the rows that ran for some seconds on end. */
+final class SustainedChart extends Chart<Tradeoff> {
+  private static final double HEIGHT = 300;
+  private static final double NAMES = 110;
+
+  SustainedChart() {
+    super(
+        "sustained",
+        "Does the rate last?",
+        "Each line is a row that ran without a pause, with snapshots and a cleaned log.");
+  }
+
+  @Override
+  public List<Tradeoff> panels(RunView run) {
+    return !run.files().contains(Sustained.FILE)
+        ? List.of()
+        : run.tradeoffs().stream()
+            .flatMap(it -> it.rows().stream())
+            .filter(row -> row.ranOnEnd() && row.sustained().intervals().size() > 1)
+            .toList();
+  }
+
+  @Override
+  public String message(List<Tradeoff> rows) {
+    return rows.stream()
+        .filter(row -> row.fall() != null)
+        .map(row -> row.name() + " fell " + row.fall().words())
+        .findFirst()
+        .orElse("No row that ran on end fell clearly below its short windows");
+  }
+
+  @Override
+  public Columns<Interval> numbers(Tradeoff row) {
+    return Columns.of(row.sustained().intervals())
+        .text("row", _ -> row.name())
+        .number("from", it -> Quantities.time(it.startNs()))
+        .number("puts/s", it -> Quantities.rate(it.perSecond()));
+  }
+
+  @Override
+  public void draw(List<Tradeoff> rows, List<Tradeoff> ofAllRuns, Canvas canvas) {
+    List<Interval> all =
+        ofAllRuns.stream().flatMap(row -> row.sustained().intervals().stream()).toList();
+    LinearScale seconds =
+        LinearScale.upTo(all.stream().mapToDouble(it -> it.startNs() / 1e9).max().orElse(1));
+    LinearScale rates =
+        LinearScale.upTo(all.stream().mapToDouble(Interval::perSecond).max().orElse(1));
+    Plot plot = new Plot(canvas, canvas.strip(HEIGHT), "puts/s", "", NAMES, seconds, rates);
+    plot.up(Quantities::rate).across(Quantities::plain, "seconds");
+    for (Tradeoff row : rows) {
+      List<Spot> spots =
+          row.sustained().intervals().stream()
+              .map(it ->
+                  new Spot(
+                      it.startNs() / 1e9,
+                      it.perSecond(),
+                      false,
+                      row.name() + ": " + Quantities.rate(it.perSecond())))
+              .toList();
+      plot.line(row.name(), new SeriesStyle(rows.indexOf(row)), "", spots);
+    }
+    plot.names();
+  }
+}

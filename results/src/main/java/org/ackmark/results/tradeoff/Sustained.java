@@ -1,0 +1,95 @@
+package org.ackmark.results.tradeoff;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ackmark.results.Checks;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Replication;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.latency.HistogramFiles;
+import org.ackmark.results.latency.LatencyInterval;
+
+/**
+ * A row that ran for some seconds on end, after the blocks. Immutable.
+ *
+ * @param intervals its rate over time, usually in each second; the last sync is not among them
+ */
+public record Sustained(Observation window, List<Interval> intervals) {
+  public static final String FILE = "sustained.json";
+
+  /** The rate from {@code startNs} after the window began until the next interval. */
+  public record Interval(long startNs, double perSecond) {}
+
+  private record All(List<Sustained> rows) {
+    All {
+      rows = List.copyOf(Checks.present("rows", rows));
+    }
+  }
+
+  public Sustained {
+    Checks.present("window", window);
+    intervals = List.copyOf(Checks.present("intervals", intervals));
+  }
+
+  /** Returns those that a run has stored. */
+  static List<Sustained> in(Path run) {
+    return Files.exists(run.resolve(FILE))
+        ? RunDirectory.open(run).object(FILE, All.class).rows
+        : List.of();
+  }
+
+  /** Stores a window whose histograms are in the run. Durable on return. */
+  public static void add(Observation window, RunDirectory run) {
+    List<LatencyInterval> all =
+        window.histogram() == null
+            ? List.of()
+            : HistogramFiles.readLog(run.path().resolve(window.histogram() + ".hlog"));
+    List<Interval> intervals = new ArrayList<>();
+    for (int i = 0;
+        i < all.size() - 1;
+        i++) { // an interval without a write is not stored, and counts for the one before
+      Instant start = all.get(i).startedAt();
+      long ns = Math.max(1, Duration.between(start, all.get(i + 1).startedAt()).toNanos());
+      intervals.add(
+          new Interval(
+              Duration.between(all.getFirst().startedAt(), start).toNanos(),
+              all.get(i).histogram().count() * 1e9 / ns));
+    }
+    List<Sustained> rows = new ArrayList<>(in(run.path()));
+    rows.add(new Sustained(window, intervals));
+    run.write(FILE, new All(rows));
+  }
+
+  /**
+   * Returns the rows that have yet to run on end: the advised ones, and after a fall those that
+   * write faster than any row has been shown to keep up.
+   */
+  public static Stream<Tradeoff> wanted(List<Tradeoff> rows, List<String> advised) {
+    List<Tradeoff> measured = rows.stream().filter(row -> row.perSecond() != null).toList();
+    double keptUp =
+        measured.stream()
+            .filter(Tradeoff::ranOnEnd)
+            .mapToDouble(Sustained::copiesPerSecond)
+            .max()
+            .orElse(0);
+    boolean fell = rows.stream().anyMatch(row -> row.fall() != null);
+    return Stream.concat(
+            measured.stream().filter(row -> advised.contains(row.name())),
+            measured.stream().filter(row -> fell && Fall.MIN_SHARE * copiesPerSecond(row) > keptUp))
+        .filter(row -> row.sustained() == null);
+  }
+
+  /** Replicas on one machine share its disk. */
+  private static double copiesPerSecond(Tradeoff row) {
+    return row.perSecond()
+        * Replication.of(row.point())
+            .filter(on -> !on.placement().equals("hosts"))
+            .map(Replication::replicas)
+            .orElse(1);
+  }
+}
