@@ -2,6 +2,7 @@ package org.ackmark.bench.floor;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.ackmark.bench.machine.probe.Floor;
 import org.ackmark.bench.machine.probe.Slice;
 import org.ackmark.bench.measure.Assignment;
@@ -80,7 +81,7 @@ final class Sides implements AutoCloseable {
           Trial.open(
               assignment(buffered, folder, load),
               TrialRules.of(warmUp, true),
-              log -> OpenedLog.on(replicas.again(log.options(), Level.WRITTEN), false),
+              log -> OpenedLog.on(replicas.again(log.options(), Level.WRITTEN), Optional.empty()),
               load.loop(1));
     }
   }

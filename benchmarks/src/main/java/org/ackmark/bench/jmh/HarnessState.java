@@ -72,9 +72,12 @@ class HarnessState {
     boolean store = loop.work().startsWith("store-");
     Disks disks = Handicap.GIVEN::disk;
     snapshots = params != null && "1".equals(params.getParam("snapshots"));
-    StoreOptions options = snapshots ? StoreOptions.BOUNDED : StoreOptions.DEFAULTS;
+
     table = assignment.turns() == null ? null : Path.of(assignment.turns());
     TrialRules rules = rules(assignment.log().spec(), params, store);
+    StoreOptions options =
+        snapshots || rules.roomRecords() > 0 ? StoreOptions.BOUNDED : StoreOptions.DEFAULTS;
+    snapshots &= rules.roomRecords() == 0; // a slow row rightly has none in most windows
     trial =
         Trial.open(
             assignment,

@@ -1,7 +1,10 @@
 package org.ackmark.bench.measure;
 
 import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.ackmark.wal.store.Bytes;
@@ -17,7 +20,11 @@ import org.ackmark.wal.store.KeyValue;
 final class AsyncPutLoad implements Load {
   private static final long POLL_INTERVAL_NS = 1_000_000;
 
+  /** The thread of a completion must not wait, because the snapshot may need it. */
+  private static final Executor LATER = CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS);
+
   private final KeyValue store;
+  private final Callable<Boolean> full;
   private final StoreKeys keys;
   private final WriterGroup group;
   private final Writer writer;
@@ -26,8 +33,10 @@ final class AsyncPutLoad implements Load {
   private final AtomicInteger queued = new AtomicInteger();
   private final AtomicInteger outstanding = new AtomicInteger();
 
-  AsyncPutLoad(KeyValue store, StoreKeys keys, WriterGroup group, int inFlight) {
+  AsyncPutLoad(
+      KeyValue store, Callable<Boolean> full, StoreKeys keys, WriterGroup group, int inFlight) {
     this.store = store;
+    this.full = full;
     this.keys = keys;
     this.group = group;
     this.writer = group.add();
@@ -56,6 +65,10 @@ final class AsyncPutLoad implements Load {
 
   private void put() {
     try {
+      if (full.call()) {
+        LATER.execute(() -> inTurn(this::putIfOpen));
+        return;
+      }
       Bytes key = keys.key(writer.choose(keys.count()));
       Bytes value = writer.value();
       int size = writer.lastSize();
@@ -63,7 +76,7 @@ final class AsyncPutLoad implements Load {
       store
           .putAsync(key, value)
           .whenComplete((_, failure) -> inTurn(() -> completed(size, startNs, failure)));
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       fail(e);
     }
   }
@@ -74,6 +87,10 @@ final class AsyncPutLoad implements Load {
       return;
     }
     writer.committed(size, startNs, System.nanoTime());
+    putIfOpen();
+  }
+
+  private void putIfOpen() {
     if (group.isOpen()) {
       put();
     } else {
@@ -89,6 +106,7 @@ final class AsyncPutLoad implements Load {
   private void inTurn(Runnable step) {
     steps.add(step);
     if (queued.getAndIncrement() == 0) {
+      group.generator = Thread.currentThread();
       do {
         steps.remove().run();
       } while (queued.decrementAndGet() > 0);

@@ -33,7 +33,11 @@ public record ClosedLoop(ThreadKind threads, int writers, String work) implement
     int count = smallGroups ? Math.min(writers, Load.FEW_WRITERS) : writers;
     return threads == ThreadKind.CALLBACKS && work.equals(PUT)
         ? new AsyncPutLoad(
-            target.opened().store(), new StoreKeys(target.assignment().keys()), group, count)
+            target.opened().store(),
+            target::isFull,
+            new StoreKeys(target.assignment().keys()),
+            group,
+            count)
         : load(threads, count, target, WriterOperation.named(work, target), group);
   }
 

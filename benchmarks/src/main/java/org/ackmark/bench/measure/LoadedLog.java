@@ -93,7 +93,11 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
           keys.fill(opened, group.records(), puts::incrementAndGet);
         }
       }
-      return new LoadedLog(new Target(assignment, opened, cleans, group), group, watchdog, commits);
+      return new LoadedLog(
+          new Target(assignment, opened, rules.withCleans(cleans), group),
+          group,
+          watchdog,
+          commits);
     } catch (IOException | InterruptedException | RuntimeException e) {
       try (opened) {
         throw e;

@@ -67,6 +67,7 @@ final class Meter {
     Iteration next = new Iteration();
     boolean client = log.replication() != null && log.replication().protocol() == Protocol.ETCD;
     next.fault = fault;
+    next.generator = group.generator;
 
     next.series = new TimeSeries(group, log.runDirectory() != null, durationNs, fault);
     next.watch = new IterationWatch(target, group, usage, limit, next.series);
@@ -226,6 +227,9 @@ final class Meter {
   /** Reads the counters whose growth counts only while the writers work. */
   private Readings workCounters() {
     Readings now = new Readings();
+    long cpuNs =
+        iteration.generator == null ? -1 : THREADS.getThreadCpuTime(iteration.generator.threadId());
+    now.put(Metric.GENERATOR_CPU_NS, cpuNs < 0 ? null : cpuNs);
     if (!sharesDisk) {
       syncs.flatMap(SyncCounter::read).ifPresent(it -> now.put(Metric.DEVICE_SYNCS, it.withFua()));
       now.put(Metric.READ_BYTES, ProcessIo.readBytes().orElse(null));
@@ -248,6 +252,7 @@ final class Meter {
   private static final class Iteration {
     boolean fault;
     boolean working;
+    Thread generator; // null if unknown
     TimeSeries series;
     IterationWatch watch;
     ClientShare client; // null unless this process is only a client

@@ -29,9 +29,12 @@ public final class Target implements CommitTarget, AutoCloseable {
   private final StoreKeys keys;
   private final boolean foreign;
   private final Cleaner cleaner; // null if the log is not cleaned
+  private final WriteBack writeBack; // null if a window does not wait for it
+  private final long roomRecords;
   private boolean replicaIsSilent;
 
-  Target(Assignment assignment, OpenedLog opened, boolean cleans, WriterGroup group) {
+  Target(Assignment assignment, OpenedLog opened, TrialRules rules, WriterGroup group) {
+    this.roomRecords = rules.roomRecords();
     this.assignment = assignment;
     this.spec = assignment.log().spec();
     this.opened = opened;
@@ -42,15 +45,23 @@ public final class Target implements CommitTarget, AutoCloseable {
         opened.store() instanceof LogStore store
             ? new CleanedLog.UnderStore(store)
             : log == null ? null : new CleanedLog.Bare(log);
+    this.writeBack =
+        rules.paysWriteBack() && cleaned != null
+            ? new WriteBack(cleaned, Optional.ofNullable(opened.replicas()))
+            : null;
     this.cleaner =
-        cleans && cleaned != null && spec.fileMethod().isPresent()
+        rules.cleans() && cleaned != null && spec.fileMethod().isPresent()
             ? new Cleaner(cleaned, spec, assignment.log().recordBytes(), group)
             : null;
   }
 
   /** Returns a target for a log that the caller has opened, and that is never cleaned. */
   public static Target of(Assignment assignment, Wal log) {
-    return new Target(assignment, new OpenedLog(log, null, null, log::counters), false, null);
+    return new Target(
+        assignment,
+        new OpenedLog(log, null, null, log::counters),
+        TrialRules.of(WarmUp.NONE, false),
+        null);
   }
 
   @Override
@@ -96,6 +107,23 @@ public final class Target implements CommitTarget, AutoCloseable {
     return opened.store();
   }
 
+  /**
+   * Returns whether the writers must wait for the store's snapshot. A log that never syncs would
+   * otherwise outrun a slow disk until that is full.
+   *
+   * @throws IOException if that snapshot has failed
+   */
+  boolean isFull() throws IOException {
+    if (roomRecords == 0 || !(opened.store() instanceof LogStore store)) {
+      return false;
+    }
+    if (store.housekeepingFailure().isPresent()) {
+      Exception cause = store.housekeepingFailure().get();
+      throw new IOException("a snapshot failed: " + cause.getMessage(), cause);
+    }
+    return store.visibleLsn() - store.snapshotLsn() > roomRecords;
+  }
+
   /** Returns null under a store. */
   public Wal log() {
     return log;
@@ -123,9 +151,10 @@ public final class Target implements CommitTarget, AutoCloseable {
     return foreign;
   }
 
-  /** See {@link Cleaner#awaitSynced}. */
+  /** See {@link Cleaner#awaitSynced} and {@link WriteBack}. */
   OptionalLong awaitSynced() throws IOException, InterruptedException {
-    return cleaner == null ? OptionalLong.empty() : cleaner.awaitSynced();
+    OptionalLong cleanedNs = cleaner == null ? OptionalLong.empty() : cleaner.awaitSynced();
+    return writeBack == null ? cleanedNs : OptionalLong.of(writeBack.await());
   }
 
   /**

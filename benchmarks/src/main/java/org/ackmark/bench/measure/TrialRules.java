@@ -25,6 +25,9 @@ import org.ackmark.results.latency.Quantile;
  *     runs
  * @param rehearsed whether it is one of many short trials in a JVM that has rehearsed them
  * @param warmsInTurns whether the compared builds take turns in the last part of their warm-up too
+ * @param paysWriteBack whether a window lasts until every replica has synced its records
+ * @param roomRecords if positive, a store takes snapshots by itself, and the writers wait while
+ *     more records than this await one
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @RecordBuilder
@@ -38,7 +41,9 @@ public record TrialRules(
     long seed,
     String backgroundFolder,
     boolean rehearsed,
-    boolean warmsInTurns)
+    boolean warmsInTurns,
+    boolean paysWriteBack,
+    long roomRecords)
     implements TrialRulesBuilder.With {
   /** The system property that passes the rules to a JVM of JMH. */
   public static final String PROPERTY = "ackmark.rules";
@@ -57,7 +62,18 @@ public record TrialRules(
   /** Returns the rules for windows of exactly the requested length. */
   public static TrialRules of(WarmUp warmUp, boolean cleans) {
     return new TrialRules(
-        warmUp, cleans, 0, false, Watchdog.timeoutNs(), Scenario.PLAIN, 0, null, false, false);
+        warmUp,
+        cleans,
+        0,
+        false,
+        Watchdog.timeoutNs(),
+        Scenario.PLAIN,
+        0,
+        null,
+        false,
+        false,
+        false,
+        0);
   }
 
   /** Returns the rules for a comparison with an older build that lacks {@code TrialRules}. */

@@ -29,6 +29,12 @@ public final class WriterGroup {
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
   private volatile boolean open;
 
+  /**
+   * The thread that has last made the load of all writers; null if each has its own. Read while
+   * they are idle.
+   */
+  Thread generator;
+
   /** Creates a closed group without writers. */
   public WriterGroup(int recordBytes, boolean repeatsRecord) {
     this(recordBytes, repeatsRecord, Scenario.PLAIN, 0, Integer.MAX_VALUE);

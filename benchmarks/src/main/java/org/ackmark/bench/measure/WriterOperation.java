@@ -20,10 +20,10 @@ public interface WriterOperation {
     return switch (work) {
       case ClosedLoop.COMMIT -> commit(target);
       case "append" -> append(target);
-      case "store-put" -> put(store, keys);
+      case "store-put" -> put(target, keys);
       case "store-get" -> get(store, keys);
       case "store-scan" -> scan(store, keys);
-      case "store-mix" -> mix(store, keys, target.assignment().getPercent());
+      case "store-mix" -> mix(store, put(target, keys), keys, target.assignment().getPercent());
       default -> throw new IllegalArgumentException("work=" + work);
     };
   }
@@ -46,8 +46,12 @@ public interface WriterOperation {
     };
   }
 
-  private static WriterOperation put(KeyValue store, StoreKeys keys) {
+  private static WriterOperation put(Target target, StoreKeys keys) {
+    KeyValue store = target.opened().store();
     return writer -> {
+      while (target.isFull()) {
+        Thread.sleep(1);
+      }
       Bytes key = keys.key(writer.choose(keys.count()));
       Bytes value = writer.value();
       long start = System.nanoTime();
@@ -75,8 +79,9 @@ public interface WriterOperation {
   }
 
   /** Gets in {@code getPercent} of 100 operations, puts otherwise. Only puts are timed. */
-  private static WriterOperation mix(KeyValue store, StoreKeys keys, int getPercent) {
-    WriterOperation put = put(store, keys);
+  private static WriterOperation mix(
+      KeyValue store, WriterOperation put, StoreKeys keys, int getPercent) {
+
     return writer -> {
       if (writer.choose(100) >= getPercent) {
         put.once(writer);

@@ -1,6 +1,8 @@
 package org.ackmark.bench.profile;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.subject.LogSpec;
 
 /**
@@ -15,8 +17,13 @@ import org.ackmark.bench.subject.LogSpec;
  * @param warmUpBytes largest number of bytes that the log may write during the warm-up
  * @param ratisWarmUp how long Apache Ratis runs before it is measured. JIT compilation takes
  *     several times as long for Ratis as for any other log
+ * @param sustainNs if positive, stores run as in production, and the advised ones also for this
+ *     long on end. Then {@code bytes} limits the log that awaits a snapshot, and ends no window
  */
-public record Limits(long timeNs, long bytes, WarmUp warmUp, long warmUpBytes, WarmUp ratisWarmUp) {
+@RecordBuilder
+public record Limits(
+    long timeNs, long bytes, WarmUp warmUp, long warmUpBytes, WarmUp ratisWarmUp, long sustainNs)
+    implements LimitsBuilder.With {
   /** The defaults for keys that a profile leaves out. */
   public static final Limits DEFAULT = new Limits(2_000_000_000L, 256L << 20, WarmUp.AUTO);
 
@@ -27,7 +34,7 @@ public record Limits(long timeNs, long bytes, WarmUp warmUp, long warmUpBytes, W
    * length is fixed.
    */
   public Limits(long timeNs, long bytes, WarmUp warmUp) {
-    this(timeNs, bytes, warmUp, warmUp.automatic() ? bytes : bytes / WARM_UP_SHARE, warmUp);
+    this(timeNs, bytes, warmUp, warmUp.automatic() ? bytes : bytes / WARM_UP_SHARE, warmUp, 0);
   }
 
   /** Returns how long the log of a point runs before it is measured. */
@@ -37,5 +44,17 @@ public record Limits(long timeNs, long bytes, WarmUp warmUp, long warmUpBytes, W
 
   public boolean hasOwnWarmUpBytes() {
     return warmUpBytes != new Limits(timeNs, bytes, warmUp).warmUpBytes;
+  }
+
+  /**
+   * Returns whether a point is a store that takes snapshots and cleans its log while it is
+   * measured.
+   */
+  public boolean sustains(Point point) {
+    return sustainNs > 0
+        && point.benchmark().usesStore()
+        && point.benchmark().writesLog()
+        && point.log().fileMethod().isPresent()
+        && point.log().replication().filter(on -> on.protocol() != Protocol.LOG).isEmpty();
   }
 }

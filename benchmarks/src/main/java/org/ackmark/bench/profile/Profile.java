@@ -66,6 +66,12 @@ public record Profile(
     Map<String, String> leftOut)
     implements ProfileBuilder.With {
 
+  /** A lone put beside a heavier load is measured only for its median. */
+  private static final long LONE_WINDOW_NS = 100_000_000;
+
+  /** More than a store can write, so that no window of a cleaned one ends early. */
+  private static final long MAX_BYTES_PER_NS = 16;
+
   public Profile {
     variants = List.copyOf(variants);
     workloads = List.copyOf(workloads);
@@ -98,6 +104,21 @@ public record Profile(
   public List<Point> points() {
     // An override can make workloads equal, and a block must hold each point only once.
     return workloads.stream().flatMap(w -> w.points(variants).stream()).distinct().toList();
+  }
+
+  /** Returns the limits at which a point's window and its warm-up end. */
+  public Limits limitsOf(Point point) {
+    if (!limits.sustains(point)) {
+      return limits;
+    }
+    boolean lone = point.writers() == 1 && points().stream().anyMatch(it -> it.writers() > 1);
+    long timeNs = lone ? Math.min(LONE_WINDOW_NS, limits.timeNs()) : limits.timeNs();
+    long bytes = Math.max(limits.bytes(), MAX_BYTES_PER_NS * timeNs);
+    return limits.with().timeNs(timeNs).bytes(bytes).warmUpBytes(bytes).build();
+  }
+
+  public boolean sustains() {
+    return points().stream().anyMatch(limits::sustains);
   }
 
   /** Returns a copy with a seed, which makes its {@code Schedule} repeatable. */
@@ -233,6 +254,9 @@ public record Profile(
     }
     if (rehearsalNs > 0) {
       tree.put("rehearsalNs", rehearsalNs);
+    }
+    if (limits.sustainNs() > 0) {
+      tree.put("sustainNs", limits.sustainNs());
     }
     if (limits.hasOwnWarmUpBytes()) {
       tree.put("warmUpBytes", limits.warmUpBytes());

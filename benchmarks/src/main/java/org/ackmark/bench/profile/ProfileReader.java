@@ -25,7 +25,15 @@ import org.ackmark.bench.measure.WarmUp;
  */
 public final class ProfileReader {
   static final List<String> OBSERVATION_KEYS =
-      List.of("time", "bytes", "warmUp", "warmUpBytes", "keptWarmUp", "rehearsal", "ratisWarmUp");
+      List.of(
+          "time",
+          "bytes",
+          "warmUp",
+          "warmUpBytes",
+          "keptWarmUp",
+          "rehearsal",
+          "ratisWarmUp",
+          "sustain");
   static final List<String> RACE_KEYS = List.of("finalists", "openLoadPercent");
 
   private static final Rule<Boolean> FIGURES = Rule.choice(List.of(true, false), Profile::figures);
@@ -209,7 +217,13 @@ public final class ProfileReader {
     long warmUpBytes =
         observation.one("warmUpBytes", Rule.between("1MiB", "1TiB"), given.warmUpBytes());
     WarmUp ratisWarmUp = observation.one("ratisWarmUp", WARM_UP, given.warmUp());
-    return new Limits(given.timeNs(), given.bytes(), given.warmUp(), warmUpBytes, ratisWarmUp);
+    return new Limits(
+        given.timeNs(),
+        given.bytes(),
+        given.warmUp(),
+        warmUpBytes,
+        ratisWarmUp,
+        observation.one("sustain", Rule.between("0s", "24h"), 0L));
   }
 
   /**

@@ -12,6 +12,7 @@ import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.replicas.spec.Fault;
+import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.scenario.SizeMix;
 import org.ackmark.results.BackgroundPlace;
@@ -42,11 +43,13 @@ record WorkloadReader(
     Parameter.ALL.forEach(each -> values.put(each, each.read(fields)));
     refuseIf(
         values.get(Parameter.SNAPSHOTS).contains(1L)
-            && (replications.stream().anyMatch(Optional::isPresent)
+            && (replications.stream()
+                    .flatMap(Optional::stream)
+                    .anyMatch(on -> on.protocol() != Protocol.LOG)
                 || run.stream().anyMatch(this::isWithoutFiles)),
         fields,
         Parameter.SNAPSHOTS,
-        "needs a single log that has files; omit it, or 'quorum' and variant 'memory'");
+        "needs a log that has files; omit it, or other protocols and variant 'memory'");
     for (SizeMix sizes : Parameter.RECORD_SIZES.read(fields)) {
       boolean sized = fields.given().contains(Parameter.RECORD_BYTES.key());
       refuseIf(sized, fields, Parameter.RECORD_SIZES, "replaces 'recordBytes'; give only one");

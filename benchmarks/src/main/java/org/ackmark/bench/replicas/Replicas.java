@@ -32,6 +32,7 @@ import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.log.LogCluster;
 import org.ackmark.quorum.log.LogOptions;
 import org.ackmark.quorum.log.QuorumWal;
+import org.ackmark.quorum.log.ReplicaState;
 import org.ackmark.quorum.net.EmulatedLinks;
 import org.ackmark.quorum.net.LocalTimer;
 import org.ackmark.quorum.net.Network;
@@ -44,6 +45,7 @@ import org.ackmark.quorum.register.ReadRepair;
 import org.ackmark.quorum.register.RegisterOptions;
 import org.ackmark.quorum.register.RegisterStore;
 import org.ackmark.wal.Level;
+import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.WalOptions;
@@ -92,6 +94,7 @@ public final class Replicas implements AutoCloseable {
   private final List<Wal> logs = new ArrayList<>(); // of the leader in this process
   private final LongAdder requests = new LongAdder(); // sent by registers
   private RunningReplica own; // the replica in this process; null if it leads a log
+  private QuorumWal led; // null for other protocols
   private EtcdCluster etcd; // null for other protocols
   private final Deque<AutoCloseable> opened = new ArrayDeque<>(); // the last one first
 
@@ -291,8 +294,12 @@ public final class Replicas implements AutoCloseable {
   }
 
   public KeyValue store() throws IOException, InterruptedException {
+    return store(StoreOptions.DEFAULTS);
+  }
+
+  public KeyValue store(StoreOptions onLog) throws IOException, InterruptedException {
     return switch (replication.protocol()) {
-      case LOG -> afterOutage(LogStore.open(disk(), leader(true), StoreOptions.DEFAULTS));
+      case LOG -> afterOutage(LogStore.open(disk(), leader(true), onLog));
       case ABD, LWW -> registers();
       case RATIS -> ratis();
       case ETCD -> etcd();
@@ -351,8 +358,34 @@ public final class Replicas implements AutoCloseable {
             nodes.workers(),
             LogOptions.DEFAULTS.withTimes(timeout(), retry()));
     LogOpener counted = ReplicaConfig.counting(LogOpener.of(options), logs);
-    return QuorumWal.opener(
-        cluster, counted, snapshots, nodes::serve, hosts == null ? _ -> {} : hosts::started);
+    return QuorumWal.opener(cluster, counted, snapshots, nodes::serve, this::started);
+  }
+
+  private void started(QuorumWal log) {
+    led = log;
+    if (hosts != null) {
+      hosts.started(log);
+    }
+  }
+
+  /**
+   * Returns the LSN up to which all replicas that answer have synced. A planned fault excuses them.
+   */
+  public long syncedByAll() {
+    if (led == null
+        || replication.fault() != Fault.NONE
+        || (zoned != null && replication.link().layout().down() != null)) {
+      return Long.MAX_VALUE;
+    }
+    return led.replicas().values().stream()
+        .filter(it -> it.sinceAnswer().filter(since -> since.compareTo(timeout()) < 0).isPresent())
+        // A follower that syncs on its network's thread is silent meanwhile, but one that has
+        // failed is not.
+        .filter(it ->
+            it.problem().isEmpty() || it.sinceAnswer().get().compareTo(retry().multipliedBy(2)) > 0)
+        .mapToLong(ReplicaState::durableLsn)
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
   /** A replica that is far away must not count as silent. */
@@ -361,8 +394,12 @@ public final class Replicas implements AutoCloseable {
     return LogOptions.DEFAULTS.retry().plusNanos(2 * farthestNs);
   }
 
+  /** The sync of a log that never syncs by itself may have hundreds of MiB to write. */
   private Duration timeout() {
-    return replication.fault() == Fault.NONE ? TIMEOUT : FAULT_TIMEOUT;
+    boolean backlog =
+        options.variant().policy() == Variant.Policy.NEVER
+            && replication.quorum().level() != Level.SYNCED;
+    return replication.fault() == Fault.NONE && !backlog ? TIMEOUT : FAULT_TIMEOUT;
   }
 
   private void openAll(ReplicaConfig part) throws IOException, InterruptedException {

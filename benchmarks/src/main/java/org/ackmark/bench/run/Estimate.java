@@ -23,13 +23,13 @@ import org.ackmark.wal.WalOptions;
  */
 record Estimate(Schedule schedule, long timeNs, long maxBytes) {
   static Estimate of(Profile profile, JvmReuse reuse, Schedule schedule, CostModel cost) {
-    Limits limits = profile.limits();
     int probes = profile.blocks() + 1;
     double timeNs = (double) probes * cost.probeNs();
-    double bytes = (double) probes * cost.probeBytes() + stockBytes(schedule, limits);
+    double bytes = (double) probes * cost.probeBytes() + stockBytes(schedule, profile.limits());
     Set<String> running = new HashSet<>();
     for (List<Point> block : schedule.blocks()) {
       for (Point point : block) {
+        Limits limits = profile.limitsOf(point);
         if (reuse.rehearses(point)) {
           double eachNs =
               point.scenario().windowNs(limits.timeNs())

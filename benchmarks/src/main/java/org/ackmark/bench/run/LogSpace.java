@@ -26,6 +26,18 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
   private static final long BACKGROUND_BYTES = 256L << 20;
   private static final int GROWING_WARM_UP_SHARE = 4;
   private static final int COLD_REPLICAS_FACTOR = 10;
+
+  /**
+   * A bounded store logs this much between snapshots, counting at least so many bytes beside each
+   * value.
+   */
+  private static final long SNAPSHOT_EVERY_BYTES = 64L << 20;
+
+  private static final long MIN_BYTES_BESIDE_VALUE = 10;
+
+  /** Every stock of segments has so many beyond its bytes. */
+  private static final long STOCK_SEGMENTS = 4;
+
   private static final long BLOCK_BYTES = 4096;
   private static final long PAGE_BYTES = 4096;
 
@@ -47,7 +59,10 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
     long logBytes = new LogSpace(point, limits, subject.arm() != null).maxBytes();
     long background = point.value(Parameter.BACKGROUND_WRITER) > 0 ? BACKGROUND_BYTES : 0;
     long snapshots =
-        2 * point.value(Parameter.SNAPSHOTS) * storedBytes(point); // the old and the new
+        2
+            * (limits.sustains(point) ? 1 : point.value(Parameter.SNAPSHOTS))
+            * point.log().replicas()
+            * storedBytes(point); // the old and the new
     return Stream.of(
         new LogFiles.Need(subject.folderName(), subject.files().neededBytes(logBytes)),
         new LogFiles.Need(
@@ -79,7 +94,39 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
     return point.value(Parameter.KEYS) * (point.recordBytes() + BYTES_BESIDE_VALUE);
   }
 
+  /**
+   * Returns how many records may await a snapshot: at least those for two; 0 unless the point is
+   * sustained.
+   */
+  long roomRecords() {
+    long perSnapshot =
+        Math.max(SNAPSHOT_EVERY_BYTES, storedBytes(point))
+            / (point.recordBytes() + MIN_BYTES_BESIDE_VALUE);
+    return limits.sustains(point)
+        ? Math.max(2 * perSnapshot, roomBytes() / (point.recordBytes() + BYTES_BESIDE_VALUE))
+            + point.writers()
+        : 0;
+  }
+
+  /** More would only postpone the wait for a disk that is too slow. */
+  private long roomBytes() {
+    return Math.min(limits.bytes(), STOCK_SEGMENTS * SNAPSHOT_EVERY_BYTES);
+  }
+
+  /** A single log that is cleaned pays through its cleaner. */
+  boolean paysWriteBack() {
+    LogSpec log = point.log();
+    return limits.sustains(point)
+        || (log.syncsOnlyOnRequest()
+            && log.fileMethod().isPresent()
+            && point.benchmark().writesLog()
+            && (log.replication().isPresent() || !isCleaned(point)));
+  }
+
   long maxBytes() {
+    if (limits.sustains(point)) {
+      return roomRecords() * (point.recordBytes() + BYTES_BESIDE_VALUE);
+    }
     long stored = storedBytes(point);
     long loaded = limits.bytes() + warmUpBytes(false);
     boolean cleaned = isCleaned(point) && !(compatible && point.log().syncsOnlyOnRequest());
@@ -105,6 +152,9 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
    */
   long likelyBytes(Floors floors) {
     LogSpec log = point.log();
+    if (limits.sustains(point)) { // the segments that such a store keeps in the long run
+      return Math.max(0, roomBytes() - STOCK_SEGMENTS * log.options().orElseThrow().segmentBytes());
+    }
     Long syncNs = floors.referenceP50Ns();
     boolean prepares =
         log.provider().isPresent()

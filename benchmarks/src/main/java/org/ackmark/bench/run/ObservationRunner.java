@@ -29,6 +29,7 @@ import org.ackmark.bench.session.ObservationFactory;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.results.Observation;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.Quantile;
 import org.ackmark.wal.Level;
@@ -54,6 +55,9 @@ record ObservationRunner(
 
   /** A commit may take this much longer than the probed sync. */
   private static final double SYNC_TIME_MARGIN = 1.3;
+
+  /** The compiler gains more from another round than from a longer window. */
+  private static final long MAX_REHEARSED_NS = 250_000_000;
 
   /**
    * Makes the observations of one point: one, or one for each arm. A failure inside a JVM becomes
@@ -101,8 +105,10 @@ record ObservationRunner(
   TrialResult unrecorded(PlannedObservation subject) throws IOException, InterruptedException {
     Point point = subject.point();
     Preparation files = prepare(subject, subject.folderName(), new Floors(List.of()));
-    WarmUp warmUp = arms.reuse().warmUp(point, profile.limits(), true);
-    long windowNs = point.scenario().windowNs(2 * profile.limits().timeNs());
+    Limits limits = profile.limitsOf(point);
+    limits = limits.withTimeNs(Math.min(MAX_REHEARSED_NS, limits.timeNs()));
+    WarmUp warmUp = arms.reuse().warmUp(point, limits, true);
+    long windowNs = point.scenario().windowNs(2 * limits.timeNs());
     return new JmhFork(
             arms.of(subject),
             parts.file("rehearsal.part"),
@@ -113,6 +119,21 @@ record ObservationRunner(
             assignment(subject, files, null, true, windowNs, null),
             rules(subject, warmUp).rehearsedWith(0),
             new JmhFork.Iterations(warmUp.lastIterationNs(), windowNs, 1));
+  }
+
+  /** Measures a point in one long window, whose score is none of the blocks'. */
+  Observation sustained(PlannedObservation subject) throws IOException, InterruptedException {
+    Floors floors = new Floors(List.of());
+    Limits limits = profile.limits();
+    Profile longer =
+        profile.withLimits(
+            limits
+                .withTimeNs(limits.sustainNs())
+                .withWarmUp(arms.reuse().warmUp(subject.point(), limits, false)));
+    return new ObservationRunner(arms, replicaHosts, recording, parts, longer, pulse)
+        .run(List.of(subject), floors)
+        .getFirst()
+        .observation(floors, null);
   }
 
   /** Lets each arm warm up while the others rest, then measures them in alternating slices. */
@@ -173,7 +194,7 @@ record ObservationRunner(
   /** A window with bursts is not extended either, and is as long as its byte limit allows. */
   private long windowNs(Point point, Floors floors) {
     BackgroundIo io = point.scenario().background();
-    long timeNs = profile.limits().timeNs();
+    long timeNs = profile.limitsOf(point).timeNs();
     if (io == null) {
       return timeNs;
     }
@@ -207,7 +228,8 @@ record ObservationRunner(
     Path resultFile = parts.file(subject.fileName() + ".part");
     Path outputFile = parts.file(subject.fileName() + ".txt");
     ArmHost host = arms.of(subject);
-    WarmUp warmUp = arms.reuse().warmUp(subject.point(), profile.limits(), host.isFresh());
+    WarmUp warmUp =
+        arms.reuse().warmUp(subject.point(), profile.limitsOf(subject.point()), host.isFresh());
     long warmUpNs =
         arms.compatible() ? warmUp.expectedNs(subject.log(), true) : warmUp.lastIterationNs();
     Assignment assignment =
@@ -224,9 +246,13 @@ record ObservationRunner(
       result = result.markedIfShort(profile.limits().timeNs());
     }
 
-    if (result.failure() == null) {
+    if (result.failure() == null && !subject.isSustained()) {
       ScoreCorrection.apply(
-          resultFile, result, table != null || subject.log().syncsOnlyOnRequest());
+          resultFile,
+          result,
+          table != null
+              || subject.log().syncsOnlyOnRequest()
+              || profile.limits().sustains(subject.point()));
       parts.done(resultFile, subject.fileName());
     }
     return new ObservationAttempt(
@@ -245,10 +271,13 @@ record ObservationRunner(
       return TrialRules.compatibleFor(subject.log());
     }
     Scenario scenario = subject.point().scenario();
+    LogSpace space = new LogSpace(subject.point(), profile.limits(), false);
     TrialRules rules =
         TrialRules.of(warmUp, LogSpace.isCleaned(subject.point()))
             .with(scenario, recording.run().seed(), recording.backgroundFolder(scenario))
-            .withWarmsInTurns(warmsInTurns(subject));
+            .withWarmsInTurns(warmsInTurns(subject))
+            .withPaysWriteBack(subject.arm() == null && space.paysWriteBack())
+            .withRoomRecords(space.roomRecords());
     boolean extended =
         profile.showsResults() && !subject.inTurns() && scenario.background() == null;
     if (arms.reuse().rehearses(subject.point())) {
@@ -271,8 +300,8 @@ record ObservationRunner(
       boolean freshJvm,
       long windowNs,
       Path histograms) {
-    Limits limits = profile.limits();
     Point point = subject.point();
+    Limits limits = profile.limitsOf(point);
     return new Assignment(
         point.log().name(),
         MeasuredLog.of(

@@ -28,6 +28,16 @@ import org.ackmark.wal.io.FileMethod;
 record PlannedObservation(int block, int position, Point point, String arm) {
   private static final long MAX_PROBED_BYTES = 16L << 20;
   private static final int DIRECT_BLOCK_BYTES = 4096;
+  private static final int SUSTAINED_POSITION = Integer.MAX_VALUE;
+
+  /** Returns the long window of a point, which follows the last block. */
+  static PlannedObservation sustained(Point point, int lastBlock) {
+    return new PlannedObservation(lastBlock, SUSTAINED_POSITION, point, null);
+  }
+
+  boolean isSustained() {
+    return position == SUSTAINED_POSITION;
+  }
 
   LogSpec log() {
     return point().log();
@@ -113,6 +123,6 @@ record PlannedObservation(int block, int position, Point point, String arm) {
 
   String fileName() {
     String point = arm() == null ? point().id() : point().id() + "_" + arm();
-    return point + "_block-" + (block + 1);
+    return point + (isSustained() ? "_sustained" : "_block-" + (block + 1));
   }
 }

@@ -144,8 +144,9 @@ public class RunCommand extends RecordingCommand {
   @Option(
       names = "--time",
       description =
-          "With two builds, measure until the gate is decided, but at most this long (default:"
-              + " about 20 blocks). -p blocks=N measures exactly N blocks instead.")
+          "With tradeoffs, lengthen the windows so that the run takes this long. With two builds,"
+              + " measure until the gate is decided, but at most this long (default: about 20"
+              + " blocks). -p blocks=N measures exactly N blocks instead.")
   @Within(min = "1s", max = "24h")
   private Long time;
 
@@ -352,12 +353,12 @@ public class RunCommand extends RecordingCommand {
   /** A comparison measures until it is decided, unless the user has chosen its blocks. */
   private RunPlan deciding(RunPlan plan, String name) {
     if (plan.arms().isEmpty()) {
-      typed()
-          .refuse(
-              "applies only to a comparison of builds; add --against, or remove it",
-              "--margin",
-              "--time");
-      return plan;
+      String why = "applies only to a comparison of builds%s; add --against, or remove it";
+      typed().refuse(why.formatted(""), "--margin");
+      if (!plan.profile().sustains()) {
+        typed().refuse(why.formatted(", or to tradeoffs"), "--time");
+      }
+      return time == null ? plan : plan.lasting(time);
     }
     boolean fixed =
         overrides(name).stream().anyMatch(change -> change.key().equals("blocks"))

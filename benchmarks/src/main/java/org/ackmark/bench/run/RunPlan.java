@@ -60,6 +60,8 @@ record RunPlan(
 
   private static final int MAX_BLOCKS = 1_000;
 
+  private static final long MIN_WINDOW_NS = 100_000_000;
+
   /** A wider margin is decided by the few sets of JVMs that any verdict needs. */
   private static final double FINE_MARGIN_PERCENT = 5;
 
@@ -109,6 +111,9 @@ record RunPlan(
           .filter(foreign::containsKey)
           .flatMap(log -> foreign.get(log).tunings().stream())
           .forEach(tuning -> named.add(tuning.name()));
+    }
+    if (!choice.arms().isEmpty()) { // builds take short turns, and an older one can't clean a store
+      read = read.withLimits(read.limits().withSustainNs(0));
     }
     Profile asked = read.withForeignLogs(foreign.values()).onlyVariants(named);
     Profile seeded = seed.isPresent() ? asked.withSeed(seed.getAsLong()) : asked;
@@ -177,6 +182,31 @@ record RunPlan(
         session, longer, schedule(longer, schedule.seed(), arms, builds), arms, builds, asked);
   }
 
+  /** Returns a copy with the longest windows that let the whole run end within about this time. */
+  RunPlan lasting(long timeNs) {
+    long shortestNs = withWindow(MIN_WINDOW_NS).estimate().timeNs();
+    if (timeNs < shortestNs) {
+      throw new UsageException(
+          "--time is too short: these rows need %s; give more, or choose fewer with --variant or --quorum"
+              .formatted(Quantities.duration(shortestNs)));
+    }
+    long stepNs = withWindow(2 * MIN_WINDOW_NS).estimate().timeNs() - shortestNs;
+    return withWindow(
+        (1 + (timeNs - shortestNs) / Math.max(MIN_WINDOW_NS, stepNs)) * MIN_WINDOW_NS);
+  }
+
+  private RunPlan withWindow(long windowNs) {
+    Limits limits = profile.limits();
+    long sustainNs = (long) ((double) limits.sustainNs() * windowNs / limits.timeNs());
+    return new RunPlan(
+        session,
+        profile.withLimits(limits.withTimeNs(windowNs).withSustainNs(sustainNs)),
+        schedule,
+        arms,
+        builds,
+        question);
+  }
+
   /** A fixed warm-up would save no time, and a recovery needs a cold JVM. */
   private boolean armsCanKeepJvms() {
     return profile.limits().warmUp().automatic()
@@ -240,6 +270,13 @@ record RunPlan(
       return "until decided, within %s; at most %s written, usually far less"
           .formatted(
               Quantities.duration(question.timeLimitNs()), Quantities.size(estimate().maxBytes()));
+    }
+    if (profile.sustains()) {
+      return "%s, about %s, windows of %s, writing at full speed"
+          .formatted(
+              Quantities.count(schedule.observations().size(), "observation"),
+              Quantities.duration(estimate().timeNs()),
+              Quantities.exactTime(profile.limits().timeNs()));
     }
     return estimate().summary() + (reuse().rehearsalNs() > 0 ? "; usually far less" : "");
   }
@@ -334,7 +371,7 @@ record RunPlan(
     return new Schedule(schedule.seed(), blocks, schedule.arms());
   }
 
-  /** Returns the time for what follows the blocks: power cuts, and an open load. */
+  /** Returns the time for what follows the blocks: long windows, power cuts, and an open load. */
   long laterStagesNs() {
     int foreign = foreign().size();
     int finalists = profile.finalists() > 0 ? profile.finalists() : foreign;
@@ -342,7 +379,12 @@ record RunPlan(
     long eachNs = profile.limits().warmUp().ns() + profile.limits().timeNs() + BESIDE_OPEN_LOAD_NS;
     int rates = foreign > 0 ? profile.openLoadPercents().size() : 0;
     long cutsNs = powerCutsNs() + ReplicaPowerCuts.of(this).timeNs();
-    return cutsNs + eachNs * rates * logs * profile.blocks();
+    long sustainedNs =
+        profile.sustains()
+            ? Math.min(SustainedRows.USUAL_COUNT, profile.points().size())
+                * profile.limits().sustainNs()
+            : 0;
+    return sustainedNs + cutsNs + eachNs * rates * logs * profile.blocks();
   }
 
   /** Returns the time for all simulated power cuts, if no earlier run has simulated them. */

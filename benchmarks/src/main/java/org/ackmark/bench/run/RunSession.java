@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.machine.UsageCounter;
+import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Disturbance;
@@ -48,6 +49,9 @@ sealed class RunSession implements Experiment permits CostAndLoss {
   /** The version if builds are compared. */
   private static final int ARMS_METHOD_VERSION = 11;
 
+  /** Is added to the first three if a window waits for the syncs of a store or of all replicas. */
+  private static final int WRITE_BACK_VERSIONS = 4;
+
   private final RunPlan plan;
   private final List<PlannedObservation> subjects;
   private final BlockProbe probe;
@@ -76,15 +80,18 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     return new Identity(methodVersion(), plan.profile().name(), profile, plan.schedule().seed());
   }
 
-  /** The next change of method takes a number above all four. */
+  /** The next change of method takes a number above 14. */
   private int methodVersion() {
     if (!plan.arms().isEmpty()) {
       return ARMS_METHOD_VERSION;
     }
-    if (!plan.foreign().isEmpty()) {
-      return THIRD_PARTY_METHOD_VERSION;
-    }
-    return plan.reuse().replicatedWarmUpNs() > 0 ? KEPT_METHOD_VERSION : METHOD_VERSION;
+    Profile profile = plan.profile();
+    boolean pays =
+        profile.points().stream()
+            .anyMatch(it -> new LogSpace(it, profile.limits(), false).paysWriteBack());
+    int builtIn = plan.reuse().replicatedWarmUpNs() > 0 ? KEPT_METHOD_VERSION : METHOD_VERSION;
+    return (plan.foreign().isEmpty() ? builtIn : THIRD_PARTY_METHOD_VERSION)
+        + (pays ? WRITE_BACK_VERSIONS : 0);
   }
 
   @Override
@@ -165,6 +172,9 @@ sealed class RunSession implements Experiment permits CostAndLoss {
           runner,
           new ProgressLine(recording.console(), isSequential() ? 0 : left, leftNs),
           recording);
+      if (plan.profile().sustains() && plan.profile().showsResults()) {
+        new SustainedRows(runner, rehearsal).measure(observations());
+      }
       parts.discard();
     }
     long written = counter.read().since(before).deviceBytes().orElse(0);

@@ -38,17 +38,17 @@ public record OpenedLog(Wal log, KeyValue store, Replicas replicas, Supplier<Wal
   public static OpenedLog log(MeasuredLog measured, Disks disks)
       throws IOException, InterruptedException {
     if (measured.replication() != null) {
-      return onReplicas(measured, disks, false);
+      return on(replicas(measured, disks), Optional.empty());
     }
     Wal log = measured.spec().open(measured.folder(), disks);
     return new OpenedLog(log, null, null, log::counters);
   }
 
-  /** Opens a store like {@link #log}. The options apply to Ackmark's store on a single log. */
+  /** Opens a store like {@link #log}. The options apply to Ackmark's store on a log. */
   public static OpenedLog store(MeasuredLog measured, Disks disks, StoreOptions options)
       throws IOException, InterruptedException {
     if (measured.replication() != null) {
-      return onReplicas(measured, disks, true);
+      return on(replicas(measured, disks), Optional.of(options));
     }
     Optional<StoreProvider> foreign = measured.spec().provider().flatMap(LogProvider::store);
     if (foreign.isPresent()) {
@@ -63,21 +63,19 @@ public record OpenedLog(Wal log, KeyValue store, Replicas replicas, Supplier<Wal
     return new OpenedLog(null, store, null, store::counters);
   }
 
-  private static OpenedLog onReplicas(MeasuredLog measured, Disks disks, boolean store)
+  private static Replicas replicas(MeasuredLog measured, Disks disks)
       throws IOException, InterruptedException {
-    return on(
-        new Replicas(
-            measured.replication(), measured.options(), measured.folder(), disks, measured.hosts()),
-        store);
+    return new Replicas(
+        measured.replication(), measured.options(), measured.folder(), disks, measured.hosts());
   }
 
   /** Opens a log or a store on replicas, which are closed with it, or if this fails. */
-  public static OpenedLog on(Replicas replicas, boolean store)
+  public static OpenedLog on(Replicas replicas, Optional<StoreOptions> store)
       throws IOException, InterruptedException {
     try {
       return new OpenedLog(
-          store ? null : replicas.log(),
-          store ? replicas.store() : null,
+          store.isPresent() ? null : replicas.log(),
+          store.isPresent() ? replicas.store(store.get()) : null,
           replicas,
           replicas::counters);
     } catch (IOException | InterruptedException | RuntimeException e) {

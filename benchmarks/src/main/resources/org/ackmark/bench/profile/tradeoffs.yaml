@@ -1,13 +1,11 @@
 description: Puts into the store on four logs, alone and on three and five replicas, with what each survives; about five minutes.
-blocks: 8
+blocks: 6
 observation:
-  time: 250ms
-  bytes: 256MiB # of each replica
-  warmUpBytes: 64MiB
-  rehearsal: 50s
+  time: 1s
+  bytes: 256MiB # of log that may await a snapshot
+  rehearsal: 45s
+  sustain: 6s
 powerCuts: 1s
-log:
-  segmentBytes: 8MiB
 variants: [sync, group, async, mmap]
 workloads:
   - benchmark: store-put

@@ -2,6 +2,7 @@ package org.ackmark.bench.measure;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -16,6 +17,22 @@ import org.junit.jupiter.api.Test;
 
 class AsyncPutLoadTest {
   private final WriterGroup group = new WriterGroup(16, false, Scenario.PLAIN, 1, 16);
+
+  private final AtomicInteger waits = new AtomicInteger();
+
+  @Test
+  void shouldNotPutWhileTheStoreIsFullNorStopForGood() throws Exception {
+    waits.set(200);
+    start(
+            () -> {
+              assertTrue(waits.get() < 0);
+              group.setOpen(false);
+              return CompletableFuture.completedFuture(true);
+            })
+        .drain();
+    group.throwIfFailed();
+    assertEquals(1, group.completed());
+  }
 
   @Test
   void shouldNotOverflowTheStackWithAStoreThatCompletesAtOnce() throws Exception {
@@ -53,7 +70,8 @@ class AsyncPutLoadTest {
                 getClass().getClassLoader(),
                 new Class<?>[] {KeyValue.class},
                 (_, _, _) -> put.get());
-    Load load = new AsyncPutLoad(store, new StoreKeys(10), group, 64);
+    Load load =
+        new AsyncPutLoad(store, () -> waits.getAndDecrement() > 0, new StoreKeys(10), group, 64);
     group.setOpen(true);
     load.start(0);
     return load;

@@ -21,7 +21,8 @@ class TradeoffsIT {
       String options =
           "run tradeoffs --json --allow-busy --variant sync --quorum 3/2/2 -p blocks=1 -p"
               + " observation.rehearsal=1ms -p observation.time=50ms -p observation.bytes=16MiB -p"
-              + " observation.warmUpBytes=4MiB -p log.segmentBytes=1MiB";
+              + " observation.warmUpBytes=4MiB -p log.segmentBytes=1MiB -p"
+              + " observation.sustain=100ms";
       Invocation run =
           Invocation.of(
               Stream.concat(

@@ -1,13 +1,22 @@
 package org.ackmark.bench.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.cli.Invocation;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.ProfileReader;
+import org.ackmark.bench.session.SessionOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,5 +61,29 @@ class TradeoffsPlanTest {
             .sorted()
             .collect(Collectors.joining(" "));
     assertEquals("alone " + quorums, planned, dry.err());
+  }
+
+  private RunPlan plan(String... changes) {
+    return RunPlan.of(
+        SessionOptions.in(folder),
+        "tradeoffs",
+        List.of(),
+        Change.parse(List.of(changes)),
+        List.of(),
+        new ArmChoice(Optional.empty(), List.of(), false, Optional.empty()),
+        OptionalLong.empty());
+  }
+
+  @Test
+  void shouldFillTheGivenTimeWithLongerWindowsInTheSameSpace() {
+    long timeNs = Duration.ofMinutes(30).toNanos();
+    RunPlan longer = plan("workloads.snapshots=auto").lasting(timeNs);
+    assertEquals((double) timeNs, (double) longer.estimate().timeNs(), 0.02 * timeNs);
+    assertTrue(longer.profile().limits().timeNs() > 10 * plan().profile().limits().timeNs());
+    assertEquals(plan().neededBytes(), longer.neededBytes());
+    assertEquals(plan().neededBytes(), plan("observation.bytes=2GiB").neededBytes());
+    assertTrue(plan().neededBytes() < 4L << 30);
+    assertTrue(plan("observation.bytes=2GiB", "observation.sustain=0s").neededBytes() > 5L << 30);
+    assertThrows(UsageException.class, () -> plan().lasting(1_000_000_000));
   }
 }

@@ -1,0 +1,62 @@
+package org.ackmark.bench.run;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.bench.profile.Profile;
+import org.ackmark.bench.session.Recording;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.crash.Losses;
+import org.ackmark.results.crash.ReplicaLosses;
+import org.ackmark.results.report.RunSections;
+import org.ackmark.results.tradeoff.LossEvidence;
+import org.ackmark.results.tradeoff.Sustained;
+import org.ackmark.results.tradeoff.Tradeoff;
+import org.ackmark.results.tradeoff.Tradeoffs;
+
+/**
+ * Runs the advised rows for some seconds on end, because a cache or burst credits can flatter short
+ * windows. If one falls, the advice may change, and faster rows may fall too; so those run next.
+ */
+record SustainedRows(ObservationRunner runner, Rehearsal rehearsal) {
+  /** How many rows are usually advised, for estimates. */
+  static final int USUAL_COUNT = 3;
+
+  /** Stores each result as it ends, and keeps those of a resumed run. Blocks meanwhile. */
+  void measure(List<Observation> observations) throws IOException, InterruptedException {
+    Recording recording = runner.recording();
+    for (Optional<PlannedObservation> next = next(observations);
+        next.isPresent();
+        next = next(observations)) {
+      rehearsal.precede(next.get());
+      recording
+          .console()
+          .progress(
+              "running for %s on end: %s"
+                  .formatted(
+                      Quantities.duration(runner.profile().limits().sustainNs()),
+                      next.get().title()));
+      Observation window = runner.sustained(next.get());
+      recording.throwIfStopped();
+      Sustained.add(window, recording.results());
+    }
+  }
+
+  private Optional<PlannedObservation> next(List<Observation> observations) {
+    Recording recording = runner.recording();
+    Profile profile = runner.profile();
+    LossEvidence evidence =
+        new LossEvidence(Losses.unknown(), ReplicaLosses.NONE, recording.results().findings());
+    RunSections soFar =
+        RunSections.of(recording.run(), observations, evidence, recording.results().path());
+    List<Tradeoff> rows = Tradeoffs.main(soFar.tradeoffs()).map(Tradeoffs::rows).orElse(List.of());
+    return Sustained.wanted(rows, soFar.answers().advised())
+        .flatMap(row ->
+            profile.points().stream()
+                .filter(profile.limits()::sustains)
+                .map(point -> PlannedObservation.sustained(point, profile.blocks() - 1))
+                .filter(it -> it.resultPoint().equals(row.point())))
+        .findFirst();
+  }
+}
