@@ -42,7 +42,7 @@ public final class ReplicationOptions {
       split = ",",
       description =
           "Replicate the logs and stores: N replicas with read quorum R and write quorum W, such as"
-              + " 3/2/2; repeatable. With only N, W is a majority.")
+              + " 3/2/2 or '2 of 3'; repeatable. With only N, W is a majority.")
   private List<String> quorums = new ArrayList<>();
 
   @Option(

@@ -57,7 +57,7 @@ public record ReplicaTerms(
    *     option's name
    */
   public static ReplicaTerms parse(String text, Failures failures, Placement placement) {
-    Matcher matcher = FORM.matcher(text.strip());
+    Matcher matcher = FORM.matcher(Replication.Numbers.slashed(text.strip()));
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
           "must be a number such as 3, or N/R/W such as 3/2/2, not '" + text + "'");
@@ -74,7 +74,7 @@ public record ReplicaTerms(
     }
     int w = Math.clamp(Integer.parseInt(matcher.group(3)), 1, n);
     String nearest = n + "/" + (n - w + 1) + "/" + w;
-    if (!nearest.equals(text.strip())) {
+    if (!nearest.equals(matcher.group())) {
       throw new IllegalArgumentException(
           "can't be %s: N must be from %s to %s, W at most N, and R equal to N - W + 1; did"
                   .formatted(text, MIN_REPLICAS, Quorum.MOST_REPLICAS)
@@ -143,16 +143,19 @@ public record ReplicaTerms(
    * was synced, or on another replica.
    */
   public boolean keeps(LogSpec log, CrashKind crash) {
+    if (failures == Failures.ONE && writes() == 1 && crash != CrashKind.PROCESS) {
+      return false; // the machine with the only copy may stay away
+    }
     return crash.crashClass().coveredBy(log.guarantee()) || leavesACopy();
   }
 
   /**
    * Returns whether each record outlives the failure on other replicas, even if none has synced it.
-   * A zone may also come back without its copies, and help to start the next leader.
+   * A machine or a zone may also come back without its copies, and help to start the next leader.
    */
   public boolean leavesACopy() {
     return switch (failures) {
-      case ONE -> writes() > 1;
+      case ONE -> mayForget(n, writes()) > 0;
       case ZONE -> decisive().zoning(writes()).fullestReplicas() <= mayForget(n, writes());
       case ALL -> false;
     };
@@ -190,12 +193,13 @@ public record ReplicaTerms(
       notes.add(
           "Replicas must sync before acknowledging. Otherwise a zone could restart without its"
               + " unsynced records, and the next leader could lose acknowledged records.");
+    } else if (failures == Failures.ONE && writes() == n) {
+      notes.add(
+          "No machine may stay away: each write and each start of a leader needs all replicas.");
     } else if (failures == Failures.ONE && !synced) {
       notes.add(
-          "Acknowledged records can be lost if a machine restarts without its unsynced records. To"
-              + " avoid this loss, the restarted machine must catch up before another machine"
-              + " fails. Until it has caught up, it must not become leader or take part in a"
-              + " leader's recovery. Use --failures all to require synced replicas.");
+          "A machine that restarts without its unsynced records must catch up before another"
+              + " fails.");
     }
     return notes;
   }

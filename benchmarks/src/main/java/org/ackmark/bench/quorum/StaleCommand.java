@@ -68,8 +68,8 @@ final class StaleCommand extends ResultCommand {
       names = "--quorum",
       paramLabel = "N/R/W",
       description =
-          "Number of replicas, read quorum and write quorum (default: N/1/1). By default, N is 3"
-              + " unless --processes, --namespaces, --ssh or --hosts sets it.")
+          "Number of replicas, read quorum and write quorum, or '2 of 3' (default: N/1/1). By"
+              + " default, N is 3 unless --processes, --namespaces, --ssh or --hosts sets it.")
   private String quorum;
 
   @Option(

@@ -67,7 +67,7 @@ record SyncFloor(double syncNs, boolean serial) {
             .formatted(
                 Quantities.time(leastNs),
                 asked.replicas().isPresent()
-                    ? "unsynced replicas (--failures one)"
+                    ? "unsynced replicas (--quorum '3 of 4' --failures one)"
                     : "a setting that allows data loss (such as --lose 100ms)",
                 Quantities.time(term.limitNs() * syncNs / leastNs)));
   }

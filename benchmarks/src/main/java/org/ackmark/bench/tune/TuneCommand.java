@@ -152,9 +152,9 @@ public final class TuneCommand extends RecordingCommand {
       names = QUORUM,
       paramLabel = "N|N/R/W",
       description =
-          "Replica count N, or N/R/W with read and write quorums, such as 3/2/2 (default: W is a"
-              + " majority). The tuner then chooses whether replicas must receive, write or sync a"
-              + " record before acknowledging it.")
+          "Replica count N, or N/R/W with read and write quorums, such as 3/2/2 or '2 of 3'"
+              + " (default: W is a majority). The tuner then chooses whether replicas must receive,"
+              + " write or sync a record before acknowledging it.")
   @Formerly("--replicas")
   private String replicas;
 

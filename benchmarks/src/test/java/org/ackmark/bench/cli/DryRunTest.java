@@ -9,11 +9,13 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DryRunTest {
   @TempDir private Path folder;
@@ -100,5 +102,20 @@ class DryRunTest {
   void shouldRefuseADirectoryWithOtherFiles(String words) throws IOException {
     Files.createFile(Files.createDirectory(folder.resolve("data")).resolve("mine"));
     assertEquals(2, dry(words).code());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"run tradeoffs --list", "quorum run --list", "load", "tune --rate 1k/s"})
+  void shouldNotRefuseTheTablesWordsForAQuorum(String command) {
+    Function<String, Invocation> with =
+        quorum ->
+            Invocation.of(
+                Stream.concat(
+                        Stream.of(command.split(" ")), Stream.of("--dry-run", "--quorum", quorum))
+                    .toArray(String[]::new));
+    Invocation taken = with.apply("3 of 4");
+    assertEquals(0, taken.code(), taken.err());
+    assertTrue(taken.out().matches("(?s).*(4.2.3|3 of 4).*"), taken.out());
+    assertEquals(2, with.apply("4 of 3").code());
   }
 }

@@ -92,7 +92,7 @@ class CandidatesTest {
     assertEquals(List.of("plain-file", "hasty"), tried(process).subList(0, 2));
   }
 
-  private static Candidates replicated(ReplicaTerms.Failures failures) {
+  private static Candidates replicated(String quorum, ReplicaTerms.Failures failures) {
     Requirement one = Requirement.parse("p99<2ms,1k/s");
     Requirement three =
         new Requirement(
@@ -100,7 +100,7 @@ class CandidatesTest {
             one.ratePerSecond(),
             one.maxLoss(),
             one.crash(),
-            Optional.of(ReplicaTerms.parse("3", failures, Placement.ONE_PROCESS)),
+            Optional.of(ReplicaTerms.parse(quorum, failures, Placement.ONE_PROCESS)),
             OptionalLong.empty());
     return Candidates.of(
         three, new Candidates.Facts(SYNC_NS, null, 4096), Optional.empty(), List.of());
@@ -108,14 +108,21 @@ class CandidatesTest {
 
   @Test
   void shouldRejectUnsyncedReplicasIfAllMachinesFail() {
-    Candidates all = replicated(ReplicaTerms.Failures.ALL);
+    Candidates all = replicated("3", ReplicaTerms.Failures.ALL);
     assertTrue(tried(all).contains("group on 3/2/2 synced"), tried(all)::toString);
     assertTrue(tried(all).stream().allMatch(title -> title.endsWith("synced")));
     assertEquals(
         "may lose any number of writes when the power of all 3 machines fails",
         reason(all, "async on 3/2/2 received"));
-    Candidates one = replicated(ReplicaTerms.Failures.ONE);
-    assertTrue(tried(one).contains("async on 3/2/2 received"), tried(one)::toString);
+  }
+
+  @Test
+  void shouldRejectUnsyncedReplicasThatLoseWritesInOneReboot() {
+    assertEquals(
+        "may lose any number of writes when the power of one machine fails",
+        reason(replicated("2 of 3", ReplicaTerms.Failures.ONE), "async on 3/2/2 received"));
+    Candidates four = replicated("3 of 4", ReplicaTerms.Failures.ONE);
+    assertTrue(tried(four).contains("async on 4/2/3 received"), tried(four)::toString);
   }
 
   @Test
@@ -127,11 +134,10 @@ class CandidatesTest {
             LogSpec.of(WalOptions.of(Variant.GROUP))
                 .on(Optional.of(alone.replication(Level.RECEIVED))),
             CrashKind.POWER));
-    assertTrue(
-        alone.keeps(
-            LogSpec.of(WalOptions.of(Variant.GROUP))
-                .on(Optional.of(alone.replication(Level.SYNCED))),
-            CrashKind.POWER));
+    LogSpec synced =
+        LogSpec.of(WalOptions.of(Variant.GROUP)).on(Optional.of(alone.replication(Level.SYNCED)));
+    assertFalse(alone.keeps(synced, CrashKind.POWER));
+    assertTrue(alone.keeps(synced, CrashKind.PROCESS));
   }
 
   @Test

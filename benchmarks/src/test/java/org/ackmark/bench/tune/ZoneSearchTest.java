@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 class ZoneSearchTest {
   private static Candidates candidates(Failures failures, CrashKind crash) {
     ReplicaTerms terms =
-        ReplicaTerms.parse("3", failures, Placement.ONE_PROCESS)
+        ReplicaTerms.parse(
+                failures == Failures.ONE ? "3 of 3" : "3", failures, Placement.ONE_PROCESS)
             .in(new ZoneTerms(Zones.read("three-zones"), Optional.empty()));
     Requirement asked =
         new Requirement(

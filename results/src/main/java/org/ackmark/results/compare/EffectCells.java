@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.Map;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.Replication;
+import org.ackmark.results.Zoning;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.Tone;
+import org.ackmark.results.tradeoff.RowNames;
 
 /**
  * Formats the table cells of a performance comparison, for the terminal and for CI reports. Pure.
@@ -36,12 +37,16 @@ public final class EffectCells {
     return e.verdict() == ChangeKind.INCONCLUSIVE && !e.worse() ? -size : size;
   }
 
+  private static String log(Point point) {
+    return new RowNames(List.of(point)).of(point)
+        + (Zoning.of(point).filter(Zoning::emulated).isPresent() ? " (emulated)" : "");
+  }
+
   static String title(Effect effect) {
     Point point = effect.point();
     return point.jmhMode().isPresent()
         ? point.title()
-        : point.variant()
-            + Replication.labelOf(point)
+        : log(point)
             + (point.benchmark().equals("commit") ? " " : " " + point.benchmark() + " ")
             + point.writersLabel();
   }
@@ -56,9 +61,7 @@ public final class EffectCells {
     if (!folded) {
       boolean jmh = effects.stream().anyMatch(e -> e.point().jmhMode().isPresent());
       columns
-          .text(
-              jmh ? "benchmark" : "variant",
-              e -> e.primary() ? e.point().variant() + Replication.labelOf(e.point()) : "")
+          .text(jmh ? "benchmark" : "variant", e -> e.primary() ? log(e.point()) : "")
           .text(jmh ? "threads" : "writers", e -> e.primary() ? e.point().writersLabel() : "");
     }
     columns

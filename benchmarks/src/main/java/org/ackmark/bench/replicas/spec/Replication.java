@@ -41,6 +41,7 @@ public record Replication(
   /** The label of an unreplicated log. */
   public static final String NONE = "none";
 
+  private static final Pattern W_OF_N = Pattern.compile("([0-9]{1,4}) *of *([0-9]{1,4})");
   private static final Pattern NUMBERS = Pattern.compile("([0-9]{1,3})/([0-9]{1,3})/([0-9]{1,3})");
   private static final Pattern LABEL =
       Pattern.compile(
@@ -219,12 +220,12 @@ public record Replication(
 
   public record Numbers(int n, int r, int w) {
     /**
-     * Parses a text such as {@code 3/2/2}: N, R and W.
+     * Parses a text such as {@code 3/2/2} for N, R and W, or {@code 2 of 3}.
      *
      * @throws IllegalArgumentException if the text is invalid
      */
     public static Numbers parse(String text) {
-      Matcher matcher = NUMBERS.matcher(text);
+      Matcher matcher = NUMBERS.matcher(slashed(text));
       if (!matcher.matches()) {
         throw new IllegalArgumentException("must be N/R/W, such as 3/2/2, not '" + text + "'");
       }
@@ -238,6 +239,19 @@ public record Replication(
             e);
       }
       return numbers;
+    }
+
+    /**
+     * Rewrites {@code W of N} as N/R/W, with the least R that sees each write; keeps other texts.
+     */
+    public static String slashed(String text) {
+      Matcher words = W_OF_N.matcher(text.strip());
+      if (!words.matches()) {
+        return text;
+      }
+      int w = number(words, 1);
+      int n = number(words, 2);
+      return n + "/" + Math.max(1, n - w + 1) + "/" + w;
     }
 
     /** Returns the numbers that Ratis uses. */
