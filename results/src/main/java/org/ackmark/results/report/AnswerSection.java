@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.Objective;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.Replication;
 import org.ackmark.results.answer.Answers;
 import org.ackmark.results.report.chart.Chart;
 import org.ackmark.results.report.chart.Charts;
@@ -12,6 +13,8 @@ import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.report.view.Words;
 import org.ackmark.results.table.WorkingVariants;
+import org.ackmark.results.tradeoff.Tradeoff;
+import org.ackmark.results.tradeoff.Tradeoffs;
 
 /**
  * Renders the opening of the HTML report: the benchmark run's recommendations or its main finding.
@@ -46,8 +49,23 @@ final class AnswerSection {
       }
       opening.add(list);
       answers.notes().forEach(note -> opening.add(Html.text("p", "quiet", note)));
+      Tradeoffs.main(run.tradeoffs()).filter(table -> table.operation().equals("put")).stream()
+          .flatMap(table -> table.rows().stream())
+          .filter(row ->
+              answers.all().stream()
+                  .flatMap(answer -> answer.picks().stream().limit(1))
+                  .anyMatch(pick -> pick.variant().equals(row.name())))
+          .forEach(row -> javaLines(run, row).ifPresent(opening::add));
     }
     return opening;
+  }
+
+  private static Optional<Element> javaLines(RunView run, Tradeoff row) {
+    return JavaLines.of(
+            run.variantOf(row.point().variant()),
+            row.observations().getFirst().knobs(),
+            Replication.of(row.point()))
+        .map(lines -> Html.folded("Open " + row.name() + " in Java", Html.text("pre", lines)));
   }
 
   /** Returns a sentence for each objective of the run and its outcome. */
