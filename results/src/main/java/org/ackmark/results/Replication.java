@@ -116,6 +116,14 @@ public record Replication(
     return Math.max(0, 2 * w - n - 1);
   }
 
+  /**
+   * Returns how many of N machines may stay away or reboot while nothing is lost and a leader can
+   * start, which takes max(W, N - W + 1) replicas.
+   */
+  public static int mayFail(int n, int w, boolean synced) {
+    return Math.min(n - w, synced ? w - 1 : mayForget(n, w));
+  }
+
   public Map<String, Object> parameters() {
     Map<String, Object> parameters = new LinkedHashMap<>();
     parameters.put(PROTOCOL, protocol);

@@ -39,6 +39,7 @@ class TradeoffsIT {
       assertEquals(
           List.of("none", "none", "all", "none", "none", "none"), rows.findValuesAsText("extent"));
       assertEquals(Set.of("confirmed"), Set.copyOf(rows.findValuesAsText("check")));
+      assertEquals(List.of("0", "1"), rows.findValuesAsText("machines"));
       assertEquals(2, rows.findValues("loneP50Ns").size());
       for (JsonNode window : json.path("observations")) {
         assertTrue(

@@ -141,7 +141,8 @@ class TuneRecordsTest {
 
   private static Outcome ofStore(StoreLoss.Failure failure, int crashes, String violation) {
     ReplicaLoss.Log log = new ReplicaLoss.Log("group", 1, 1, "SYNCED");
-    StoreLoss store = new StoreLoss(log, true, failure, false, 1, crashes, 0, violation, null);
+    StoreLoss store =
+        new StoreLoss(log, true, failure, false, 1, crashes, 0, violation, null, null);
     return outcome(
         "20k/s",
         it -> new CrashTests(crashTested(it).logs(), List.of(store), CrashTests.NONE.loads()),

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.Replication;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.tradeoff.RowLoss;
 import org.ackmark.results.tradeoff.Survival;
@@ -16,7 +15,8 @@ import org.ackmark.results.tradeoff.Tradeoff;
  *
  * @param words the start of a sentence that ends with a choice
  * @param power the most that a power loss on all machines may lose; null for anything
- * @param machine whether a machine may be lost, after which writes must be able to go on
+ * @param machine whether a machine may stay away or reboot, after which writes must be able to go
+ *     on
  */
 record Need(String words, RowLoss power, boolean machine) {
   /** More would make the answer too long; the table shows every row. */
@@ -71,11 +71,10 @@ record Need(String words, RowLoss power, boolean machine) {
   /** Returns the cells on which the choice of this row rests. */
   List<RowLoss> cells(Tradeoff row) {
     RowLoss worst = power == null ? row.loses().processCrash() : row.loses().powerLoss();
-    return machine ? List.of(worst, row.loses().machineLoss()) : List.of(worst);
+    return machine ? List.of(worst, row.loses().mayFail().loss()) : List.of(worst);
   }
 
   private static boolean survivesMachine(Tradeoff row) {
-    return row.loses().machineLoss().nothing()
-        && Replication.of(row.point()).filter(it -> it.writeQuorum() < it.replicas()).isPresent();
+    return row.loses().mayFail().machines() > 0;
   }
 }

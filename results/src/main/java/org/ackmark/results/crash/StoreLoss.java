@@ -15,6 +15,8 @@ import org.ackmark.results.Labelled;
  * @param crashesLosing how many of them lost an acknowledged put
  * @param violation how the store broke its guarantee; absent if it did not
  * @param coverage what the store did in these runs, with the sizes of its values; may be absent
+ * @param machines for {@code MACHINE}: so many, with the leader, stayed away in half of the crashes
+ *     and rebooted in the others; absent if only the leader stayed away
  */
 public record StoreLoss(
     ReplicaLoss.Log log,
@@ -25,7 +27,8 @@ public record StoreLoss(
     int crashes,
     int crashesLosing,
     String violation,
-    Coverage coverage) {
+    Coverage coverage,
+    Integer machines) {
 
   /**
    * The crashes that confirm a guarantee. Fewer suffice than for random crash states, because each
@@ -41,7 +44,7 @@ public record StoreLoss(
     /** All machines lose power at once, and come back. */
     POWER,
 
-    /** The leader's machine and its disk are lost for good. */
+    /** The leader's machine and its disk are lost for good; see also {@code machines}. */
     MACHINE
   }
 

@@ -2,6 +2,7 @@ package org.ackmark.results.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.ackmark.results.Labelled;
 import org.ackmark.results.Quantities;
@@ -10,6 +11,7 @@ import org.ackmark.results.Status;
 import org.ackmark.results.answer.Answer;
 import org.ackmark.results.answer.StoreRace;
 import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.svg.LinearScale;
 import org.ackmark.results.report.svg.LogScale;
 import org.ackmark.results.report.svg.Track;
 import org.ackmark.results.report.view.RunView;
@@ -41,9 +43,9 @@ final class TradeoffPicture {
     this.choices = choices;
     this.names = new RowNames(table.rows().stream().map(Tradeoff::point).toList());
     List<Tradeoff> all = ofAllRuns.stream().flatMap(it -> it.rows().stream()).toList();
-    LogScale tight = LogScale.around(all.stream().map(Tradeoff::perSecond));
-    // The slowest row needs a bar, and the fastest needs room for its interval.
-    this.rates = new Track(new LogScale(tight.min() / 1.5, tight.max() * 1.1));
+    double fastest =
+        all.stream().map(Tradeoff::perSecond).filter(Objects::nonNull).reduce(1.0, Math::max);
+    this.rates = new Track(LinearScale.upTo(fastest * 1.2)); // with room for its interval
     this.times =
         new Track(LogScale.around(all.stream().flatMap(it -> Stream.of(p50Ns(it), it.p99Ns()))));
   }
@@ -88,7 +90,8 @@ final class TradeoffPicture {
         Element.of("tr", "aspects")
             .add(Html.text("th", Words.sentence(table.operation()) + "s/s").with("colspan", "2"))
             .add(Html.text("th", "Latency"))
-            .add(Html.text("th", "What is lost in a").with("colspan", "3"));
+            .add(Html.text("th", "Lost in a").with("colspan", "2"))
+            .add(Html.text("th", "Machines"));
     Element columns =
         Element.of("tr")
             .add(Html.text("th", "log", "log"))
@@ -105,7 +108,7 @@ final class TradeoffPicture {
                     .add(Html.text("span", "p50", hasLone() ? "lone " + table.operation() : "p50"))
                     .add(times.axis(Quantities::exactTime))
                     .add(Html.text("span", "p99", "p99")));
-    Stream.of("process crash", "power loss", "machine loss")
+    Stream.of("process crash", "power loss", "that may fail")
         .forEach(failure -> columns.add(Html.text("th", "loss", failure)));
     return Element.of("thead").add(aspects).add(columns);
   }
@@ -132,7 +135,9 @@ final class TradeoffPicture {
     } else {
       line.add(rate(row)).add(latency(row));
     }
-    return line.add(row.loses().all().stream().map(this::loss).toList());
+    Stream.of(row.loses().processCrash(), row.loses().powerLoss())
+        .forEach(it -> line.add(loss(it.label(), it)));
+    return line.add(loss(row.loses().mayFail().label(), row.loses().mayFail().loss()));
   }
 
   private Element rate(Tradeoff row) {
@@ -186,9 +191,9 @@ final class TradeoffPicture {
   }
 
   /** Only a tested loss gets the colour of its extent. */
-  private Element loss(RowLoss loss) {
+  private Element loss(String label, RowLoss loss) {
     Labelled kind = loss.check() == RowLoss.Check.CONFIRMED ? loss.extent() : loss.check();
-    Element text = Html.text("span", Words.unbroken(loss.label()).replace("/", "/\u200b"));
+    Element text = Html.text("span", Words.unbroken(label).replace("/", "/\u200b"));
     if (loss.caveat() != null) {
       text.add(footnote(loss.caveat()));
     }
@@ -219,13 +224,13 @@ final class TradeoffPicture {
     return Phrases.joined(
         " ",
         Phrases.joined(", ", table.load().loadWords(), table.work().records())
-            + "; logarithmic axes.",
+            + "; the latency axis is logarithmic.",
         hasLone() ? "Lone " + operation + ": the median with one writer." : "",
         table.reference() == null ? "" : "Ratios are to " + table.reference() + ".",
         "Losses are of acknowledged %ss%s."
             .formatted(operation, bounded ? ", limits in time/" + operation + "s" : ""),
         names.replicated()
-            ? "A crash or power loss hits all replicas, a machine loss the leader."
+            ? "A crash or power loss hits all replicas. A failed machine stays away or reboots."
             : "");
   }
 }

@@ -122,12 +122,19 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
                 : "commits lost in")
         .text("power", "loss", row -> cell(row.loses().powerLoss()));
     return any(row -> Replication.of(row.point()).isPresent())
-        ? columns.text("machine", "loss", row -> cell(row.loses().machineLoss()))
+        ? columns.text(
+            "machines",
+            "may fail",
+            row -> cell(row.loses().mayFail().label(), row.loses().mayFail().loss()))
         : columns;
   }
 
   private String cell(RowLoss loss) {
-    return loss.caveat() == null ? loss.label() : footnotes.starred(loss.label(), loss.caveat());
+    return cell(loss.label(), loss);
+  }
+
+  private String cell(String label, RowLoss loss) {
+    return loss.caveat() == null ? label : footnotes.starred(label, loss.caveat());
   }
 
   private void addNamed(Columns<Tradeoff> columns, String... names) {

@@ -25,8 +25,7 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
   public static final LossEvidence NONE =
       new LossEvidence(Losses.unknown(), ReplicaLosses.NONE, List.of());
 
-  static final String REJOINS =
-      "if the machine stays away; one that reboots and rejoins can lose writes";
+  static final String ONLY_ONE = "this run did not test the failure of more machines";
   static final String STOPS = "but writes stop, because each needs all replicas";
   static final String TIME_OF_EACH =
       "the time limit is each replica's own; one that catches up can stretch it";
@@ -48,14 +47,35 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
   public Survival of(Observation observation) {
     RowTests tests = new RowTests(observation, alone, replicated);
     Point point = observation.point();
-    if (tests.inMemory()) {
-      return new Survival(ALL, ALL, machineLoss(point, tests));
-    }
     Extent killed = point.guarantee() == Guarantee.NOTHING ? Extent.UNBOUNDED : Extent.NONE;
-    return new Survival(
-        tests.check(Failure.PROCESS, claim(killed, null)),
-        powerLoss(point, tests),
-        machineLoss(point, tests));
+    RowLoss process = tests.inMemory() ? ALL : tests.check(Failure.PROCESS, claim(killed, null));
+    RowLoss power = tests.inMemory() ? ALL : powerLoss(point, tests);
+    RowLoss away = machineLoss(point, tests);
+    return new Survival(process, power, away, mayFail(point, tests, power, away));
+  }
+
+  private static MayFail mayFail(Point point, RowTests tests, RowLoss power, RowLoss away) {
+    boolean synced = point.guarantee() == Guarantee.POWER_LOSS;
+    int machines =
+        Replication.of(point)
+            .map(on -> Replication.mayFail(on.replicas(), on.writeQuorum(), synced))
+            .orElse(0);
+    if (away.check() == Check.BROKEN) {
+      return new MayFail(0, away);
+    }
+    if (machines == 0) {
+      return new MayFail(0, ALL);
+    }
+    if (synced && !power.nothing()) { // the count relies on syncs that do not hold
+      return new MayFail(0, power);
+    }
+    if (away.check() == Check.UNTESTED || tests.failed(machines)) {
+      return new MayFail(machines, away);
+    }
+    // Older runs took only the leader away, and rebooted all machines at once.
+    return synced && power.check() == Check.CONFIRMED
+        ? new MayFail(1, away.withCaveat(machines > 1 ? ONLY_ONE : null))
+        : new MayFail(machines, claim(Extent.NONE, "to test reboots, repeat the run"));
   }
 
   private RowLoss powerLoss(Point point, RowTests tests) {
@@ -87,20 +107,15 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
   private RowLoss machineLoss(Point point, RowTests tests) {
     return Replication.of(point)
         .filter(on -> on.replicas() > 1)
-        .map(on -> tests.check(Failure.MACHINE, withoutLeader(point, on)))
+        .map(on -> tests.check(Failure.MACHINE, withoutLeader(on)))
         .orElse(ALL);
   }
 
-  private RowLoss withoutLeader(Point point, Replication on) {
+  private static RowLoss withoutLeader(Replication on) {
     if (on.writeQuorum() == 1) {
       return claim(Extent.UNBOUNDED, null);
     }
-    if (on.writeQuorum() == on.replicas()) {
-      return claim(Extent.NONE, STOPS);
-    }
-    boolean forgets = point.guarantee() != Guarantee.POWER_LOSS || dropsSyncs(point);
-    boolean tolerated = Replication.mayForget(on.replicas(), on.writeQuorum()) > 0;
-    return claim(Extent.NONE, forgets && !tolerated ? REJOINS : null);
+    return claim(Extent.NONE, on.writeQuorum() == on.replicas() ? STOPS : null);
   }
 
   /** The disks of followers do not matter to a log that has none. */

@@ -2,6 +2,7 @@ package org.ackmark.results.tradeoff;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.Guarantee;
@@ -79,6 +80,13 @@ final class RowTests {
         .min(Comparator.comparing(found -> found.check() != Check.BROKEN))
         .orElseGet(
             () -> with(claim, Check.UNTESTED, 0, uncovered(failure).orElseGet(this::remedy)));
+  }
+
+  /** Returns whether so many machines of its store both stayed away and rebooted often enough. */
+  boolean failed(int machines) {
+    return ofStore.stream()
+        .anyMatch(it ->
+            Objects.equals(it.machines(), machines) && it.crashes() >= 2 * StoreLoss.MIN_CRASHES);
   }
 
   private Optional<String> uncovered(Failure failure) {

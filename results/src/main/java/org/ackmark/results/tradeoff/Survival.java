@@ -10,7 +10,8 @@ import java.util.List;
  * @param powerLoss all machines lose power at once, and come back
  * @param machineLoss the leader's machine and its disk are lost for good
  */
-public record Survival(RowLoss processCrash, RowLoss powerLoss, RowLoss machineLoss) {
+public record Survival(
+    RowLoss processCrash, RowLoss powerLoss, RowLoss machineLoss, MayFail mayFail) {
   /** The safest first. */
   public static final Comparator<Survival> ORDER =
       Comparator.comparing(Survival::powerLoss, RowLoss.ORDER)

@@ -19,8 +19,7 @@ class ChoicesTest {
   void shouldGiveFourChoicesOfOneLineWhateverTheNoise() {
     for (int seed = 0; seed < 10; seed++) {
       StoreRun run = StoreRun.ofTwelveRows(seed);
-      assertEquals(
-          List.of("group alone", "group 2 of 3", "async alone", "mmap 2 of 3"), picks(run));
+      assertEquals(List.of("group alone", "group 2 of 3", "async alone", "mmap alone"), picks(run));
       run.answers()
           .all()
           .forEach(it ->
@@ -85,5 +84,13 @@ class ChoicesTest {
 
   private static List<String> picks(StoreRun run) {
     return run.answers().all().stream().map(it -> it.picks().getFirst().variant()).toList();
+  }
+
+  @Test
+  void shouldNotChooseAQuorumThatLosesPutsInOneReboot() {
+    StoreRun run = new StoreRun().add("mmap", 3, 2, 90_000, 90_000);
+    assertFalse(run.text().contains("machine loss"), run.text());
+    run.add("mmap", 4, 3, 10_000, 10_000);
+    assertTrue(run.text().contains("only a machine loss, take mmap 3 of 4"), run.text());
   }
 }

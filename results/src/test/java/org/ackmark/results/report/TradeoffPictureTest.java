@@ -6,14 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Parameters;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.answer.Answer;
 import org.ackmark.results.answer.Answers;
 import org.ackmark.results.report.view.RunReader;
+import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.report.view.Words;
+import org.ackmark.results.tradeoff.StoreRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Element;
@@ -78,5 +83,25 @@ class TradeoffPictureTest {
         .filter(line -> line.getAttribute("class").equals("length"))
         .mapToDouble(line -> Double.parseDouble(line.getAttribute("x2").replace("%", "")))
         .sum();
+  }
+
+  @Test
+  void shouldNotDrawTwentyTimesTheRateAsAFewTimesTheLength() {
+    ParsedPage page = ParsedPage.of(TwelveRows.at(folder.resolve("run")));
+    assertEquals(20, barEnd(page.row("group alone")) / barEnd(page.row("sync alone")), 1);
+  }
+
+  @Test
+  void shouldGiveJavaLinesForNoOtherRowsThanTheAdvised() {
+    SampleRun run = SampleRun.at(folder.resolve("run"));
+    Map.of("sync", 1_000, "group", 90_000)
+        .forEach((log, rate) ->
+            run.add(
+                StoreRun.window(StoreRun.point(log, 1, 1, 64), 0, rate)
+                    .knobs(Parameters.of(Map.of("spareSegments", 2L)))
+                    .ok()));
+    RunView view = RunReader.read(run.written(RunStatus.COMPLETE, null));
+    String html = AnswerSection.of(view, view.answers(), Optional.empty()).toString();
+    assertTrue(html.contains("Variant.GROUP") && !html.contains("Variant.SYNC"), html);
   }
 }

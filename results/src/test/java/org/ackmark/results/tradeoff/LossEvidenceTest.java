@@ -61,7 +61,8 @@ class LossEvidenceTest {
     List<StoreLoss> stores =
         Stream.of(Failure.values())
             .map(it ->
-                new StoreLoss(log, false, it, it == Failure.POWER, 2, crashes, 0, violation, null))
+                new StoreLoss(
+                    log, false, it, it == Failure.POWER, 2, crashes, 0, violation, null, null))
             .toList();
     return new LossEvidence(LOCAL, new ReplicaLosses(List.of(), stores), List.of());
   }
@@ -93,7 +94,7 @@ class LossEvidenceTest {
     IntFunction<RowLoss> lost = w -> tested(w, 30, null).of(written("log", w).ok()).machineLoss();
 
     assertEquals("unbounded", lost.apply(1).label());
-    assertEquals(LossEvidence.REJOINS, lost.apply(2).caveat());
+    assertEquals("0", tested(2, 30, null).of(written("log", 2).ok()).mayFail().label());
     assertEquals(LossEvidence.STOPS, lost.apply(3).caveat());
   }
 
@@ -172,5 +173,38 @@ class LossEvidenceTest {
     assertEquals("none, none, all", cells(ALONE, callbacks));
     assertEquals("none, none, all", cells(ALONE, alone("group", POWER_LOSS).knobs(adapted)));
     assertEquals("untested, untested, all", cells(ALONE, callbacks.knobs(adapted)));
+  }
+
+  @Test
+  void shouldNotCountAMachineWhoseFailureLosesPutsOrStopsTheLog() {
+    assertEquals(
+        List.of("0", "0", "1", "0", "1", "2", "0", "1"),
+        List.of(
+            mayFail("group", 1, 1, null),
+            mayFail("group", 3, 1, null),
+            mayFail("group", 3, 2, 1),
+            mayFail("group", 3, 3, null),
+            mayFail("group", 4, 2, 1),
+            mayFail("group", 5, 3, 2),
+            mayFail("async", 5, 3, null),
+            mayFail("async", 4, 3, 1)));
+  }
+
+  @Test
+  void shouldNotCountMoreMachinesThanAnOlderRunTested() {
+    assertEquals("1", mayFail("group", 5, 3, null));
+    assertEquals("untested", mayFail("async", 4, 3, null));
+  }
+
+  private static String mayFail(String variant, int n, int w, Integer tested) {
+    ReplicaLoss.Log log = StoreRun.loss(variant, n, w, Failure.MACHINE, null).log();
+    List<StoreLoss> stores =
+        Stream.of(Failure.values())
+            .map(it -> new StoreLoss(log, n == 1, it, false, 6, 24, 0, null, null, tested))
+            .toList();
+    return new LossEvidence(LOCAL, new ReplicaLosses(List.of(), stores), List.of())
+        .of(StoreRun.window(StoreRun.point(variant, n, w, 64), 0, 100).ok())
+        .mayFail()
+        .label();
   }
 }

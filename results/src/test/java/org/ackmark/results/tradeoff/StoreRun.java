@@ -70,7 +70,8 @@ public final class StoreRun {
         40,
         loses ? 9 : 0,
         violation,
-        null);
+        null,
+        failure == StoreLoss.Failure.MACHINE ? Replication.mayFail(n, w, synced(variant)) : null);
   }
 
   public static ObservationBuilder window(Point point, int block, long rate) {

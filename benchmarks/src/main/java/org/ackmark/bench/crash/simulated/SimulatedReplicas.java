@@ -45,6 +45,7 @@ final class SimulatedReplicas implements Closeable {
 
   private final Quorum quorum;
   private final WalOptions options;
+  private final boolean snapshots;
   private final LocalNetwork network = new LocalNetwork();
   private final LocalTimer timer = new LocalTimer();
   private final Map<Integer, Replica> replicas = new TreeMap<>();
@@ -52,6 +53,11 @@ final class SimulatedReplicas implements Closeable {
   private final List<Closeable> opened = new ArrayList<>();
 
   SimulatedReplicas(Quorum quorum, WalOptions options) {
+    this(quorum, options, false);
+  }
+
+  SimulatedReplicas(Quorum quorum, WalOptions options, boolean snapshots) {
+    this.snapshots = snapshots;
     this.quorum = quorum;
     this.options = options;
     opened.add(timer::close);
@@ -62,7 +68,7 @@ final class SimulatedReplicas implements Closeable {
     LogOpener remembering = ReplicaConfig.counting(LogOpener.of(options), logs);
     Workers workers = Workers.threads(node(number).name());
     opened.add(workers::close);
-    Replica replica = Replica.open(disk, remembering, false, workers);
+    Replica replica = Replica.open(disk, remembering, snapshots, workers);
     opened.add(replica);
     replicas.put(number, replica);
     network.join(node(number), replica.inBursts());

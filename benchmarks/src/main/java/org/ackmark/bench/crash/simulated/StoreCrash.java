@@ -8,10 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.results.crash.ReplicaLoss.Fate;
 import org.ackmark.results.crash.StoreLoss.Failure;
-import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.Bytes;
@@ -48,8 +46,7 @@ record StoreCrash(Failure failure, BitSet acknowledged, Map<Integer, SimDisk> di
    * Reopens the store on as few replicas as it needs, and returns the acknowledged puts that it
    * lacks. If too few replicas are left for that, returns those that none of them has.
    */
-  BitSet lost(TestedStore tested, WalOptions written) throws IOException {
-    WalOptions options = TestedLog.of(written).recoveredAs(Variant.GROUP).options();
+  BitSet lost(TestedStore tested, WalOptions options) throws IOException {
     disks.values().forEach(disk -> disk.syncDelay(Duration.ZERO));
     BitSet lost = new BitSet();
     lost.or(acknowledged);
@@ -61,7 +58,7 @@ record StoreCrash(Failure failure, BitSet acknowledged, Map<Integer, SimDisk> di
       return lost;
     }
     List<Integer> starting = disks.keySet().stream().limit(needed).toList();
-    try (SimulatedReplicas replicas = new SimulatedReplicas(tested.quorum(), options)) {
+    try (SimulatedReplicas replicas = new SimulatedReplicas(tested.quorum(), options, true)) {
       for (int number : starting) {
         replicas.open(number, disks.get(number));
       }

@@ -33,7 +33,10 @@ public record StoreCrashLab(long seed) {
   /** A control nearly always fails in its first run, but that depends on the scheduler. */
   private static final int MAX_CONTROL_RUNS = 100;
 
-  private static final int SMALL_BYTES = 64 << 10;
+  /** A run fills a segment before its snapshot, and two more before its syncs stall. */
+  private static final int SEGMENT_BYTES = 16 << 10;
+
+  private static final int BUFFER_BYTES = 64 << 10;
   private static final long LAG_NS = 4_000_000;
   private static final long LAG_BYTES = 16L * StoreCrash.VALUE_BYTES;
   private static final long NEVER_NS = 3_600_000_000_000L;
@@ -85,7 +88,7 @@ public record StoreCrashLab(long seed) {
     Set<Failure> all = Set.of(Failure.values());
     Quorum hasty = new Quorum(2, 2, 1, Level.RECEIVED);
     requireBroken(
-        new TestedStore("control", WalOptions.of(Variant.GROUP), hasty, false, all, false),
+        new TestedStore("control", WalOptions.of(Variant.GROUP), hasty, false, all, false, 0),
         Trial.BYTES,
         all);
     TestedStore async = TestedStore.of(LogSpec.of(WalOptions.of(Variant.ASYNC)));
@@ -138,7 +141,8 @@ public record StoreCrashLab(long seed) {
         own.size(),
         (int) own.stream().filter(Outcome::lost).count(),
         own.stream().map(Outcome::violation).filter(Objects::nonNull).findFirst().orElse(null),
-        coverage);
+        coverage,
+        failure == Failure.MACHINE && store.mayFail() > 0 ? store.mayFail() : null);
   }
 
   private static List<Outcome> run(
@@ -148,10 +152,10 @@ public record StoreCrashLab(long seed) {
     WalOptions small =
         store
             .options()
-            .withSegmentBytes(SMALL_BYTES)
-            .withBufferBytes(SMALL_BYTES)
+            .withSegmentBytes(SEGMENT_BYTES)
+            .withBufferBytes(BUFFER_BYTES)
             .withPreallocation(
-                store.options().preallocation(), Math.min(1, store.options().spareSegments()))
+                store.options().preallocation(), Math.min(2, store.options().spareSegments()))
             .withInterval(
                 LAG_NS / 2, timed ? LAG_NS : NEVER_NS, timed ? Integer.MAX_VALUE : LAG_BYTES);
     StoreLoad load =

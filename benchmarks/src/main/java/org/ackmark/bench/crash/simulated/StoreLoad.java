@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.ackmark.bench.crash.lab.CoverageCounter;
 import org.ackmark.bench.process.Tasks;
 import org.ackmark.quorum.Quorum;
@@ -31,12 +32,12 @@ import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 
 /**
- * Puts into a new store, and copies its disks as each failure would leave them: at a random
- * acknowledgement, and once more after all syncs have stalled. Only a stall shows whether a log
- * stops acknowledging at its limits. Single use.
+ * Puts into a new store, takes a snapshot on the way, and copies its disks as each failure would
+ * leave them: at a random acknowledgement, and once more after all syncs have stalled. Only a stall
+ * shows whether a log stops acknowledging at its limits. Single use.
  */
 final class StoreLoad {
-  /** The number of crashes of each kind. */
+  /** The least number of crashes of each kind. */
   static final int CRASHES = 2;
 
   /** How long puts get to be acknowledged while syncs stall. A correct log may take for ever. */
@@ -46,8 +47,9 @@ final class StoreLoad {
   private static final long PATIENCE_AT_LIMIT_MS = 100;
 
   private static final int IN_FLIGHT = 64;
-  private static final int PUTS_BEFORE_STALL = 96;
-  private static final int PUTS = 128;
+  private static final int PUTS_BEFORE_SNAPSHOT = 40;
+  private static final int PUTS_BEFORE_STALL = PUTS_BEFORE_SNAPSHOT + IN_FLIGHT;
+  private static final int PUTS = PUTS_BEFORE_STALL + 32;
   private static final long MIN_DELAY_NS = 50_000;
   private static final long MAX_DELAY_NS = 1_000_000;
 
@@ -84,7 +86,7 @@ final class StoreLoad {
     this.laggards = List.copyOf(order.subList(0, lagging ? quorum.n() - quorum.w() : 0));
     order.add(lagging ? order.size() : 0, 0);
     this.crashingPut = random.nextInt(1, PUTS_BEFORE_STALL);
-    this.replicas = new SimulatedReplicas(quorum, options);
+    this.replicas = new SimulatedReplicas(quorum, options, true);
   }
 
   /** Runs the load. Blocks until it has ended. */
@@ -96,13 +98,9 @@ final class StoreLoad {
       replicas.awaitAll(store.visibleLsn());
       laggards.forEach(replicas::disconnect);
       disks.forEach(disk -> disk.syncDelay(delay()));
-      while (puts.size() < PUTS_BEFORE_STALL) {
-        await(Math.max(0, puts.size() - IN_FLIGHT));
-        put(store);
-      }
-      for (int put = 0; put < PUTS_BEFORE_STALL; put++) {
-        await(put);
-      }
+      putUpTo(PUTS_BEFORE_SNAPSHOT, store);
+      store.snapshot();
+      putUpTo(PUTS_BEFORE_STALL, store);
       crashInStall(store);
     }
     return crashes;
@@ -148,6 +146,15 @@ final class StoreLoad {
     return Duration.ofNanos(random.nextLong(MIN_DELAY_NS, MAX_DELAY_NS));
   }
 
+  private void putUpTo(int count, LogStore store) throws IOException, InterruptedException {
+    while (puts.size() < count) {
+      put(store);
+    }
+    for (int put = 0; put < count; put++) {
+      await(put);
+    }
+  }
+
   private void crashInStall(LogStore store) throws InterruptedException {
     // It also ends by itself, in case a log makes the caller of a put wait for the disk.
     CompletableFuture<Void> end = stall.completeOnTimeout(null, 1, TimeUnit.SECONDS);
@@ -167,9 +174,12 @@ final class StoreLoad {
     Thread.sleep(patienceMs);
     BitSet needed = acknowledged();
     crashAll(needed);
+    Map<Integer, SimDisk> torn = new LinkedHashMap<>();
+    order.forEach(it -> torn.put(it, disks.get(it).crash(CrashClass.POWER, random.nextLong())));
+    crashes.add(new StoreCrash(Failure.POWER, needed, torn));
     disks.forEach(disk -> disk.syncDelay(Duration.ZERO));
     stall.complete(null);
-    loseLeader(needed);
+    failMachines(needed);
   }
 
   private void put(LogStore store) {
@@ -201,7 +211,7 @@ final class StoreLoad {
     if (put == crashingPut) {
       BitSet needed = acknowledged();
       crashAll(needed);
-      loseLeader(needed);
+      failMachines(needed);
     }
   }
 
@@ -214,14 +224,34 @@ final class StoreLoad {
     crashes.add(new StoreCrash(Failure.PROCESS, needed, copies(CrashClass.PROCESS)));
   }
 
-  private void loseLeader(BitSet needed) {
+  private void failMachines(BitSet needed) {
     if (tested.failures().contains(Failure.MACHINE)) {
       if (tested.quorum().level() == Level.RECEIVED) {
         replicas.writeReceived(); // the followers live on, with their memory
       }
       Map<Integer, SimDisk> left = copies(CrashClass.PROCESS);
-      left.remove(0);
+      // The worst to lose are the leader and followers that do not lag.
+      List<Integer> failing =
+          Stream.concat(Stream.of(0), order.reversed().stream())
+              .distinct()
+              .limit(Math.max(1, tested.mayFail()))
+              .toList();
+      failing.forEach(left::remove);
       crashes.add(new StoreCrash(Failure.MACHINE, needed, left));
+      if (tested.mayFail() > 0) {
+        Map<Integer, SimDisk> rebooted = new LinkedHashMap<>(); // those that know least start
+        Stream.of(laggards, failing, order)
+            .flatMap(List::stream)
+            .distinct()
+            .forEach(it ->
+                rebooted.put(
+                    it,
+                    disks
+                        .get(it)
+                        .crashLosingAll(
+                            failing.contains(it) ? CrashClass.POWER : CrashClass.PROCESS)));
+        crashes.add(new StoreCrash(Failure.MACHINE, needed, rebooted));
+      }
     }
   }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.quorum.Quorum;
+import org.ackmark.results.Replication;
 import org.ackmark.results.crash.ReplicaLoss;
 import org.ackmark.results.crash.StoreLoss.Failure;
 import org.ackmark.wal.Guarantee;
@@ -18,6 +19,7 @@ import org.ackmark.wal.WalOptions;
  * @param quorum of one replica if the log is alone
  * @param survives the failures in which it must lose nothing
  * @param bounded whether a power loss must stay within the log's limits
+ * @param mayFail how many machines may stay away or reboot
  */
 record TestedStore(
     String name,
@@ -25,7 +27,8 @@ record TestedStore(
     Quorum quorum,
     boolean alone,
     Set<Failure> survives,
-    boolean bounded) {
+    boolean bounded,
+    int mayFail) {
 
   /**
    * Logs that differ only in their read quorum or in where their replicas are give equal stores.
@@ -49,12 +52,13 @@ record TestedStore(
         new Quorum(log.replicas(), log.replicas() - w + 1, w, log.level()),
         log.replication().isEmpty(),
         survives,
-        options.variant().policy() == Variant.Policy.INTERVAL && log.level() == Level.WRITTEN);
+        options.variant().policy() == Variant.Policy.INTERVAL && log.level() == Level.WRITTEN,
+        Replication.mayFail(log.replicas(), w, survives.contains(Failure.POWER)));
   }
 
   /** Returns a store with these promises that runs another log, as a control does. */
   TestedStore running(Variant variant, Quorum other) {
-    return new TestedStore(name, WalOptions.of(variant), other, alone, survives, bounded);
+    return new TestedStore(name, WalOptions.of(variant), other, alone, survives, bounded, mayFail);
   }
 
   /** Returns the failures after which a disk is left to read. */

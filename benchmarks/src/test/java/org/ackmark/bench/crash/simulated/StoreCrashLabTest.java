@@ -52,4 +52,24 @@ class StoreCrashLabTest {
 
     assertEquals(List.of(Failure.POWER, Failure.MACHINE), broken(LAB.crash(careless)));
   }
+
+  @Test
+  void shouldCatchAQuorumThatLosesPutsInOneReboot() throws Exception {
+    TestedStore sound = TestedStore.of(log(Variant.MMAP, "4-2-3-written"));
+    assertEquals(List.of(), broken(LAB.crash(sound)));
+    assertEquals(
+        List.of(Failure.MACHINE),
+        broken(LAB.crash(sound.running(Variant.MMAP, new Quorum(3, 2, 2, Level.WRITTEN)))));
+  }
+
+  @Test
+  void shouldCatchAQuorumThatSurvivesOnlyOneOfTwoMachines() throws Exception {
+    TestedStore sound = TestedStore.of(log(Variant.GROUP, "5-3-3-synced"));
+    List<StoreLoss> rows = LAB.crash(sound);
+    assertEquals(List.of(), broken(rows), rows::toString);
+    assertEquals(2, rows.getLast().machines());
+    assertEquals(
+        List.of(Failure.MACHINE),
+        broken(LAB.crash(sound.running(Variant.GROUP, Quorum.majority(3)))));
+  }
 }
