@@ -143,10 +143,13 @@ public record ReplicaTerms(
    * was synced, or on another replica.
    */
   public boolean keeps(LogSpec log, CrashKind crash) {
-    if (failures == Failures.ONE && writes() == 1 && crash != CrashKind.PROCESS) {
-      return false; // the machine with the only copy may stay away
-    }
-    return crash.crashClass().coveredBy(log.guarantee()) || leavesACopy();
+    return !losesOnlyCopy(crash)
+        && (crash.crashClass().coveredBy(log.guarantee()) || leavesACopy());
+  }
+
+  /** Returns whether the one machine that has a record may stay away. */
+  public boolean losesOnlyCopy(CrashKind crash) {
+    return failures == Failures.ONE && writes() == 1 && crash != CrashKind.PROCESS;
   }
 
   /**

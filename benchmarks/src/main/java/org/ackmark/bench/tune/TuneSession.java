@@ -91,7 +91,14 @@ final class TuneSession extends RateExperiment {
     try (RateObserver _ = start(recording, progress)) {
       Candidates candidates =
           plan.candidates(facts(recording), MeasuredRoutes.read(recording.results()));
-      if (candidates.tried().isEmpty()) { // only the recovery time can rule out all of them
+      if (candidates.tried().isEmpty()) { // by the quorum, or by the recovery time
+        if (plan.requirement()
+            .replicas()
+            .filter(it -> it.losesOnlyCopy(plan.requirement().crash()))
+            .isPresent()) {
+          throw new UsageException(
+              "with W = 1, one failed machine can take the only copy; try --quorum '2 of 3'");
+        }
         throw new UsageException(
             "no setting meets the recovery time limit: %s; increase --recover-within"
                 .formatted(candidates.ruledOut().getLast().reason()));

@@ -41,7 +41,7 @@ class JavaLinesIT {
               Path directory = Files.createDirectory(root.resolve(self.name()));
               var network = new TcpNetwork(self, TcpOptions.of("test"), List.of(new LogCodec()), (_, _) -> {});
               opened.push(network);
-              %s
+              LINES
               opened.push(store);
               store.put(Bytes.utf8("key"), Bytes.utf8("value"));
               store.snapshot();
@@ -110,7 +110,8 @@ class JavaLinesIT {
             .replace("// On each follower", "if (self.number() > 0) { //")
             .replaceFirst("(network.listen.*);", "otherAddresses.put(self, $1);")
             .replace("// On the leader", "opened.push(replica); continue; } //");
-    Path source = Files.writeString(folder.resolve("Opened.java"), PROGRAM.formatted(ofNodes));
+    Path source =
+        Files.writeString(folder.resolve("Opened.java"), PROGRAM.replace("LINES", ofNodes));
     assertEquals(
         0,
         ToolProvider.getSystemJavaCompiler()

@@ -28,22 +28,24 @@ public final class JavaLines {
   private static final String ALONE =
       "LogStore store = LogStore.open(disk, log, StoreOptions.BOUNDED);\n";
 
-  private static final String REPLICATED =
-      """
-      // On each follower, with its TcpNetwork (see quorum/OPERATING.md):
-      Replica replica = Replica.open(disk, log, true, Workers.threads(self.name()));
-      Service service = replica.inBursts();
-      network.listen(ownAddress, (_, _) -> service);
-      // On the leader, whose callbacks must not block:
-      otherAddresses.forEach(network::reach);
-      Quorum quorum = new Quorum(%s, %s, %s, Level.%s);
-      LogCluster cluster = new LogCluster(self, members, quorum, network, new LocalTimer(),
-          Workers.onNetwork(self.name(), network.thread()), LogOptions.DEFAULTS);
-      LogOpener leader = QuorumWal.opener(cluster, log, true, own -> network.serve((_, _) -> own));
-      LogStore store = LogStore.open(disk, leader, StoreOptions.BOUNDED);
-      """;
-
   private JavaLines() {}
+
+  private static String replicated(Replication on) {
+    return """
+    // On each follower, with its TcpNetwork (see quorum/OPERATING.md):
+    Replica replica = Replica.open(disk, log, true, Workers.threads(self.name()));
+    Service service = replica.inBursts();
+    network.listen(ownAddress, (_, _) -> service);
+    // On the leader, whose callbacks must not block:
+    otherAddresses.forEach(network::reach);
+    Quorum quorum = new Quorum(%s, %s, %s, Level.%s);
+    LogCluster cluster = new LogCluster(self, members, quorum, network, new LocalTimer(),
+        Workers.onNetwork(self.name(), network.thread()), LogOptions.DEFAULTS);
+    LogOpener leader = QuorumWal.opener(cluster, log, true, own -> network.serve((_, _) -> own));
+    LogStore store = LogStore.open(disk, leader, StoreOptions.BOUNDED);
+    """
+        .formatted(on.replicas(), on.readQuorum(), on.writeQuorum(), on.level());
+  }
 
   /** Returns the statements; empty for a third-party log or another protocol. */
   public static Optional<String> of(
@@ -67,10 +69,6 @@ public final class JavaLines {
     return Optional.of(
         "Disk disk = new PosixDisk(directory);\n"
             + "LogOpener log = LogOpener.of(WalOptions.of(%s));\n".formatted(options)
-            + quorum
-                .map(on ->
-                    REPLICATED.formatted(
-                        on.replicas(), on.readQuorum(), on.writeQuorum(), on.level()))
-                .orElse(ALONE));
+            + quorum.map(JavaLines::replicated).orElse(ALONE));
   }
 }
