@@ -37,6 +37,9 @@ class HarnessState {
   /** The directory for benchmarks that are started by hand; default is the current directory. */
   private static final String DIRECTORY_PROPERTY = "ackmark.dir";
 
+  /** Its snapshots write a sixteenth of what its log does, so a window may do without one. */
+  private static final long SMALL_STORE_BYTES = 4 << 20;
+
   private Path workspace; // null unless started by hand
   private Path table; // socket of the time slice coordinator; null if there are no turns
   private Trial trial;
@@ -77,7 +80,11 @@ class HarnessState {
     TrialRules rules = rules(assignment.log().spec(), params, store);
     StoreOptions options =
         snapshots || rules.roomRecords() > 0 ? StoreOptions.BOUNDED : StoreOptions.DEFAULTS;
-    snapshots &= rules.roomRecords() == 0; // a slow row rightly has none in most windows
+    if (rules.roomRecords() > 0) {
+      snapshots =
+          assignment.writers() > 1
+              && (long) assignment.keys() * assignment.log().recordBytes() > SMALL_STORE_BYTES;
+    }
     trial =
         Trial.open(
             assignment,

@@ -59,20 +59,22 @@ final class AsyncPutLoad implements Load {
 
   private void putAll() {
     for (int i = 0; i < inFlight; i++) {
-      put();
+      put(0);
     }
   }
 
-  private void put() {
+  /** The wait for room counts as latency; {@code sinceNs} is 0 until the put has had to wait. */
+  private void put(long sinceNs) {
     try {
       if (full.call()) {
-        LATER.execute(() -> inTurn(this::putIfOpen));
+        long waitingNs = sinceNs == 0 ? System.nanoTime() : sinceNs;
+        LATER.execute(() -> inTurn(() -> put(waitingNs)));
         return;
       }
       Bytes key = keys.key(writer.choose(keys.count()));
       Bytes value = writer.value();
       int size = writer.lastSize();
-      long startNs = System.nanoTime();
+      long startNs = sinceNs == 0 ? System.nanoTime() : sinceNs;
       store
           .putAsync(key, value)
           .whenComplete((_, failure) -> inTurn(() -> completed(size, startNs, failure)));
@@ -87,12 +89,9 @@ final class AsyncPutLoad implements Load {
       return;
     }
     writer.committed(size, startNs, System.nanoTime());
-    putIfOpen();
-  }
 
-  private void putIfOpen() {
     if (group.isOpen()) {
-      put();
+      put(0);
     } else {
       outstanding.decrementAndGet();
     }

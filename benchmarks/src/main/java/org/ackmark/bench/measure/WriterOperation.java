@@ -49,12 +49,12 @@ public interface WriterOperation {
   private static WriterOperation put(Target target, StoreKeys keys) {
     KeyValue store = target.opened().store();
     return writer -> {
-      while (target.isFull()) {
-        Thread.sleep(1);
-      }
       Bytes key = keys.key(writer.choose(keys.count()));
       Bytes value = writer.value();
       long start = System.nanoTime();
+      while (target.isFull()) {
+        Thread.sleep(1);
+      }
       store.put(key, value);
       writer.committed(writer.lastSize(), start, System.nanoTime());
     };

@@ -64,7 +64,12 @@ final class Overrides {
     if (ofWorkloads == null || workloads == null) {
       return changed;
     }
-    YamlNode each = eachOver(workloads.value(), (Mapping) ofWorkloads.value());
+    boolean keepsLone =
+        new Fields(changed)
+            .section("observation", ProfileReader.OBSERVATION_KEYS)
+            .node("sustain")
+            .isPresent();
+    YamlNode each = eachOver(workloads.value(), (Mapping) ofWorkloads.value(), keepsLone);
     return changed.with(WORKLOADS, new Entry(workloads.keyPlace(), each));
   }
 
@@ -92,7 +97,7 @@ final class Overrides {
         : nested(place, key.substring(0, dot), nested(place, key.substring(dot + 1), value));
   }
 
-  private static YamlNode eachOver(YamlNode workloads, Mapping overrides) {
+  private static YamlNode eachOver(YamlNode workloads, Mapping overrides, boolean keepsLone) {
     if (!(workloads instanceof Sequence list)) {
       return workloads;
     }
@@ -103,9 +108,21 @@ final class Overrides {
     // Beside commits, puts keep their one size: released baselines were measured like this.
     Mapping ofPuts =
         items.stream().anyMatch(Overrides::commits) ? others.without("recordSizes") : others;
+    // The lone put is a column beside the load that the user changes.
+    Mapping ofLone =
+        keepsLone && !items.stream().allMatch(Overrides::isLone)
+            ? ofPuts.without("writers")
+            : ofPuts;
     return new Sequence(
         list.place(),
-        items.stream().map(it -> changed(it, commits(it) ? others : ofPuts)).toList());
+        items.stream()
+            .map(it -> changed(it, commits(it) ? others : isLone(it) ? ofLone : ofPuts))
+            .toList());
+  }
+
+  private static boolean isLone(YamlNode item) {
+    return item instanceof Mapping workload
+        && new Fields(workload).many("writers", Rule.text(), List.of()).equals(List.of("1"));
   }
 
   /** Only commits are replaced, so that {@code --store} leaves a profile's reads and recoveries. */

@@ -122,13 +122,14 @@ record ObservationRunner(
   }
 
   /** Measures a point in one long window, whose score is none of the blocks'. */
-  Observation sustained(PlannedObservation subject) throws IOException, InterruptedException {
+  Observation sustained(PlannedObservation subject, long windowNs)
+      throws IOException, InterruptedException {
     Floors floors = new Floors(List.of());
     Limits limits = profile.limits();
     Profile longer =
         profile.withLimits(
             limits
-                .withTimeNs(limits.sustainNs())
+                .withTimeNs(windowNs)
                 .withWarmUp(arms.reuse().warmUp(subject.point(), limits, false)));
     return new ObservationRunner(arms, replicaHosts, recording, parts, longer, pulse)
         .run(List.of(subject), floors)

@@ -317,6 +317,9 @@ record RunPlan(
               + Quantities.duration(verdictNs)
               + " or more");
     }
+    if (!arms.isEmpty() && profile.rehearsalNs() > 0) {
+      notes.add("compared builds take short turns, so their rates may not last");
+    }
     if (profile.rehearsalNs() > 0 && reuse().rehearsalNs() == 0) {
       notes.add(
           "observation.rehearsal has no effect, because these builds or replicas can't keep their"

@@ -23,21 +23,34 @@ record SustainedRows(ObservationRunner runner, Rehearsal rehearsal) {
   /** How many rows are usually advised, for estimates. */
   static final int USUAL_COUNT = 3;
 
+  /**
+   * Further rows get this time, or that of a block's window, so that a long run ends about when it
+   * said.
+   */
+  private static final long UNPLANNED_NS = 6_000_000_000L;
+
   /** Stores each result as it ends, and keeps those of a resumed run. Blocks meanwhile. */
   void measure(List<Observation> observations) throws IOException, InterruptedException {
     Recording recording = runner.recording();
+    long windowNs = runner.profile().limits().sustainNs();
+    int count = 0;
     for (Optional<PlannedObservation> next = next(observations);
         next.isPresent();
         next = next(observations)) {
+      if (++count > USUAL_COUNT) {
+        windowNs = Math.min(windowNs, Math.max(UNPLANNED_NS, runner.profile().limits().timeNs()));
+      }
       rehearsal.precede(next.get());
       recording
           .console()
           .progress(
               "running for %s on end: %s"
-                  .formatted(
-                      Quantities.duration(runner.profile().limits().sustainNs()),
-                      next.get().title()));
-      Observation window = runner.sustained(next.get());
+                  .formatted(Quantities.duration(windowNs), next.get().title()));
+      Observation window = runner.sustained(next.get(), windowNs);
+      if (window.cold() || Sustained.doubt(window).isPresent()) {
+        recording.throwIfStopped();
+        window = runner.sustained(next.get(), windowNs);
+      }
       recording.throwIfStopped();
       Sustained.add(window, recording.results());
     }

@@ -50,7 +50,8 @@ class StoredRunsTest {
             RELEASED + "losses/logs",
             RELEASED + "losses/systems",
             RECORDED + "2026-12-29-2core-virtio-gate",
-            RECORDED + "2026-12-31-2core-virtio-tradeoffs"));
+            RECORDED + "2026-12-31-2core-virtio-tradeoffs",
+            RECORDED + "2027-01-01-2core-virtio-tradeoffs"));
   }
 
   @Tag("deep")

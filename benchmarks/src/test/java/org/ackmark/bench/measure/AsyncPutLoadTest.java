@@ -31,7 +31,7 @@ class AsyncPutLoadTest {
             })
         .drain();
     group.throwIfFailed();
-    assertEquals(1, group.completed());
+    assertEquals(64, group.completed());
   }
 
   @Test

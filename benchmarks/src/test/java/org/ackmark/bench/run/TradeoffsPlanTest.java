@@ -86,4 +86,14 @@ class TradeoffsPlanTest {
     assertTrue(plan("observation.bytes=2GiB", "observation.sustain=0s").neededBytes() > 5L << 30);
     assertThrows(UsageException.class, () -> plan().lasting(1_000_000_000));
   }
+
+  @Test
+  void shouldNotTurnTheLoneWriterIntoASecondHeavyLoad() {
+    assertEquals(
+        List.of(1, 256),
+        plan("workloads.writers=256").profile().points().stream()
+            .map(it -> it.writers())
+            .distinct()
+            .toList());
+  }
 }

@@ -229,10 +229,10 @@ record Choices(
         .or(() ->
             Gap.unless(
                 !sustains || taken.ranOnEnd(),
-                "a chosen row has not run for some seconds on end",
-                taken.sustained() == null
-                    ? "try it with ackmark load"
-                    : taken.sustained().window().why()));
+                "a chosen row has no valid run on end",
+                Optional.ofNullable(taken.sustained())
+                    .flatMap(it -> Sustained.doubt(it.window()))
+                    .orElse(Sustained.FILE + " lacks it, or can't be read")));
   }
 
   private boolean isLeftOut(Tradeoff row) {

@@ -22,6 +22,7 @@ public record Fall(double fromPerSecond, double toPerSecond, Integer block, Long
   /** Two short windows, or two seconds, in a row are noisier. */
   private static final double MIN_BRIEF_SHARE = 0.6;
 
+  private static final double USUAL_SLOWEST_SHARE = 0.8;
   private static final int MIN_VALUES = 2;
 
   /** Returns the step after which all windows were much slower than all before; empty for none. */
@@ -38,7 +39,8 @@ public record Fall(double fromPerSecond, double toPerSecond, Integer block, Long
 
   /** Returns how a long window fell short of the short ones; empty if it did not. */
   static Optional<Fall> onEnd(List<Observation> used, Sustained run) {
-    double slowest = rates(used).getMin();
+    // One slow window must not excuse a fall, because it may be the fall's beginning.
+    double slowest = Math.max(rates(used).getMin(), USUAL_SLOWEST_SHARE * median(used));
     List<Sustained.Interval> end =
         run.intervals().reversed().stream()
             .takeWhile(it -> it.perSecond() < MIN_BRIEF_SHARE * slowest)

@@ -6,10 +6,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.Checks;
+import org.ackmark.results.CpuLoss;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Replication;
+import org.ackmark.results.ResultsException;
+import org.ackmark.results.Status;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.latency.HistogramFiles;
 import org.ackmark.results.latency.LatencyInterval;
@@ -36,11 +40,22 @@ public record Sustained(Observation window, List<Interval> intervals) {
     intervals = List.copyOf(Checks.present("intervals", intervals));
   }
 
+  /** Returns why a long window does not count; empty if it does. */
+  public static Optional<String> doubt(Observation window) {
+    return window.status() == Status.OK || window.cold()
+        ? CpuLoss.competition(window)
+        : Optional.of(window.why());
+  }
+
   /** Returns those that a run has stored. */
   static List<Sustained> in(Path run) {
-    return Files.exists(run.resolve(FILE))
-        ? RunDirectory.open(run).object(FILE, All.class).rows
-        : List.of();
+    try {
+      return Files.exists(run.resolve(FILE))
+          ? RunDirectory.open(run).object(FILE, All.class).rows
+          : List.of();
+    } catch (ResultsException e) {
+      return List.of(); // the advice then says that it lacks this file
+    }
   }
 
   /** Stores a window whose histograms are in the run. Durable on return. */

@@ -70,7 +70,9 @@ public record Tradeoff(
         .map(fall ->
             row.withFall(fall)
                 .withSummary(
-                    summary.withCost(summary.cost().withCommitsPerSecond(fall.toPerSecond()))))
+                    summary
+                        .withLatency(run.window().latency())
+                        .withCost(summary.cost().withCommitsPerSecond(fall.toPerSecond()))))
         .orElse(row);
   }
 
@@ -85,7 +87,7 @@ public record Tradeoff(
         .toList();
   }
 
-  /** Returns whether it has a long window with a result. */
+  /** Returns whether it has a valid long window. */
   public boolean ranOnEnd() {
     return sustainedPerSecond() != null;
   }
@@ -93,7 +95,7 @@ public record Tradeoff(
   /** Returns the rate of its long window; null without one. */
   @JsonProperty
   public Double sustainedPerSecond() {
-    return sustained == null || sustained.window().status() == Status.FAILED
+    return sustained == null || Sustained.doubt(sustained.window()).isPresent()
         ? null
         : Throughput.of(sustained.window());
   }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -111,6 +113,23 @@ class FallTest {
     assertEquals(List.of("group"), wanted());
     assertSays("take async");
     assertNull(sections().tradeoffs().getFirst().rows().getLast().fall());
+  }
+
+  @Test
+  void shouldNotExcuseAFallThatBeganInTheLastBlock() {
+    run.add("async", 1, 1, 200_000, 230_000, 190_000, 210_000, 5_000);
+    runOnEnd("async", 1000, 5_000, 5_000, 5_000);
+    assertSays("async from 200,000 to 5,000");
+  }
+
+  @Test
+  void shouldNotGoByALongWindowThatWasDisturbedOrCannotBeRead() throws IOException {
+    Sustained.add(
+        StoreRun.window(StoreRun.point("group", 1, 1, 64), 5, 9).disturbed("a host was lost"),
+        RunDirectory.open(folder));
+    assertSays("consider group: 99,500");
+    Files.writeString(folder.resolve(Sustained.FILE), "{");
+    assertSays("sustained.json lacks it, or can't be read");
   }
 
   @Test

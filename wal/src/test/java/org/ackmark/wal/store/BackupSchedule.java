@@ -266,7 +266,7 @@ final class BackupSchedule {
       disk = olderCopy;
       history = new ArrayList<>(olderHistory);
       olderCopy = null;
-      wentBack = interrupted;
+      wentBack = interrupted || (reported != null && BackupLabel.load(backup).updating());
       term++;
       otherId |= !replicated && !StoredLog.id(disk).orElseThrow().equals(id);
       open(ofStore);
@@ -347,7 +347,7 @@ final class BackupSchedule {
       lsn = callUpdate();
     } catch (BackupMismatchException e) {
       boolean reaches = ofStore || log.firstLsn() <= held.size() + 1;
-      // An older source can't vouch for what an interrupted update has added with its snapshot.
+      // An older source can't vouch for what an interrupted update has added.
       boolean unprovable =
           ofStore
               && (wentBack
