@@ -34,7 +34,7 @@ class StoreProfileTest {
     Refusals.assertRefused(
         directory,
         "variants: [memory]\nworkloads:\n- benchmark: store-put\n  snapshots: auto\n",
-        "4:3: 'snapshots' needs a single log that has files; omit it, or 'quorum' and variant"
+        "4:3: 'snapshots' needs a log that has files; omit it, or other protocols and variant"
             + " 'memory'");
   }
 

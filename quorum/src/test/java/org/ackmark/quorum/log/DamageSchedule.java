@@ -340,7 +340,7 @@ final class DamageSchedule {
     SimDisk disk = logs.node(id).disk("log");
     long lsn = new SnapshotCopies(disk).newestLsn();
     if (lsn > 0) {
-      new StateMachine().load(lsn, disk, "snapshot-%020d".formatted(lsn));
+      new StateMachine().load(lsn, disk, SimDamage.snapshotName(lsn));
     }
     return lsn;
   }

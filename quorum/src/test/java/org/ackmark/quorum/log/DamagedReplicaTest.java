@@ -225,7 +225,7 @@ class DamagedReplicaTest {
   void shouldNotDiscardRecordsForADamagedSnapshot() throws Exception {
     logs.ailing(BYZANTIUM).copyRoomBytes = 0;
     snapshot();
-    disk().create("snapshot-%020d".formatted(3), FileMethod.FDATASYNC).close();
+    disk().create(SimDamage.snapshotName(3), FileMethod.FDATASYNC).close();
     logs.restart(BYZANTIUM, CrashClass.PROCESS);
     pause();
     assertEquals(3, logs.contents(BYZANTIUM).size());

@@ -2,6 +2,7 @@ package org.ackmark.quorum.log;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
 import org.ackmark.wal.sim.SimDisk;
 
@@ -34,5 +35,9 @@ enum SimDamage {
 
   static List<String> files(SimDisk disk, String prefix) throws IOException {
     return disk.list().stream().filter(name -> name.startsWith(prefix)).sorted().toList();
+  }
+
+  static String snapshotName(long lsn) {
+    return String.format(Locale.ROOT, "snapshot-%020d", lsn);
   }
 }

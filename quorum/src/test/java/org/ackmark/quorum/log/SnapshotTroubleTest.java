@@ -120,7 +120,7 @@ class SnapshotTroubleTest {
       plain
           .node(ATHENS)
           .disk("log")
-          .create("snapshot-%020d".formatted(1), FileMethod.FDATASYNC)
+          .create(SimDamage.snapshotName(1), FileMethod.FDATASYNC)
           .close();
       plain.lead(ATHENS).truncateBefore(2);
       plain.restart(ATHENS, CrashClass.PROCESS);

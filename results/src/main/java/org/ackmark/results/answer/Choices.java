@@ -249,7 +249,7 @@ record Choices(
           .filter(Objects::nonNull)
           .max(Long::compare)
           .filter(ns -> row.p99Ns() != null && ns >= Math.max(STALL_NS, STALL_FACTOR * row.p99Ns()))
-          .ifPresent(ns -> found.add(row.name() + " " + Quantities.time(ns)));
+          .ifPresent(ns -> found.add(Quantities.time(ns) + " on " + row.name()));
     }
     return found.isEmpty()
         ? Optional.empty()

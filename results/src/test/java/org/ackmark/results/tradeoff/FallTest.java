@@ -143,7 +143,7 @@ class FallTest {
   void shouldNameAStallThatThePercentileHides() {
     assertTrue(sections().answers().notes().stream().noneMatch(it -> it.startsWith("Stalls")));
     runOnEnd("group", 700_000_000, 100_000, 100_000);
-    assertSays("Stalls that p99 hides: group 700 ms.");
+    assertSays("Stalls that p99 hides: 700 ms on group.");
   }
 
   @ParameterizedTest
