@@ -188,11 +188,16 @@ final class BackupUpdate {
    * does not show that, because an older copy of the source has it too.
    */
   private boolean vouches(State now, boolean continued) throws IOException {
-    if (keepsRecords && oldLsn > old.promisedLsn()) { // what an interrupted update has added stays
-      return continued && old.endsWithAdded() && source.originOf(oldLsn) == checkedOrigin;
+    // What an interrupted update has added has no origin of its own, so it stays only if the
+    // label's reaches that far.
+    boolean mayStay =
+        oldLsn <= old.label().lastLsn() || (continued && source.originOf(oldLsn) == checkedOrigin);
+    if (keepsRecords && oldLsn > old.promisedLsn()) {
+      return mayStay && old.endsWithAdded();
     }
     // Only another leader of a replicated log has a reason for an older snapshot than the backup's.
-    long coveredLsn = source.identified().isPresent() ? newestSnapshotLsn(now) : now.snapshotLsn();
+    long coveredLsn =
+        mayStay && source.identified().isPresent() ? newestSnapshotLsn(now) : now.snapshotLsn();
     return coveredLsn >= oldLsn
         && (continued
             || old.label().lastLsn() == 0

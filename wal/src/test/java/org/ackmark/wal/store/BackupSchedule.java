@@ -351,7 +351,8 @@ final class BackupSchedule {
       boolean unprovable =
           ofStore
               && (wentBack
-                  || ((forgot || endsAtMark()) && e.getMessage().contains("no record to compare")));
+                  || ((forgot || hasUnlabelled())
+                      && e.getMessage().contains("no record to compare")));
       assertFalse(beginsWith(held) && reaches && !otherId && !unprovable, "refused: " + e);
       assertEquals(operations, backup.operations(), "changes to a backup that was refused");
       trace.add("refused");

@@ -47,6 +47,13 @@ class BackupScheduleIT {
   }
 
   @Test
+  void shouldNotJoinTheSnapshotOfAFailedUpdateToReplicasThatWentBack() throws Exception {
+    for (int rare : new int[] {10_556, 11_778}) {
+      new BackupSchedule(Seeds.nth(4004, rare), Map.of()).run();
+    }
+  }
+
+  @Test
   void shouldNoticeALogThatHidesItsSnapshot() {
     assertThrows(AssertionError.class, () -> search(2000, Map.of("directory", Optional.empty())));
   }
