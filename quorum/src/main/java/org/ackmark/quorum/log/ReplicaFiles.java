@@ -36,7 +36,8 @@ final class ReplicaFiles {
           log.appendedLsn(),
           "the file of leader terms is missing from directory="
               + disk
-              + ", although the log holds records: replace a damaged replica with"
+              + ", although the log holds records, so it is damaged or not a replica's directory:"
+              + " replace a damaged replica with"
               + " Replica.prepareReplacement, or make a new log from a backup with"
               + " Replica.restore");
     }

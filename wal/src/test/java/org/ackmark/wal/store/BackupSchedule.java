@@ -374,15 +374,9 @@ final class BackupSchedule {
     requireHolding(reported, Backups.restored(backup.crashLosingAll(CrashClass.POWER)));
   }
 
-  /**
-   * Whether the source begins just after the records of an interrupted update, with another origin.
-   */
-  private boolean endsAtMark() throws IOException {
-    BackupLabel label = BackupLabel.load(backup);
-    long lsn = StoredLog.read(backup).lastLsn();
-    return lsn > label.lastLsn()
-        && lsn + 1 == log.firstLsn()
-        && log.originOf(lsn) != label.origin();
+  /** Whether an interrupted update has left data for which the label has no origin. */
+  private boolean hasUnlabelled() throws IOException {
+    return StoredBackup.read(backup).lastLsn() > BackupLabel.load(backup).lastLsn();
   }
 
   private boolean beginsWith(List<Write> writes) {
