@@ -145,4 +145,10 @@ class MachinesCommandTest {
     assertTrue(call.err().contains("'db11', but no run comes from that host; did you mean 'db1'?"));
     assertTrue(call.out().contains("2,000"), call::out); // 40,000 commits/s for 20 €
   }
+
+  @Test
+  void shouldNotHideTheReplicatedRowsOfARun() {
+    Invocation call = Invocation.of("machines", "../results/recorded");
+    assertTrue(call.out().contains("/s: group 2 of 3, loopback"), call::out);
+  }
 }

@@ -62,7 +62,7 @@ public record CandidateLog(Summary summary, List<Observation> all) {
   }
 
   /** Returns one log for each point of the observations. */
-  static List<CandidateLog> byPoint(List<Observation> observations) {
+  public static List<CandidateLog> byPoint(List<Observation> observations) {
     return Groups.by(observations, Observation::point).values().stream()
         .map(all -> new CandidateLog(Summary.of(all).getFirst(), all))
         .toList();

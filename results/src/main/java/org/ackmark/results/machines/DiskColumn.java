@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.Replication;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.environment.Device;
@@ -26,6 +27,7 @@ public enum DiskColumn {
       "commitsPerSecondPerPrice", "commits/s", "per price", RankedDisk::commitsPerSecondPerPrice),
   PRICE("price", "", "price", row -> row.price() == null ? null : row.price().text()),
   LOGS(null, "", "logs", row -> logs(row.disk())),
+  REPLICATED(null, "", "replicated, at 64", row -> replicated(row.disk().replicated())),
   SYNC_P50("fdatasyncP50Ns", "fdatasync", "p50", row -> row.disk().fdatasync().p50Ns()),
   SYNC_P99("fdatasyncP99Ns", "fdatasync", "p99", row -> row.disk().fdatasync().p99Ns()),
   SYNC_MAX("fdatasyncMaxNs", "fdatasync", "max", row -> row.disk().fdatasync().maxNs()),
@@ -111,6 +113,21 @@ public enum DiskColumn {
 
   private static Double rate(DurableLog log) {
     return log == null ? null : (Double) log.commitsPerSecond();
+  }
+
+  private static String replicated(DurableLog log) {
+    return log == null
+        ? null
+        : Replication.of(log.contender().summary().point())
+            .map(on ->
+                "%s/s: %s %s of %s, %s"
+                    .formatted(
+                        Quantities.rate(log.commitsPerSecond()),
+                        log.variant(),
+                        on.writeQuorum(),
+                        on.replicas(),
+                        on.placement()))
+            .orElseThrow();
   }
 
   private static String variant(DurableLog log) {

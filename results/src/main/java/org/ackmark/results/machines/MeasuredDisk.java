@@ -11,6 +11,7 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ProbePoint;
+import org.ackmark.results.Replication;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.answer.CandidateLog;
@@ -46,6 +47,7 @@ import org.ackmark.results.verdict.Verdict;
  * @param deviceFlushesPerSync device flushes per such sync; null if not counted
  * @param oneWriter the fastest durable log with 1 writer; null if none was measured
  * @param manyWriters the fastest durable log with {@link #MANY} writers; null if none was measured
+ * @param replicated the same for a log that waits for several replicas
  * @param losesData whether a log lost acknowledged data that it guaranteed to keep
  * @param syncs what the doctor found out about syncs
  * @param remarks caveats about the results, one clause each
@@ -61,6 +63,7 @@ public record MeasuredDisk(
     Double deviceFlushesPerSync,
     DurableLog oneWriter,
     DurableLog manyWriters,
+    DurableLog replicated,
     boolean losesData,
     SyncDoubts syncs,
     List<String> remarks)
@@ -110,6 +113,7 @@ public record MeasuredDisk(
         middle(syncs, ProbePoint::deviceFlushesPerSync),
         one,
         many,
+        fastest(replicated(ofBase(run, stored.observations()), work), MANY, losses),
         logs.stream().anyMatch(log -> broken(log, losses)),
         SyncDoubts.of(files),
         remarks(run, logs, losses, one, many));
@@ -220,6 +224,15 @@ public record MeasuredDisk(
     List<V> present = probes.stream().map(field).filter(Objects::nonNull).sorted().toList();
     int middle = probes.size() / 2;
     return middle < present.size() ? present.get(middle) : null;
+  }
+
+  private static List<CandidateLog> replicated(List<Observation> observations, Work work) {
+    return CandidateLog.byPoint(observations).stream()
+        .filter(CandidateLog::valid)
+        .filter(log -> Work.of(log.summary()).anywhere().equals(work))
+        .filter(log ->
+            Replication.of(log.summary().point()).filter(on -> on.writeQuorum() > 1).isPresent())
+        .toList();
   }
 
   /** Drops all arms but the base, which alone shows what the disk can do. */
