@@ -81,11 +81,12 @@ final class LoadMain {
       trial.measure(new WatchedLoad(load), request.rules.warmUp().lastIterationNs(), true);
       load.endWarmUp();
       WatchedLoad watched = new WatchedLoad(load);
+      long writeBackNs = trial.target().writeBackNs();
       Sample sample = trial.measure(watched, request.windowNs, false);
       if (request.offer.ratePerSecond() > 0) {
         request.assignment.log().writeHistograms(sample.intervals());
       }
-      return watched.result(sample);
+      return watched.result(sample, trial.target().writeBackNs() - writeBackNs);
     }
   }
 
@@ -130,7 +131,7 @@ final class LoadMain {
       calls = disk.calls();
     }
 
-    LoadResult result(Sample sample) throws IOException {
+    LoadResult result(Sample sample, long writeBackNs) throws IOException {
 
       InFlight inFlight = load.inFlight();
       LatencyHistogram service = sample.times(Timing.SERVICE);
@@ -145,7 +146,9 @@ final class LoadMain {
       counts.put("clampedValues", service.clampedCount() + response.clampedCount());
       counts.put("blockedSends", inFlight.blockedSends());
       if (request.assignment.log().spec().syncsOnlyOnRequest()) {
-        counts.put(LoadMetrics.WRITE_BACK, disk.syncsNs());
+        counts.put(
+            LoadMetrics.WRITE_BACK,
+            Math.max(disk.syncsNs(), request.rules.paysWriteBack() ? writeBackNs : 0));
       }
       counts.put("blockedNs", inFlight.blockedNs());
       counts.put("recordsGivenUp", inFlight.givenUp());

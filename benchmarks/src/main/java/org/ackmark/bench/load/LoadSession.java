@@ -26,10 +26,8 @@ import org.ackmark.results.verdict.SyncDoubts;
  * thread-safe; single use.
  */
 public final class LoadSession extends RateExperiment {
+  /** The next change of method takes a number above 8. */
   private static final int METHOD_VERSION = 5;
-
-  /** The version with bursts. The next change of method takes a number above both. */
-  private static final int BURSTS_METHOD_VERSION = 6;
 
   private final LoadPlan plan;
   private final List<VariantOutcome> variants = new ArrayList<>();
@@ -56,7 +54,7 @@ public final class LoadSession extends RateExperiment {
 
   @Override
   public Identity identity() {
-    int version = plan.scenario().bursts() == null ? METHOD_VERSION : BURSTS_METHOD_VERSION;
+    int version = plan.methodVersion(METHOD_VERSION);
     return new Identity(version, LoadMetrics.BENCHMARK, plan.resolvedTree(), plan.seed());
   }
 

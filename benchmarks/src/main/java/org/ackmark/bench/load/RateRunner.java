@@ -91,6 +91,7 @@ final class RateRunner implements AutoCloseable {
                         log.replicas() * plan.warmUpBytes(log, ratePerSecond))
                     : assignment,
                 TrialRules.of(plan.warmUp(), !plan.grows(log))
+                    .withPaysWriteBack(plan.paysWriteBack(log))
                     .with(scenario, plan.seed(), recording.backgroundFolder(scenario)),
                 new OpenLoad.Offer(
                     plan.threads(),

@@ -28,6 +28,7 @@ final class Cleaner implements AutoCloseable {
   private static final int RESERVED_SEGMENTS = 4;
 
   private final CleanedLog log;
+  private final WriteBack writeBack;
   private final WriterGroup group;
   private final boolean syncs;
   private final long roomBytes; // 0 if writers never wait
@@ -38,10 +39,11 @@ final class Cleaner implements AutoCloseable {
   private volatile long syncedAtNs = System.nanoTime();
   private volatile long syncedLsn;
 
-  Cleaner(CleanedLog log, LogSpec spec, int recordBytes, WriterGroup group) {
+  Cleaner(CleanedLog log, WriteBack writeBack, LogSpec spec, int recordBytes, WriterGroup group) {
     WalOptions options = spec.options().orElseThrow();
     long segments = Math.max(2 * SEGMENTS_PER_MARK, options.spareSegments() - RESERVED_SEGMENTS);
     this.log = log;
+    this.writeBack = writeBack;
     this.group = group;
     this.recordBytes = recordBytes;
     this.syncs = spec.syncsOnlyOnRequest();
@@ -103,8 +105,7 @@ final class Cleaner implements AutoCloseable {
   private void sync() throws IOException, InterruptedException {
     long lsn = log.lastLsn();
     if (lsn > syncedLsn) {
-      log.sync(lsn);
-      syncedAtNs = System.nanoTime();
+      syncedAtNs = writeBack.await();
       syncedLsn = lsn;
     }
   }

@@ -29,7 +29,8 @@ public final class Target implements CommitTarget, AutoCloseable {
   private final StoreKeys keys;
   private final boolean foreign;
   private final Cleaner cleaner; // null if the log is not cleaned
-  private final WriteBack writeBack; // null if a window does not wait for it
+  private final WriteBack writeBack;
+  private final boolean paysWriteBack;
   private final long roomRecords;
   private boolean replicaIsSilent;
 
@@ -45,13 +46,12 @@ public final class Target implements CommitTarget, AutoCloseable {
         opened.store() instanceof LogStore store
             ? new CleanedLog.UnderStore(store)
             : log == null ? null : new CleanedLog.Bare(log);
+    this.paysWriteBack = rules.paysWriteBack() && cleaned != null;
     this.writeBack =
-        rules.paysWriteBack() && cleaned != null
-            ? new WriteBack(cleaned, Optional.ofNullable(opened.replicas()))
-            : null;
+        new WriteBack(cleaned, Optional.ofNullable(paysWriteBack ? opened.replicas() : null));
     this.cleaner =
         rules.cleans() && cleaned != null && spec.fileMethod().isPresent()
-            ? new Cleaner(cleaned, spec, assignment.log().recordBytes(), group)
+            ? new Cleaner(cleaned, writeBack, spec, assignment.log().recordBytes(), group)
             : null;
   }
 
@@ -154,7 +154,12 @@ public final class Target implements CommitTarget, AutoCloseable {
   /** See {@link Cleaner#awaitSynced} and {@link WriteBack}. */
   OptionalLong awaitSynced() throws IOException, InterruptedException {
     OptionalLong cleanedNs = cleaner == null ? OptionalLong.empty() : cleaner.awaitSynced();
-    return writeBack == null ? cleanedNs : OptionalLong.of(writeBack.await());
+    return paysWriteBack ? OptionalLong.of(writeBack.await()) : cleanedNs;
+  }
+
+  /** Returns how long the requested syncs have taken so far, on the slowest replica. */
+  public long writeBackNs() {
+    return writeBack.spentNs();
   }
 
   /**

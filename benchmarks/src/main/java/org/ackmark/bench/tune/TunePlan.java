@@ -56,6 +56,10 @@ record TunePlan(
           "no objective given; specify a latency limit such as --slo 'p99<2ms', a rate such as"
               + " --rate 20k/s, or both");
     }
+    if (requirement.replicas().filter(it -> it.losesOnlyCopy(requirement.crash())).isPresent()) {
+      throw new UsageException(
+          "with W = 1, one failed machine can take the only copy; try --quorum '2 of 3'");
+    }
     if (!budget().fits()) {
       throw new UsageException(
           "--time %s is too short: tuning must search and then retest the two best settings %s times, which takes about %s here"

@@ -41,10 +41,8 @@ import org.ackmark.wal.io.PosixDisk;
  * use.
  */
 final class TuneSession extends RateExperiment {
+  /** The next change of method takes a number above 7. */
   private static final int METHOD_VERSION = 4;
-
-  /** The version with bursts. The next change of method takes a number above both. */
-  private static final int BURSTS_METHOD_VERSION = 5;
 
   private static final String PROFILE = "tune";
   private static final int GROUP_BYTES = 4096;
@@ -75,7 +73,7 @@ final class TuneSession extends RateExperiment {
 
   @Override
   public Identity identity() {
-    int version = plan.scenario().bursts() == null ? METHOD_VERSION : BURSTS_METHOD_VERSION;
+    int version = plan.loads().methodVersion(METHOD_VERSION);
     return new Identity(version, PROFILE, plan.tree(), plan.seed());
   }
 
@@ -91,14 +89,7 @@ final class TuneSession extends RateExperiment {
     try (RateObserver _ = start(recording, progress)) {
       Candidates candidates =
           plan.candidates(facts(recording), MeasuredRoutes.read(recording.results()));
-      if (candidates.tried().isEmpty()) { // by the quorum, or by the recovery time
-        if (plan.requirement()
-            .replicas()
-            .filter(it -> it.losesOnlyCopy(plan.requirement().crash()))
-            .isPresent()) {
-          throw new UsageException(
-              "with W = 1, one failed machine can take the only copy; try --quorum '2 of 3'");
-        }
+      if (candidates.tried().isEmpty()) { // by the recovery time
         throw new UsageException(
             "no setting meets the recovery time limit: %s; increase --recover-within"
                 .formatted(candidates.ruledOut().getLast().reason()));

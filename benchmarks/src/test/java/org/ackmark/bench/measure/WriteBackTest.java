@@ -55,6 +55,7 @@ class WriteBackTest {
       assertTrue(target.isFull());
       List.copyOf(disks.values()).getLast().syncDelay(Duration.ofMillis(100));
       assertEquals(pays, target.awaitSynced().isPresent());
+      assertEquals(pays, target.writeBackNs() >= Duration.ofMillis(100).toNanos());
       int found = 0;
       for (SimDisk disk : disks.values()) {
         found += StoredLog.read(disk.crashLosingAll(CrashClass.POWER)).lastLsn() == 2 ? 1 : 0;
