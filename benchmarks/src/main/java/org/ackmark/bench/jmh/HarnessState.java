@@ -37,9 +37,6 @@ class HarnessState {
   /** The directory for benchmarks that are started by hand; default is the current directory. */
   private static final String DIRECTORY_PROPERTY = "ackmark.dir";
 
-  /** Its snapshots write a sixteenth of what its log does, so a window may do without one. */
-  private static final long SMALL_STORE_BYTES = 4 << 20;
-
   private Path workspace; // null unless started by hand
   private Path table; // socket of the time slice coordinator; null if there are no turns
   private Trial trial;
@@ -82,8 +79,8 @@ class HarnessState {
         snapshots || rules.roomRecords() > 0 ? StoreOptions.BOUNDED : StoreOptions.DEFAULTS;
     if (rules.roomRecords() > 0) {
       snapshots =
-          assignment.writers() > 1
-              && (long) assignment.keys() * assignment.log().recordBytes() > SMALL_STORE_BYTES;
+          TrialRules.needsSnapshot(
+              assignment.writers(), (long) assignment.keys() * assignment.log().recordBytes());
     }
     trial =
         Trial.open(

@@ -173,6 +173,7 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
     group.throwIfFailed();
     commits.addAndGet(group.completed() - completedAtStart);
     completedAtStart = group.completed();
+    watchdog.watch("sync", () -> device.deviceBytes().orElse(0) >> 20);
     OptionalLong syncedAtNs = target.awaitSynced();
     watchdog.rest();
     return syncedAtNs;

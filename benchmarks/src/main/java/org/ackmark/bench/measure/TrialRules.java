@@ -48,6 +48,9 @@ public record TrialRules(
   /** The system property that passes the rules to a JVM of JMH. */
   public static final String PROPERTY = "ackmark.rules";
 
+  /** Its snapshots write a sixteenth of what its log does, so a window may do without one. */
+  private static final long SMALL_STORE_BYTES = 4 << 20;
+
   public TrialRules {
     scenario = scenario == null ? Scenario.PLAIN : scenario; // older builds send none
   }
@@ -89,5 +92,10 @@ public record TrialRules(
   /** Returns a copy for a rehearsed trial, whose window is extended to this many operations. */
   public TrialRules rehearsedWith(long operations) {
     return withMinOperations(operations).withRehearsed(true);
+  }
+
+  /** Returns whether a window without a snapshot would overstate a bounded store's rate. */
+  public static boolean needsSnapshot(int writers, long valueBytes) {
+    return writers > 1 && valueBytes > SMALL_STORE_BYTES;
   }
 }

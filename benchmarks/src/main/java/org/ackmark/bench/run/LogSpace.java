@@ -1,6 +1,7 @@
 package org.ackmark.bench.run;
 
 import java.util.stream.Stream;
+import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
@@ -99,12 +100,28 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
    * sustained.
    */
   long roomRecords() {
-    long perSnapshot =
-        Math.max(SNAPSHOT_EVERY_BYTES, storedBytes(point))
-            / (point.recordBytes() + MIN_BYTES_BESIDE_VALUE);
+
     return limits.sustains(point)
-        ? Math.max(2 * perSnapshot, roomBytes() / (point.recordBytes() + BYTES_BESIDE_VALUE))
+        ? Math.max(
+                2 * recordsPerSnapshot(), roomBytes() / (point.recordBytes() + BYTES_BESIDE_VALUE))
             + point.writers()
+        : 0;
+  }
+
+  private long recordsPerSnapshot() {
+    return Math.max(SNAPSHOT_EVERY_BYTES, storedBytes(point))
+        / (point.recordBytes() + MIN_BYTES_BESIDE_VALUE);
+  }
+
+  /**
+   * Returns the records in which a large store begins and ends a snapshot; 0 if a window needs
+   * none.
+   */
+  long minRecords() {
+    return limits.sustains(point)
+            && TrialRules.needsSnapshot(
+                point.writers(), point.value(Parameter.KEYS) * point.recordBytes())
+        ? recordsPerSnapshot() + point.value(Parameter.KEYS)
         : 0;
   }
 

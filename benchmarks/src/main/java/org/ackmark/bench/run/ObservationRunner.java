@@ -282,7 +282,8 @@ record ObservationRunner(
     boolean extended =
         profile.showsResults() && !subject.inTurns() && scenario.background() == null;
     if (arms.reuse().rehearses(subject.point())) {
-      return rules.rehearsedWith(extended ? pooledOperations(subject.point()) : 0);
+      return rules.rehearsedWith(
+          extended ? Math.max(pooledOperations(subject.point()), space.minRecords()) : 0);
     }
     return extended ? rules.withP99() : rules;
   }

@@ -35,6 +35,7 @@ import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.GateQuestion;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.Finalists;
+import org.ackmark.results.stats.Bisection;
 import org.ackmark.results.stats.SequentialMean;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.wal.spi.LogProvider;
@@ -190,14 +191,17 @@ record RunPlan(
           "--time is too short: these rows need %s; give more, or choose fewer with --variant or --quorum"
               .formatted(Quantities.duration(shortestNs)));
     }
-    long stepNs = withWindow(2 * MIN_WINDOW_NS).estimate().timeNs() - shortestNs;
-    return withWindow(
-        (1 + (timeNs - shortestNs) / Math.max(MIN_WINDOW_NS, stepNs)) * MIN_WINDOW_NS);
+    int tooMany =
+        Bisection.first(
+            2,
+            (int) (timeNs / MIN_WINDOW_NS),
+            steps -> withWindow(steps * MIN_WINDOW_NS).estimate().timeNs() > timeNs);
+    return withWindow((tooMany - 1) * MIN_WINDOW_NS);
   }
 
   private RunPlan withWindow(long windowNs) {
     Limits limits = profile.limits();
-    long sustainNs = (long) ((double) limits.sustainNs() * windowNs / limits.timeNs());
+    long sustainNs = (long) (limits.sustainNs() * Math.max(1, (double) windowNs / limits.timeNs()));
     return new RunPlan(
         session,
         profile.withLimits(limits.withTimeNs(windowNs).withSustainNs(sustainNs)),
@@ -298,6 +302,12 @@ record RunPlan(
     return reasons;
   }
 
+  /** Returns whether some rate lasts only if its window waits for the disks. */
+  boolean paysWriteBack() {
+    return profile.points().stream()
+        .anyMatch(it -> new LogSpace(it, profile.limits(), false).paysWriteBack());
+  }
+
   JvmReuse reuse() {
     return JvmReuse.of(profile, arms);
   }
@@ -317,7 +327,7 @@ record RunPlan(
               + Quantities.duration(verdictNs)
               + " or more");
     }
-    if (!arms.isEmpty() && profile.rehearsalNs() > 0) {
+    if (!arms.isEmpty() && (profile.rehearsalNs() > 0 || paysWriteBack())) {
       notes.add("compared builds take short turns, so their rates may not last");
     }
     if (profile.rehearsalNs() > 0 && reuse().rehearsalNs() == 0) {

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.machine.UsageCounter;
-import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Disturbance;
@@ -31,6 +30,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.answer.Finalists;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.tradeoff.Sustained;
 import org.ackmark.results.verdict.CountedSyncs;
 
 /**
@@ -85,13 +85,10 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     if (!plan.arms().isEmpty()) {
       return ARMS_METHOD_VERSION;
     }
-    Profile profile = plan.profile();
-    boolean pays =
-        profile.points().stream()
-            .anyMatch(it -> new LogSpace(it, profile.limits(), false).paysWriteBack());
+
     int builtIn = plan.reuse().replicatedWarmUpNs() > 0 ? KEPT_METHOD_VERSION : METHOD_VERSION;
     return (plan.foreign().isEmpty() ? builtIn : THIRD_PARTY_METHOD_VERSION)
-        + (pays ? WRITE_BACK_VERSIONS : 0);
+        + (plan.paysWriteBack() ? WRITE_BACK_VERSIONS : 0);
   }
 
   @Override
@@ -181,7 +178,10 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     if (written > 0) {
       recording.console().notes().println("the device wrote " + Quantities.size(written));
     }
-    return ExperimentEnd.of(record.observations()).withOutOfTime(outOfTime);
+    Stream<Observation> onEnd =
+        Sustained.in(recording.results().path()).stream().map(Sustained::window);
+    return ExperimentEnd.of(Stream.concat(observations().stream(), onEnd).toList())
+        .withOutOfTime(outOfTime);
   }
 
   /** Returns how many observations these blocks will have; it is known only for the first. */

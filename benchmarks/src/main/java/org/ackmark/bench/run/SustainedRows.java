@@ -7,6 +7,7 @@ import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.Status;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.report.RunSections;
@@ -46,14 +47,25 @@ record SustainedRows(ObservationRunner runner, Rehearsal rehearsal) {
           .progress(
               "running for %s on end: %s"
                   .formatted(Quantities.duration(windowNs), next.get().title()));
-      Observation window = runner.sustained(next.get(), windowNs);
-      if (window.cold() || Sustained.doubt(window).isPresent()) {
-        recording.throwIfStopped();
-        window = runner.sustained(next.get(), windowNs);
+      Sustained run = measure(next.get(), windowNs);
+      if (run.window().cold() || Sustained.doubt(run.window()).isPresent()) {
+        run = measure(next.get(), windowNs);
       }
-      recording.throwIfStopped();
-      Sustained.add(window, recording.results());
+      if (run.endsFalling() && next.get().log().syncs()) { // others end with all their write-back
+        run = measure(next.get(), windowNs + UNPLANNED_NS);
+      }
+      run.addTo(recording.results());
     }
+  }
+
+  private Sustained measure(PlannedObservation row, long windowNs)
+      throws IOException, InterruptedException {
+    Observation window = runner.sustained(row, windowNs);
+    runner.recording().throwIfStopped();
+    if (window.status() == Status.FAILED) {
+      runner.recording().console().notes().println(row.title() + " failed on end: " + window.why());
+    }
+    return Sustained.of(window, runner.recording().results());
   }
 
   private Optional<PlannedObservation> next(List<Observation> observations) {

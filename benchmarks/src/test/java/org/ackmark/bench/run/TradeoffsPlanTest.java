@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.profile.Change;
+import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.session.SessionOptions;
 import org.junit.jupiter.api.Test;
@@ -95,5 +96,21 @@ class TradeoffsPlanTest {
             .map(it -> it.writers())
             .distinct()
             .toList());
+  }
+
+  @Test
+  void shouldNotShortenTheRunOnEndWithTheWindows() {
+    assertEquals(
+        plan().profile().limits().sustainNs(),
+        plan().lasting(plan().estimate().timeNs() * 4 / 5).profile().limits().sustainNs());
+  }
+
+  @Test
+  void shouldLengthenOnlyTheWindowsOfALargeStoreToASnapshot() {
+    for (String size : List.of("1KiB", "16KiB")) {
+      Profile profile = plan("workloads.recordBytes=" + size).profile();
+      long records = new LogSpace(profile.points().getLast(), profile.limits(), false).minRecords();
+      assertEquals(size.equals("16KiB"), records > 4096, size);
+    }
   }
 }

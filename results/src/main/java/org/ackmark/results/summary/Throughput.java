@@ -42,17 +42,7 @@ public final class Throughput {
    * Returns the ratio of two points' rates over the blocks that both use; empty if there is none.
    */
   public static Optional<PairedRatio> ratio(List<Observation> point, List<Observation> base) {
-    return ratio(point, base, 1);
-  }
-
-  /**
-   * Like {@link #ratio(List, List)}, as if each rate of the point were multiplied by the factor.
-   */
-  public static Optional<PairedRatio> ratio(
-      List<Observation> point, List<Observation> base, double factor) {
-    Map<Integer, Double> rates = byBlock(point);
-    rates.replaceAll((_, rate) -> rate * factor);
-    return PairedRatio.of(rates, byBlock(base));
+    return PairedRatio.of(byBlock(point), byBlock(base));
   }
 
   private static Map<Integer, Double> byBlock(List<Observation> point) {

@@ -20,7 +20,7 @@ public record Fall(double fromPerSecond, double toPerSecond, Integer block, Long
   static final double MIN_SHARE = 0.87;
 
   /** Two short windows, or two seconds, in a row are noisier. */
-  private static final double MIN_BRIEF_SHARE = 0.6;
+  static final double MIN_BRIEF_SHARE = 0.6;
 
   private static final double USUAL_SLOWEST_SHARE = 0.8;
   private static final int MIN_VALUES = 2;
@@ -58,6 +58,12 @@ public record Fall(double fromPerSecond, double toPerSecond, Integer block, Long
     return rate < MIN_SHARE * slowest
         ? Optional.of(new Fall(median(used), rate, null, afterNs))
         : Optional.empty();
+  }
+
+  /** Returns whether a later run on end has kept up the former rate. */
+  boolean isOverIn(Sustained run) {
+    return Sustained.doubt(run.window()).isEmpty()
+        && Throughput.of(run.window()) >= MIN_SHARE * fromPerSecond;
   }
 
   private static DoubleSummaryStatistics rates(List<Observation> windows) {

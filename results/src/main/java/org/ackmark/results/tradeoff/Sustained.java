@@ -21,10 +21,13 @@ import org.ackmark.results.latency.LatencyInterval;
 /**
  * A row that ran for some seconds on end, after the blocks. Immutable.
  *
- * @param intervals its rate over time, usually in each second; the last sync is not among them
+ * @param intervals its rate over time, usually in each second; the last includes the final sync
  */
 public record Sustained(Observation window, List<Interval> intervals) {
   public static final String FILE = "sustained.json";
+
+  /** A shorter rest of the window has no rate to speak of. */
+  private static final long MIN_INTERVAL_NS = 500_000_000;
 
   /** The rate from {@code startNs} after the window began until the next interval. */
   public record Interval(long startNs, double perSecond) {}
@@ -48,7 +51,7 @@ public record Sustained(Observation window, List<Interval> intervals) {
   }
 
   /** Returns those that a run has stored. */
-  static List<Sustained> in(Path run) {
+  public static List<Sustained> in(Path run) {
     try {
       return Files.exists(run.resolve(FILE))
           ? RunDirectory.open(run).object(FILE, All.class).rows
@@ -58,26 +61,39 @@ public record Sustained(Observation window, List<Interval> intervals) {
     }
   }
 
-  /** Stores a window whose histograms are in the run. Durable on return. */
-  public static void add(Observation window, RunDirectory run) {
+  /** Reads the rate over time of a window whose histograms are in the run. */
+  public static Sustained of(Observation window, RunDirectory run) {
     List<LatencyInterval> all =
         window.histogram() == null
             ? List.of()
             : HistogramFiles.readLog(run.path().resolve(window.histogram() + ".hlog"));
     List<Interval> intervals = new ArrayList<>();
-    for (int i = 0;
-        i < all.size() - 1;
-        i++) { // an interval without a write is not stored, and counts for the one before
+    for (int i = 0; i < all.size(); i++) {
       Instant start = all.get(i).startedAt();
-      long ns = Math.max(1, Duration.between(start, all.get(i + 1).startedAt()).toNanos());
-      intervals.add(
-          new Interval(
-              Duration.between(all.getFirst().startedAt(), start).toNanos(),
-              all.get(i).histogram().count() * 1e9 / ns));
+      // An interval without a write is not stored, and counts for the one before.
+      Instant end = i + 1 < all.size() ? all.get(i + 1).startedAt() : all.get(i).endedAt();
+      long ns = Duration.between(start, end).toNanos();
+      if (ns >= MIN_INTERVAL_NS) {
+        long startNs = Duration.between(all.getFirst().startedAt(), start).toNanos();
+        intervals.add(new Interval(startNs, all.get(i).histogram().count() * 1e9 / ns));
+      }
     }
-    List<Sustained> rows = new ArrayList<>(in(run.path()));
-    rows.add(new Sustained(window, intervals));
-    run.write(FILE, new All(rows));
+    return new Sustained(window, intervals);
+  }
+
+  /**
+   * Returns whether it fell in its very last interval, so that only a longer window tells a fall
+   * from a dip.
+   */
+  public boolean endsFalling() {
+    return intervals.size() > 1
+        && intervals.getLast().perSecond()
+            < Fall.MIN_BRIEF_SHARE * intervals.get(intervals.size() - 2).perSecond();
+  }
+
+  /** Stores this beside the run's others. Durable on return. */
+  public void addTo(RunDirectory run) {
+    run.write(FILE, new All(Stream.concat(in(run.path()).stream(), Stream.of(this)).toList()));
   }
 
   /**

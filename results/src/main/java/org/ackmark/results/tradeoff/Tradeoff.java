@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
@@ -41,7 +42,10 @@ public record Tradeoff(
   static Tradeoff of(
       List<Observation> all, LossEvidence evidence, PooledTails tails, List<Sustained> onEnd) {
     Point point = all.getFirst().point();
-    Optional<Fall> early = Fall.inBlocks(windows(all));
+    Sustained run =
+        onEnd.stream().filter(it -> it.window().point().equals(point)).findFirst().orElse(null);
+    Optional<Fall> early =
+        Fall.inBlocks(windows(all)).filter(it -> run == null || !it.isOverIn(run));
     List<Observation> lasting =
         all.stream()
             .filter(it ->
@@ -50,8 +54,7 @@ public record Tradeoff(
                     || it.status() == Status.FAILED)
             .toList();
     Summary summary = tails.summary(lasting);
-    Sustained run =
-        onEnd.stream().filter(it -> it.window().point().equals(point)).findFirst().orElse(null);
+
     Tradeoff row =
         new Tradeoff(
             point.variant(),
@@ -132,6 +135,9 @@ public record Tradeoff(
   /** Returns the status with which its values are marked. */
   @JsonProperty
   public Status status() {
+    if (sustained != null && sustained.window().status() == Status.FAILED) {
+      return Status.FAILED;
+    }
     return Summary.worstMarkOf(lone == null ? List.of(summary) : List.of(summary, lone));
   }
 
@@ -142,11 +148,15 @@ public record Tradeoff(
 
   /** Returns its rate divided by that of another row; empty if they share no block. */
   public Optional<PairedRatio> ratioTo(Tradeoff other) {
-    return Throughput.ratio(
-        observations, other.observations, lastingShare() / other.lastingShare());
+    boolean single =
+        (fellOnEnd() || other.fellOnEnd()) && perSecond() != null && other.perSecond() != null;
+    return single
+        ? PairedRatio.of(Map.of(0, perSecond()), Map.of(0, other.perSecond()))
+        : Throughput.ratio(observations, other.observations);
   }
 
-  private double lastingShare() {
-    return fall == null || fall.block() != null ? 1 : fall.toPerSecond() / fall.fromPerSecond();
+  /** Such a rate is that of one window, so the blocks say nothing about its noise. */
+  private boolean fellOnEnd() {
+    return fall != null && fall.block() == null;
   }
 }

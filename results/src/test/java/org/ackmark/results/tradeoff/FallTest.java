@@ -16,6 +16,7 @@ import org.ackmark.results.Metric;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Samples;
+import org.ackmark.results.Status;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.files.RunDirectory;
@@ -80,12 +81,13 @@ class FallTest {
     RunDirectory directory = RunDirectory.open(folder);
     directory.writeHistograms(variant, seconds);
     long mean = LongStream.of(rates).sum() / rates.length;
-    Sustained.add(
-        StoreRun.window(StoreRun.point(variant, 1, 1, 64), 5, mean)
-            .latency(seconds.getFirst().histogram().latency())
-            .histogram(variant)
-            .ok(),
-        directory);
+    Sustained.of(
+            StoreRun.window(StoreRun.point(variant, 1, 1, 64), 5, mean)
+                .latency(seconds.getFirst().histogram().latency())
+                .histogram(variant)
+                .ok(),
+            directory)
+        .addTo(directory);
   }
 
   @Test
@@ -124,9 +126,10 @@ class FallTest {
 
   @Test
   void shouldNotGoByALongWindowThatWasDisturbedOrCannotBeRead() throws IOException {
-    Sustained.add(
-        StoreRun.window(StoreRun.point("group", 1, 1, 64), 5, 9).disturbed("a host was lost"),
-        RunDirectory.open(folder));
+    Sustained.of(
+            StoreRun.window(StoreRun.point("group", 1, 1, 64), 5, 9).disturbed("a host was lost"),
+            RunDirectory.open(folder))
+        .addTo(RunDirectory.open(folder));
     assertSays("consider group: 99,500");
     Files.writeString(folder.resolve(Sustained.FILE), "{");
     assertSays("sustained.json lacks it, or can't be read");
@@ -170,5 +173,34 @@ class FallTest {
             .metric(Metric.GENERATOR_CPU_NS.label(), cores * 1e9)
             .ok());
     assertEquals(said, run.text().contains("one core limits async"), run.text());
+  }
+
+  @Test
+  void shouldNotMissAFallInTheLastSeconds() {
+    run.add("async", 1, 1, FAST);
+    runOnEnd("async", 1000, 200_000, 200_000, 200_000, 200_000, 5_000, 5_000);
+    runOnEnd("group", 1000, 100_000, 100_000, 5_000);
+    assertSays("to 5,000 within 4 s on end");
+    assertEquals(
+        List.of(false, true), Sustained.in(folder).stream().map(Sustained::endsFalling).toList());
+    assertEquals(1, sections().tradeoffs().getFirst().rows().getLast().ratio().blocks());
+  }
+
+  @Test
+  void shouldNotCallADipAFallIfTheRowLaterKeepsItsRate() {
+    run.add("async", 1, 1, 200_000, 230_000, 190_000, 210_000, 50_000, 50_000);
+    assertSays("in block 5");
+    runOnEnd("async", 1000, 200_000, 200_000);
+    assertNull(sections().tradeoffs().getFirst().rows().getLast().fall());
+  }
+
+  @Test
+  void shouldMarkARowThatFailedOnEnd() {
+    new Sustained(
+            StoreRun.window(StoreRun.point("group", 1, 1, 64), 5, 9).failed("the disk is full"),
+            List.of())
+        .addTo(RunDirectory.open(folder));
+    assertSays(Status.FAILED.sign() + " group");
+    assertSays("the disk is full");
   }
 }
