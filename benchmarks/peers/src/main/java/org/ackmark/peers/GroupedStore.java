@@ -8,6 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.spi.ForeignStore;
+import org.ackmark.wal.spi.GroupedLog;
+import org.ackmark.wal.spi.RecordGroup;
 import org.ackmark.wal.store.Batch;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.Change;

@@ -3,6 +3,7 @@ package org.ackmark.peers;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.ackmark.wal.spi.AckTracker;
 
 /**
  * Passes records to a third-party log in token (sequence number) order, without holding a lock

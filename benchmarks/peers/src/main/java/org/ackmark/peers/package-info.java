@@ -9,7 +9,7 @@
  * records that its library returns during recovery. Files are preallocated if the library supports
  * it.
  *
- * <p>Logs with per-record callbacks use {@link org.ackmark.peers.AckTracker}. Logs that offer only
- * write and sync are wrapped in a {@link org.ackmark.peers.GroupedLog}.
+ * <p>Logs with per-record callbacks use {@link org.ackmark.wal.spi.AckTracker}. Logs that offer
+ * only write and sync are wrapped in a {@link org.ackmark.wal.spi.GroupedLog}.
  */
 package org.ackmark.peers;

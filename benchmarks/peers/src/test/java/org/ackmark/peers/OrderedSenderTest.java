@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.ackmark.wal.spi.AckTracker;
 import org.junit.jupiter.api.Test;
 
 class OrderedSenderTest {

@@ -72,6 +72,11 @@ final class CountedLog implements CountingLog {
   }
 
   @Override
+  public void removeBefore(long token) throws IOException {
+    log.removeBefore(token);
+  }
+
+  @Override
   public long syncs() {
     return log.syncs();
   }

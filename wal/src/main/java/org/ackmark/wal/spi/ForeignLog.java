@@ -39,6 +39,16 @@ public interface ForeignLog extends AutoCloseable {
   /** Visits every record in the log, in the log's order; {@code lsn} counts them from 1. */
   void replay(RecordVisitor visitor) throws IOException;
 
+  /**
+   * Lets the log remove any records before that of {@code token}; it may keep some, and a crash may
+   * bring some back. That record or a later one is acknowledged, and was appended since the log was
+   * opened. May block, while other threads append. Called only if {@link
+   * LogProvider#removesRecords}.
+   */
+  default void removeBefore(long token) throws IOException {
+    throw new UnsupportedOperationException("removesRecords() needs removeBefore(token)");
+  }
+
   /** Returns the number of sync calls since the log was opened; -1 when that is unknown. */
   default long syncs() {
     return -1;

@@ -1,6 +1,7 @@
 package org.ackmark.wal.spi;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -15,8 +16,7 @@ import org.ackmark.wal.WalCounters;
  * Adapts a third-party log ({@link ForeignLog}) to the {@link Wal} interface for benchmarks. The
  * record IDs (tokens) returned by {@code append} serve as LSNs. If the log has no callbacks, a
  * virtual thread waits for each acknowledgement and then calls the listener. The adapter supports
- * only the durability level at which the third-party log acknowledges records. It does not support
- * truncation.
+ * only the durability level at which the third-party log acknowledges records.
  */
 public final class ForeignWal implements Wal {
   private final LogProvider provider;
@@ -121,11 +121,23 @@ public final class ForeignWal implements Wal {
     return last[0];
   }
 
-  /** {@inheritDoc} The mark never moves, because a third-party log keeps all its records. */
+  /**
+   * {@inheritDoc} A log that {@linkplain LogProvider#removesRecords removes records} is asked to,
+   * and its failure is thrown as an {@link UncheckedIOException}. The mark never moves, because a
+   * replay counts from 1.
+   */
   @Override
   public void truncateBefore(long lsn) {
-    if (lsn > durableLsn() + 1) {
-      throw new IllegalArgumentException("lsn=" + lsn + " durableLsn=" + durableLsn());
+    long lastLsn = provider.removesRecords() ? writtenLsn() : durableLsn();
+    if (lsn > lastLsn + 1) {
+      throw new IllegalArgumentException("lsn=" + lsn + " durableLsn=" + lastLsn);
+    }
+    try {
+      if (provider.removesRecords() && lsn > openedToken + 1) {
+        log.removeBefore(Math.min(lsn, lastLsn));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
     }
   }
 

@@ -2,6 +2,7 @@ package org.ackmark.wal.spi;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.wal.Guarantee;
@@ -23,6 +24,20 @@ public interface LogProvider {
    * tests verify this claim.
    */
   Guarantee guarantee();
+
+  /**
+   * Returns the longest time from the oldest acknowledgement to the newest that the log can lose in
+   * a crash beyond its {@link #guarantee}; empty for no limit. It must be positive and at most a
+   * minute. Crash tests verify this claim.
+   */
+  default Optional<Duration> lossWindow() {
+    return Optional.empty();
+  }
+
+  /** Returns whether benchmarks and crash tests may call {@link ForeignLog#removeBefore}. */
+  default boolean removesRecords() {
+    return false;
+  }
 
   /**
    * Opens the log in a directory that is empty or was used by this log before. For logs that
@@ -50,7 +65,7 @@ public interface LogProvider {
 
   /**
    * Returns alternative configurations of this log, each with a name and a guarantee of its own.
-   * They are measured only when {@code --log} names them.
+   * They are tried by {@code tune}, and otherwise measured only when {@code --log} names them.
    */
   default List<LogProvider> otherSettings() {
     return List.of();
@@ -59,7 +74,7 @@ public interface LogProvider {
   /**
    * Returns configurations with the same guarantee that may be faster for some number of writers.
    * Each has a name of its own, for {@code --log}. A profile with {@code finalists} tries them all,
-   * and measures the fastest again.
+   * and measures the fastest again. So does {@code tune}.
    */
   default List<LogProvider> tunings() {
     return List.of();

@@ -2,7 +2,7 @@ package org.ackmark.peers.artemis;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import org.ackmark.peers.AckTracker;
+import org.ackmark.wal.spi.AckTracker;
 import org.apache.activemq.artemis.api.core.ActiveMQBuffer;
 import org.apache.activemq.artemis.core.journal.EncodingSupport;
 import org.apache.activemq.artemis.core.journal.IOCompletion;

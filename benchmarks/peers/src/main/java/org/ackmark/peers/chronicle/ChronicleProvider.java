@@ -6,10 +6,10 @@ import java.util.Optional;
 import net.openhft.chronicle.bytes.SyncMode;
 import net.openhft.chronicle.queue.ChronicleQueue;
 import org.ackmark.peers.AlternativeConfiguration;
-import org.ackmark.peers.GroupedLog;
 import org.ackmark.peers.JarVersion;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
+import org.ackmark.wal.spi.GroupedLog;
 import org.ackmark.wal.spi.LogProvider;
 
 /**

@@ -14,9 +14,9 @@ import net.openhft.chronicle.queue.ExcerptAppender;
 import net.openhft.chronicle.queue.ExcerptTailer;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
-import org.ackmark.peers.GroupedLog;
-import org.ackmark.peers.RecordGroup;
 import org.ackmark.wal.RecordVisitor;
+import org.ackmark.wal.spi.GroupedLog;
+import org.ackmark.wal.spi.RecordGroup;
 
 /** Stores log records in a Chronicle Queue through a single appender. */
 final class QueueOfRecords implements GroupedLog.Store {

@@ -5,13 +5,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.peers.AlternativeConfiguration;
-import org.ackmark.peers.GroupedLog;
 import org.ackmark.peers.Preallocation;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.ForeignLog;
+import org.ackmark.wal.spi.GroupedLog;
 import org.ackmark.wal.spi.LogProvider;
 
 /**

@@ -1,9 +1,9 @@
 package org.ackmark.peers.control;
 
 import java.io.IOException;
-import org.ackmark.peers.GroupedLog;
-import org.ackmark.peers.RecordGroup;
 import org.ackmark.wal.RecordVisitor;
+import org.ackmark.wal.spi.GroupedLog;
+import org.ackmark.wal.spi.RecordGroup;
 
 /**
  * An adapter that exposes only the write and sync operations of Ackmark's own log. {@link

@@ -6,10 +6,10 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Set;
-import org.ackmark.peers.GroupedLog;
 import org.ackmark.peers.Preallocation;
-import org.ackmark.peers.RecordGroup;
 import org.ackmark.wal.RecordVisitor;
+import org.ackmark.wal.spi.GroupedLog;
+import org.ackmark.wal.spi.RecordGroup;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.lmdbjava.Cursor;
@@ -100,11 +100,6 @@ final class TableOfRecords implements GroupedLog.Store {
             ByteBuffer.wrap(record).asReadOnlyBuffer());
       }
     }
-  }
-
-  @Override
-  public long syncs() {
-    return -1;
   }
 
   @Override

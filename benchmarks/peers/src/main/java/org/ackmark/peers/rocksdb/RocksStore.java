@@ -3,10 +3,10 @@ package org.ackmark.peers.rocksdb;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import org.ackmark.peers.GroupedLog;
 import org.ackmark.peers.Preallocation;
-import org.ackmark.peers.RecordGroup;
 import org.ackmark.wal.RecordVisitor;
+import org.ackmark.wal.spi.GroupedLog;
+import org.ackmark.wal.spi.RecordGroup;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
@@ -97,11 +97,6 @@ final class RocksStore implements GroupedLog.Store {
       }
       records.status();
     }
-  }
-
-  @Override
-  public long syncs() {
-    return -1;
   }
 
   @Override

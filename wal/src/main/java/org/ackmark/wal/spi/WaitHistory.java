@@ -1,4 +1,4 @@
-package org.ackmark.peers;
+package org.ackmark.wal.spi;
 
 /**
  * Decides whether it is worthwhile for the group commit thread to wait for more records, based on

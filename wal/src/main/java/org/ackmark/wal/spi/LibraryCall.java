@@ -1,4 +1,4 @@
-package org.ackmark.peers;
+package org.ackmark.wal.spi;
 
 import java.io.IOException;
 

@@ -1,8 +1,7 @@
-package org.ackmark.peers;
+package org.ackmark.wal.spi;
 
 import java.io.IOException;
 import org.ackmark.wal.AckListener;
-import org.ackmark.wal.spi.CountingLog;
 
 /** A third-party log adapter that tracks record acknowledgements in {@link AckTracker}. */
 public interface AckTrackingLog extends CountingLog {

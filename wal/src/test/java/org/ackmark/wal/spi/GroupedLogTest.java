@@ -1,4 +1,4 @@
-package org.ackmark.peers;
+package org.ackmark.wal.spi;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;

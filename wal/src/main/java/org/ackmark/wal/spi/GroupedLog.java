@@ -1,4 +1,4 @@
-package org.ackmark.peers;
+package org.ackmark.wal.spi;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -7,7 +7,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.RecordVisitor;
-import org.ackmark.wal.spi.ForeignLog;
 
 /**
  * Adds group commit to a third-party log that offers only write and sync. One thread at a time acts
@@ -53,8 +52,18 @@ public final class GroupedLog implements AckTrackingLog {
     /** Visits every record, as {@link ForeignLog#replay} does. */
     void replay(RecordVisitor visitor) throws Exception;
 
+    /**
+     * Like {@link ForeignLog#removeBefore}. The first record that is written has the number {@code
+     * records() + 1}.
+     */
+    default void removeBefore(long number) throws IOException {
+      throw new UnsupportedOperationException("removesRecords() needs removeBefore(number)");
+    }
+
     /** Returns the number of sync calls, or -1 if unknown. Thread-safe. */
-    long syncs();
+    default long syncs() {
+      return -1;
+    }
 
     @Override
     void close() throws IOException;
@@ -271,6 +280,13 @@ public final class GroupedLog implements AckTrackingLog {
         store.replay(visitor);
       }
     });
+  }
+
+  @Override
+  public void removeBefore(long token) throws IOException {
+    synchronized (store) {
+      store.removeBefore(token);
+    }
   }
 
   @Override
