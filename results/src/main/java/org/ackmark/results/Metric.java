@@ -90,8 +90,16 @@ public enum Metric {
   /** What an open store holds on and off the heap. */
   MEMORY_BYTES("memoryBytes", "bytes", Use.EXPORTED),
 
-  RECOVERY_NS("recoveryNs", "ns", Use.EXPORTED),
-  SNAPSHOT_NS("snapshotNs", "ns", Use.EXPORTED),
+  RECOVERY_NS(
+      "recoveryNs",
+      "ns",
+      Use.EXPORTED,
+      new Heading("", "recovery", "The time to open the log after a crash, with a cold cache.")),
+  SNAPSHOT_NS(
+      "snapshotNs",
+      "ns",
+      Use.EXPORTED,
+      new Heading("", "snapshot", "The time to write a snapshot.")),
   REOPEN_NS("reopenNs", "ns", Use.EXPORTED),
 
   // Replicas

@@ -32,6 +32,7 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
     MetricColumn.of(summaries()).stream()
         .filter(it -> it.name().endsWith("/s"))
         .forEach(it -> add(columns, it));
+    addNamed(columns, "recovery", "snapshot");
     if (any(row -> row.ratio() != null)) {
       columns.number(
           "ratio",
