@@ -6,6 +6,12 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.RecordVisitor;
@@ -37,8 +43,74 @@ public final class MyLog implements LogProvider {
     return new OneFile(directory);
   }
 
+  /** {@code ackmark tune} chooses among these and the log above. */
+  @Override
+  public List<LogProvider> otherSettings() {
+    return List.of(new WithInterval(name() + "-200ms", Duration.ofMillis(200)));
+  }
+
+  /** The same log, which acknowledges at once, and syncs within an interval. */
+  private record WithInterval(String name, Duration interval) implements LogProvider {
+    @Override
+    public Guarantee guarantee() {
+      return Guarantee.PROCESS_CRASH;
+    }
+
+    @Override
+    public Optional<Duration> lossWindow() {
+      return Optional.of(interval.multipliedBy(3)); // leaves time for the sync itself
+    }
+
+    @Override
+    public Optional<String> settings() {
+      return Optional.of("syncIntervalMs=" + interval.toMillis());
+    }
+
+    @Override
+    public ForeignLog open(Path directory) throws IOException {
+      return new SyncedLater(directory, interval.toNanos());
+    }
+  }
+
+  private static final class SyncedLater extends OneFile {
+    private final long intervalNs;
+    private volatile long syncBeganNs = System.nanoTime(); // all earlier records are durable
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+
+    SyncedLater(Path directory, long intervalNs) throws IOException {
+      super(directory);
+      this.intervalNs = intervalNs;
+      timer.schedule(this::tick, intervalNs, TimeUnit.NANOSECONDS);
+    }
+
+    /** A failure ends the timer, and the next append reports it. */
+    private Object tick() throws IOException {
+      long beganNs = System.nanoTime();
+      super.await(super.appended);
+      syncBeganNs = beganNs;
+      return timer.schedule(this::tick, intervalNs, TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public void await(long token) throws IOException {
+      if (System.nanoTime() - syncBeganNs > 2 * intervalNs) { // or a slow disk would lose more
+        super.await(token);
+      }
+    }
+
+    @Override
+    public void close() throws IOException {
+      timer.shutdownNow();
+      try {
+        super.await(super.appended);
+      } finally {
+        super.close();
+      }
+    }
+  }
+
   /** Each record in the file is its length, a checksum, and its bytes. */
-  private static final class OneFile implements ForeignLog {
+  private static class OneFile implements ForeignLog {
     private final Path path;
     private final RandomAccessFile file; // an interrupted thread would close a FileChannel
     private final Object syncing = new Object();

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SchemaVersionTest {
   @Test
   void shouldDistinguishANewerMinorVersionFromAnotherMajorOne() {
-    assertTrue(SchemaVersion.parse("1.7").newer());
+    assertTrue(SchemaVersion.parse("1.8").newer());
     assertTrue(SchemaVersion.parse("1.7").readable());
     assertFalse(SchemaVersion.parse("2.0").readable());
     assertFalse(SchemaVersion.CURRENT.newer());

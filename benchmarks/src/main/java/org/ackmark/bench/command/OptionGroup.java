@@ -42,7 +42,9 @@ public record OptionGroup(String heading, List<OptionSpec> options) {
           new Topic("Test disk", "--size --like"),
           new Topic("Examining a saved crash state", "--replay --before --mount"),
           new Topic("Comparing builds", "--against --build --handicap"),
-          new Topic("Your own log or setting", "--log --log-path --tuned"),
+          new Topic(
+              "Your own log or setting",
+              "--log --log-path --tuned --crashes --known-flaws --fail-fast"),
           new Topic("Replication", "--quorum --survive --level --protocol --fault --hedging"),
           new Topic(
               "Replica placement",

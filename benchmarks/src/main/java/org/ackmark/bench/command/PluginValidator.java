@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -36,6 +37,9 @@ import org.ackmark.wal.spi.LogProvider;
 final class PluginValidator {
   private static final Pattern CLASS_FILE = Pattern.compile("(\\S+) has been .*?version (\\d+).*");
   private static final int CLASS_FILE_OF_JAVA_0 = 44;
+
+  /** A crash test writes for several times as long. */
+  private static final Duration MAX_LOSS_WINDOW = Duration.ofMinutes(1);
 
   private PluginValidator() {}
 
@@ -127,8 +131,15 @@ final class PluginValidator {
     if (log.guarantee() == null) {
       throw new UsageException(type + " returns null from guarantee()");
     }
-    if (Stream.of(log.version(), log.settings()).anyMatch(Objects::isNull)) {
-      throw new UsageException(type + " returns null from version() or settings()");
+    if (Stream.of(log.version(), log.settings(), log.lossWindow()).anyMatch(Objects::isNull)) {
+      throw new UsageException(type + " returns null from version() or settings() or lossWindow()");
+    }
+    if (log.lossWindow()
+        .filter(it -> !it.isPositive() || it.compareTo(MAX_LOSS_WINDOW) > 0)
+        .isPresent()) {
+      throw new UsageException(
+          "the lossWindow() of '%s' must be positive and at most a minute, or empty"
+              .formatted(name));
     }
   }
 

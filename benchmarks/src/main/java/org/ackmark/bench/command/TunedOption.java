@@ -39,7 +39,12 @@ public final class TunedOption {
     try {
       return Optional.of(WalOptions.read(file));
     } catch (IllegalArgumentException e) {
-      throw new UsageException("--tuned: " + e.getMessage(), e);
+      throw new UsageException(
+          "--tuned: "
+              + (TunedFile.isOfThirdParty(file)
+                  ? file + " names a third-party log; pass that name to --log instead"
+                  : e.getMessage()),
+          e);
     } catch (IOException e) {
       throw new UsageException("--tuned: " + ResultsException.unreadable(file, e).getMessage(), e);
     }

@@ -16,6 +16,7 @@ import org.ackmark.bench.command.TunedOption;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.CrashScope;
 import org.ackmark.bench.crash.lab.ReplayCommand;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.input.UsageException;
@@ -138,6 +139,13 @@ public final class CrashCommand extends RecordingCommand {
   @Within(min = "1ns", max = "8760h")
   private Long time;
 
+  @Mixin private KnownFlawsOption flaws;
+
+  @Option(
+      names = "--fail-fast",
+      description = "End the test of a log at its first loss that is no known flaw.")
+  private boolean failFast;
+
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
     boolean replays = replay.wanted(typed());
@@ -157,7 +165,10 @@ public final class CrashCommand extends RecordingCommand {
             terminal.note(
                 "the --tuned file specifies %s replicas, but only a single replica's log is crash-tested"
                     .formatted(on.quorum().n())));
-    CrashNotes notes = new CrashNotes(this::begin, this::progress);
+    CrashScope scope =
+        new CrashScope(
+            Labs.worst(options), started.failFast, started.flaws.read(typed(), ownLogs(options)));
+    CrashNotes notes = new CrashNotes(this::begin, this::progress, scope);
     notes.completeCommands(new ReplayCommand(logs.places(), started.tuned.file(), options.like()));
     if (dryRun) {
       Experiment session = CrashSession.planned(options, notes);
@@ -179,7 +190,8 @@ public final class CrashCommand extends RecordingCommand {
     print(json ? JsonText.pretty(result) : LossTable.document(result).render(terminal.style()));
     printWhere(ended.results(), ended.status(), NAME);
     ExitCode code = code(options.answer(result, ended.status()), options.asksForFewStates());
-    boolean worthAReport = !result.costs().isEmpty() || code == ExitCode.DATA_LOST;
+    boolean worthAReport =
+        !result.costs().isEmpty() || code == ExitCode.DATA_LOST || !result.failures().isEmpty();
     return worthAReport ? report(ended.results(), code) : code;
   }
 
@@ -230,6 +242,9 @@ public final class CrashCommand extends RecordingCommand {
     typed()
         .first("--states", "--time")
         .ifPresent(it -> typed().ignore(it + " sets the length of the test", "EXTENT"));
+    if (options.driver().isPresent() || Labs.onRealFileSystems(options).isEmpty()) {
+      typed().ignore("it applies to logs on real file systems", "--fail-fast");
+    }
     logs.ignoreUnlessAmong(ownLogs(options), typed(), "a program is tested, not a log");
     return options;
   }

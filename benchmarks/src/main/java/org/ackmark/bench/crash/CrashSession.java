@@ -132,6 +132,9 @@ final class CrashSession implements Experiment {
     }
     Labs.leftOut(options).ifPresent(why -> notes.begin(RealFileSystems.LEFT_OUT + why));
     schedule.run(labs);
+    if (options.session().resume().isEmpty()) {
+      notes.groups.unseen().ifPresent(notes::warn);
+    }
     Files.deleteIfExists(recording.results().file(CUT_SHORT));
     return ExperimentEnd.COMPLETE;
   }

@@ -67,10 +67,11 @@ final class LabSchedule {
   private LabWork<?> withoutFailedLogs(LabWork<?> work) {
     Predicate<Lab.Subject> failed =
         subject ->
-            options.fileSystems().isEmpty()
+            notes.scope.failsFast()
+                && options.fileSystems().isEmpty()
                 && subject instanceof TestedLog log
                 && !log.isOurs()
-                && notes.rows().stream().anyMatch(row -> row.broken() && work.isOf(subject, row));
+                && notes.rows().stream().anyMatch(row -> row.fails() && work.isOf(subject, row));
     for (Lab.Subject each : work.only(failed).subjects()) {
       notes.begin(
           "skipping %s for %s, which has already failed"
@@ -102,8 +103,11 @@ final class LabSchedule {
         notes.rows().stream()
             .filter(row -> row.outcome() != null)
             .filter(row ->
-                !CrashRow.of(row.log(), row.crashClass(), row.fileSystem(), row.outcome()).broken())
-            .filter(row -> notes.failures().stream().noneMatch(failure -> failure.of(row)))
+                row.knownFlaws() != null
+                    || !CrashRow.of(row.log(), row.crashClass(), row.fileSystem(), row.outcome())
+                        .broken())
+            .filter(row ->
+                notes.failures().stream().noneMatch(failure -> failure.fails() && failure.of(row)))
             .toList();
     return work.only(subject -> work.isDone(subject, sound));
   }

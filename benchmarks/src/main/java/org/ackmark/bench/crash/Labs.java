@@ -120,6 +120,11 @@ final class Labs {
   static List<CrashClass> onRealFileSystems(CrashOptions options) {
     boolean power = wants(options, CrashClass.KERNEL) || wants(options, CrashClass.POWER);
     Stream<CrashClass> faults = options.classes().stream().filter(CrashClass::isFault).sorted();
-    return (power ? Stream.concat(Stream.of(CrashClass.POWER), faults) : faults).toList();
+    return (power ? Stream.concat(Stream.of(worst(options)), faults) : faults).toList();
+  }
+
+  /** Returns the worst crash of a machine that is tested. */
+  static CrashClass worst(CrashOptions options) {
+    return wants(options, CrashClass.POWER) ? CrashClass.POWER : CrashClass.KERNEL;
   }
 }

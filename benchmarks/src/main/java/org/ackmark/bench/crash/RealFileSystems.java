@@ -51,6 +51,7 @@ final class RealFileSystems {
           case FULL -> "testing a full disk on ";
           case EIO -> "testing write and flush errors on ";
           case STALL -> "testing device stalls on ";
+          case KERNEL -> "testing kernel crashes on ";
           default -> "testing power loss on ";
         };
     return happens
@@ -72,7 +73,11 @@ final class RealFileSystems {
     }
     return options.subjects().stream().allMatch(TestedLog::isOurs)
         ? smallest
-        : smallest.stream().map(spec -> spec.ofSize(LARGE_BYTES).withoutReservedBlocks()).toList();
+        : smallest.stream().map(RealFileSystems::large).toList();
+  }
+
+  static FileSystemLike large(FileSystemLike spec) {
+    return spec.ofSize(LARGE_BYTES).withoutReservedBlocks();
   }
 
   private static FileSystemLike sized(FileSystemLike spec, long bytes) {

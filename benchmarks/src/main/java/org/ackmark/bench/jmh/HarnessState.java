@@ -75,19 +75,16 @@ class HarnessState {
 
     table = assignment.turns() == null ? null : Path.of(assignment.turns());
     TrialRules rules = rules(assignment.log().spec(), params, store);
-    StoreOptions options =
-        snapshots || rules.roomRecords() > 0 ? StoreOptions.BOUNDED : StoreOptions.DEFAULTS;
+    StoreOptions options = snapshots ? StoreOptions.BOUNDED : StoreOptions.DEFAULTS;
+    Trial.Opener opener =
+        log -> store ? OpenedLog.store(log, disks, options) : OpenedLog.log(log, disks);
     if (rules.roomRecords() > 0) {
+      opener = log -> OpenedLog.boundedStore(log, disks);
       snapshots =
           TrialRules.needsSnapshot(
               assignment.writers(), (long) assignment.keys() * assignment.log().recordBytes());
     }
-    trial =
-        Trial.open(
-            assignment,
-            rules,
-            log -> store ? OpenedLog.store(log, disks, options) : OpenedLog.log(log, disks),
-            loop);
+    trial = Trial.open(assignment, rules, opener, loop);
     // Its messages make the compiler discard code, so it comes as early as warm code allows.
     forecastIsDue = !rules.warmUp().automatic();
     if (!forecastIsDue) {

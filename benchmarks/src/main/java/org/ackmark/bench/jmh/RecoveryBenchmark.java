@@ -1,9 +1,13 @@
 package org.ackmark.bench.jmh;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.PageCache;
@@ -11,11 +15,15 @@ import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.Records;
 import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.Watchdog;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.Handicap;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.results.crash.CrashClass;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.format.SegmentName;
+import org.ackmark.wal.io.PosixDisk;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -46,6 +54,10 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @Warmup(iterations = 0)
 @Measurement(iterations = 1)
 public class RecoveryBenchmark {
+  private static final int MAX_PENDING = 256;
+  private static final int MAX_COPIES = 20;
+  private static final Duration COPY_PAUSE = Duration.ofMillis(500);
+
   /** The files of a log whose process has crashed. */
   @State(Scope.Benchmark)
   public static class Log extends HarnessState {
@@ -61,6 +73,7 @@ public class RecoveryBenchmark {
     private LogSpec spec;
     private Path crashed;
     private Wal opened;
+    private long records;
     private Watchdog watchdog;
 
     /** Writes the log, and copies its files before it is closed. */
@@ -76,7 +89,8 @@ public class RecoveryBenchmark {
       TrialRules rules = rules(spec, params, false);
       watchdog = new Watchdog(assignment.log(), rules.stuckAfterNs());
       watchdog.watch("recovery");
-      writeCrashed(assignment, directory.resolve("log"), crashed);
+      records = Math.max(1, assignment.logBytes() / assignment.log().recordBytes());
+      writeCrashed(assignment.log(), records, directory.resolve("log"), crashed);
       if (!rules.compatible() && !PageCache.evict(crashed)) {
         assignment.leaveRemark(
             "the log files stayed in the page cache; recovery after a reboot takes longer");
@@ -94,44 +108,79 @@ public class RecoveryBenchmark {
     }
   }
 
-  /** Opens the log: finds its end, and prepares it for the next record. */
+  /**
+   * Opens the log: finds its end, and prepares it for the next record. A third-party log may read
+   * nothing until it is replayed, so that is timed too.
+   */
   @Benchmark
   public long open(Log log) throws Exception {
     log.opened = log.spec.open(log.crashed, Handicap.GIVEN::disk);
-    return log.opened.appendedLsn();
+    long found =
+        log.spec.provider().isPresent()
+            ? log.opened.replay(1, (_, _) -> {})
+            : log.opened.appendedLsn();
+    if (found != log.records && log.spec.mayLose(CrashClass.KILL).isNothing()) {
+      throw new IOException("the log recovered %s of %s records".formatted(found, log.records));
+    }
+    return found;
   }
 
   /**
    * Writes a log, and copies its files before it is closed: full of acknowledged records, as after
    * a crash of its process.
    */
-  private static void writeCrashed(Assignment assignment, Path from, Path to) throws Exception {
-    Files.createDirectories(from);
-    Files.createDirectories(to);
-    try (Wal log = Wal.open(from, assignment.log().options())) {
-      fill(log, assignment);
-      for (Path segment : segments(from)) {
-        Files.copy(segment, to.resolve(segment.getFileName()));
+  private static void writeCrashed(MeasuredLog measured, long records, Path from, Path to)
+      throws Exception {
+
+    boolean foreign = measured.foreignLog() != null;
+    try (Wal log = measured.spec().open(Files.createDirectories(from), PosixDisk::new)) {
+      Records source = new Records(measured.recordBytes(), false);
+      long lsn = 0;
+      for (long i = 1; i <= records; i++) {
+        lsn = log.append(source.next().slice());
+        if (foreign
+            && i % MAX_PENDING == 0
+            && i < records) { // an adapter's queue may have no limit
+          log.commit(lsn);
+        }
+      }
+      log.commit(lsn);
+      for (int attempt = 1; !copy(from, to, foreign); attempt++) {
+        if (attempt == MAX_COPIES) {
+          throw new IOException("the files of the idle log changed whenever they were copied");
+        }
+        Thread.sleep(COPY_PAUSE);
       }
     }
   }
 
-  private static void fill(Wal log, Assignment assignment) throws Exception {
-    Records source = new Records(assignment.log().recordBytes(), false);
-    long records = Math.max(1, assignment.logBytes() / assignment.log().recordBytes());
-    long lsn = 0;
-    for (long i = 0; i < records; i++) {
-      lsn = log.append(source.next());
+  /**
+   * Returns false if a third-party log has flushed or compacted meanwhile, which leaves what no
+   * crash would.
+   */
+  private static boolean copy(Path from, Path to, boolean foreign) throws IOException {
+    DirectoryTrees.delete(to);
+    Map<Path, Long> before = changedAt(from.toFile());
+    try {
+      for (Path file : before.keySet()) {
+        if (foreign
+            || file.equals(from)
+            || SegmentName.segmentNumber(file.getFileName().toString()).isPresent()) {
+          Files.copy(file, to.resolve(from.relativize(file)));
+        }
+      }
+    } catch (NoSuchFileException e) {
+      return false;
     }
-    log.commit(lsn);
+    return !foreign || before.equals(changedAt(from.toFile()));
   }
 
-  private static List<Path> segments(Path directory) throws IOException {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files
-          .filter(f -> SegmentName.segmentNumber(f.getFileName().toString()).isPresent())
-          .sorted()
-          .toList();
-    }
+  /** Lists a tree, each directory before its files. */
+  private static Map<Path, Long> changedAt(File top) {
+    Map<Path, Long> times = new TreeMap<>(Map.of(top.toPath(), top.lastModified()));
+    Stream.ofNullable(top.listFiles())
+        .flatMap(Stream::of)
+        .forEach(it -> times.putAll(changedAt(it)));
+    return times;
   }
 }

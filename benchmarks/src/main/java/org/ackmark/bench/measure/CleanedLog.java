@@ -4,6 +4,7 @@ import java.io.IOException;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
+import org.ackmark.wal.spi.ForeignWal;
 import org.ackmark.wal.store.LogStore;
 
 /** What a {@link Cleaner} needs of a log, which may be bare or under a store. Thread-safe. */
@@ -43,10 +44,11 @@ interface CleanedLog {
 
     @Override
     public boolean truncate() throws IOException {
-      if (log.durableLsn() < log.firstLsn()) {
+      long lsn = log instanceof ForeignWal ? log.writtenLsn() : log.durableLsn();
+      if (lsn < log.firstLsn()) {
         return false;
       }
-      log.truncateBefore(log.durableLsn());
+      log.truncateBefore(lsn);
       return true;
     }
   }

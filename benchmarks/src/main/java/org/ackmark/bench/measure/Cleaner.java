@@ -27,10 +27,14 @@ final class Cleaner implements AutoCloseable {
   /** Those that are partly filled at both ends of the log, the prepared one, and one in reserve. */
   private static final int RESERVED_SEGMENTS = 4;
 
+  /** A third-party log counts no rolls, so it is taken to have segments of this size. */
+  private static final long ASSUMED_SEGMENT_BYTES = 32 << 20;
+
   private final CleanedLog log;
   private final WriteBack writeBack;
   private final WriterGroup group;
   private final boolean syncs;
+  private final boolean countsRolls;
   private final long roomBytes; // 0 if writers never wait
   private final int recordBytes;
   private final HelperThread thread;
@@ -40,16 +44,21 @@ final class Cleaner implements AutoCloseable {
   private volatile long syncedLsn;
 
   Cleaner(CleanedLog log, WriteBack writeBack, LogSpec spec, int recordBytes, WriterGroup group) {
-    WalOptions options = spec.options().orElseThrow();
-    long segments = Math.max(2 * SEGMENTS_PER_MARK, options.spareSegments() - RESERVED_SEGMENTS);
+    this.countsRolls = spec.options().isPresent();
     this.log = log;
     this.writeBack = writeBack;
     this.group = group;
     this.recordBytes = recordBytes;
     this.syncs = spec.syncsOnlyOnRequest();
     // The listeners of a replicated log may run on a thread that its sync needs.
-    this.roomBytes = syncs && spec.replication().isEmpty() ? segments * options.segmentBytes() : 0;
+    this.roomBytes =
+        syncs && spec.replication().isEmpty() ? roomBytes(spec.options().orElseThrow()) : 0;
     this.thread = new HelperThread("ackmark-cleaner", this::work).start();
+  }
+
+  private static long roomBytes(WalOptions options) {
+    return Math.max(2 * SEGMENTS_PER_MARK, options.spareSegments() - RESERVED_SEGMENTS)
+        * options.segmentBytes();
   }
 
   /** Blocks while the last record is too far ahead of the low-water mark. */
@@ -85,12 +94,14 @@ final class Cleaner implements AutoCloseable {
       while (!self.stopped()) {
         WalCounters counted = log.counters();
         moveLimit(counted);
-        boolean due = counted.rolls() - markedRolls >= SEGMENTS_PER_MARK || writerWaits;
+        long rolls =
+            countsRolls ? counted.rolls() : counted.appends() * recordBytes / ASSUMED_SEGMENT_BYTES;
+        boolean due = rolls - markedRolls >= SEGMENTS_PER_MARK || writerWaits;
         if (syncs && (due || !group.isOpen())) {
           sync();
         }
         if (due && log.truncate()) {
-          markedRolls = counted.rolls();
+          markedRolls = rolls;
           moveLimit(counted);
           writerWaits = false;
         } else {

@@ -50,7 +50,9 @@ public final class Target implements CommitTarget, AutoCloseable {
     this.writeBack =
         new WriteBack(cleaned, Optional.ofNullable(paysWriteBack ? opened.replicas() : null));
     this.cleaner =
-        rules.cleans() && cleaned != null && spec.fileMethod().isPresent()
+        rules.cleans()
+                && cleaned != null
+                && (foreign ? !spec.grows() : spec.fileMethod().isPresent())
             ? new Cleaner(cleaned, writeBack, spec, assignment.log().recordBytes(), group)
             : null;
   }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.bench.replicas.spec.Layout;
@@ -27,9 +28,15 @@ import org.ackmark.wal.Level;
  * @param failures which replicas may fail at the same time
  * @param placement where the replicas run during the measurements
  * @param zones the availability zones of the replicas; empty if zones are not used
+ * @param alternatives other quorums that would do as well
  */
 public record ReplicaTerms(
-    int n, OptionalInt w, Failures failures, Placement placement, Optional<ZoneTerms> zones) {
+    int n,
+    OptionalInt w,
+    Failures failures,
+    Placement placement,
+    Optional<ZoneTerms> zones,
+    List<ReplicaTerms> alternatives) {
   private static final int MIN_REPLICAS = 2;
   private static final Pattern FORM =
       Pattern.compile("([0-9]{1,4})(?:/([0-9]{1,4})/([0-9]{1,4}))?");
@@ -51,12 +58,16 @@ public record ReplicaTerms(
   }
 
   /**
-   * Reads {@code 3}, or {@code 3/2/2} for N, R and W.
+   * Reads {@code 3}, or {@code 3/2/2} for N, R and W, or several with commas.
    *
    * @throws IllegalArgumentException whose message completes a sentence that begins with the
    *     option's name
    */
-  public static ReplicaTerms parse(String text, Failures failures, Placement placement) {
+  public static ReplicaTerms parse(String list, Failures failures, Placement placement) {
+    String[] parts = list.split(",", -1);
+    String text = parts[0];
+    List<ReplicaTerms> others =
+        Stream.of(parts).skip(1).map(it -> parse(it, failures, placement)).toList();
     Matcher matcher = FORM.matcher(Replication.Numbers.slashed(text.strip()));
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
@@ -70,7 +81,8 @@ public record ReplicaTerms(
             "must be from %s to %s, but is %s; did you mean %s?"
                 .formatted(MIN_REPLICAS, Quorum.MOST_REPLICAS, text, n));
       }
-      return new ReplicaTerms(n, OptionalInt.empty(), failures, placement, Optional.empty());
+      return new ReplicaTerms(
+          n, OptionalInt.empty(), failures, placement, Optional.empty(), others);
     }
     int w = Math.clamp(Integer.parseInt(matcher.group(3)), 1, n);
     String nearest = n + "/" + (n - w + 1) + "/" + w;
@@ -82,7 +94,7 @@ public record ReplicaTerms(
               + nearest
               + "?");
     }
-    return new ReplicaTerms(n, OptionalInt.of(w), failures, placement, Optional.empty());
+    return new ReplicaTerms(n, OptionalInt.of(w), failures, placement, Optional.empty(), others);
   }
 
   /**
@@ -93,7 +105,7 @@ public record ReplicaTerms(
    */
   public ReplicaTerms in(ZoneTerms where) {
     ReplicaTerms zoned =
-        new ReplicaTerms(n, w, failures, where.zones().placement(), Optional.of(where));
+        new ReplicaTerms(n, w, failures, where.zones().placement(), Optional.of(where), List.of());
     Optional<String> stop = zoned.layouts().getFirst().zoning(writes()).stop(n, writes());
     if (failures == Failures.ZONE && stop.isPresent()) {
       throw new IllegalArgumentException(
@@ -101,6 +113,19 @@ public record ReplicaTerms(
               + stop.get().replaceFirst("\\.$", ""));
     }
     return zoned;
+  }
+
+  /** Returns these terms, and then those of each other quorum. */
+  public Stream<ReplicaTerms> each() {
+    return Stream.concat(Stream.of(this), alternatives.stream());
+  }
+
+  /** Returns the terms with the quorum of one of the {@link #replications}. */
+  public ReplicaTerms of(Replication on) {
+    return each()
+        .filter(it -> it.n == on.quorum().n() && it.writes() == on.quorum().w())
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Returns W. */
@@ -127,9 +152,12 @@ public record ReplicaTerms(
     return all.isEmpty() ? null : failures == Failures.ZONE ? all.getLast() : all.getFirst();
   }
 
-  /** Returns a replication for each acknowledgement level, the cheapest first. */
+  /** Returns a replication for each quorum and acknowledgement level, the cheapest first. */
   public List<Replication> replications() {
-    return Stream.of(Level.values()).map(this::replication).toList();
+    return Stream.of(Level.values())
+        .flatMap(level -> each().map(it -> it.replication(level)))
+        .distinct()
+        .toList();
   }
 
   public Replication replication(Level level) {
@@ -166,7 +194,7 @@ public record ReplicaTerms(
 
   /** Describes the crash as a clause, to follow "when". */
   String happens(CrashKind crash) {
-    String whose = failures.machines.formatted(n);
+    String whose = failures.machines.formatted(alternatives.isEmpty() ? n : "the");
     return switch (crash) {
       case PROCESS -> "the process on " + whose + " is killed";
       case KERNEL -> "the kernel of " + whose + " dies";
@@ -211,7 +239,10 @@ public record ReplicaTerms(
   String inWords() {
 
     return "%s replicas%s, of which %s"
-        .formatted(this, zones.map(where -> " in " + where.inWords()).orElse(""), failures.clause);
+        .formatted(
+            each().map(Object::toString).collect(Collectors.joining(" or ")),
+            zones.map(where -> " in " + where.inWords()).orElse(""),
+            failures.clause);
   }
 
   @Override

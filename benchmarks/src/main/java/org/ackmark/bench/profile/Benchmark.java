@@ -35,7 +35,7 @@ public enum Benchmark implements Label {
     return switch (key) {
       case "benchmark", "variants" -> true;
       case "threadKind" -> hasWriters();
-      case "thirdParty" -> this != RECOVERY && this != SNAPSHOT;
+      case "thirdParty" -> this != SNAPSHOT;
 
       case "sync" -> replicates() && usesStore();
       case "reads", "hedging" -> this == STORE_GET || this == STORE_MIX;

@@ -28,6 +28,7 @@ public record Limits(
   public static final Limits DEFAULT = new Limits(2_000_000_000L, 256L << 20, WarmUp.AUTO);
 
   private static final int WARM_UP_SHARE = 4;
+  private static final int GROWTH_FACTOR = 4;
 
   /**
    * Creates limits whose warm-up may write as much as the window, or a quarter of that if its
@@ -54,7 +55,12 @@ public record Limits(
     return sustainNs > 0
         && point.benchmark().usesStore()
         && point.benchmark().writesLog()
-        && point.log().fileMethod().isPresent()
+        && point.log().hasFiles()
         && point.log().replication().filter(on -> on.protocol() != Protocol.LOG).isEmpty();
+  }
+
+  /** Returns how much a log that is never cleaned may grow under a sustained store. */
+  public long growthBytes() {
+    return GROWTH_FACTOR * bytes;
   }
 }

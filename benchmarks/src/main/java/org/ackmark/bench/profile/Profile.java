@@ -113,6 +113,14 @@ public record Profile(
     }
     boolean lone = point.writers() == 1 && points().stream().anyMatch(it -> it.writers() > 1);
     long timeNs = lone ? Math.min(LONE_WINDOW_NS, limits.timeNs()) : limits.timeNs();
+    if (point.log().grows()) {
+      return limits
+          .with()
+          .timeNs(timeNs)
+          .bytes(limits.growthBytes())
+          .warmUpBytes(limits.bytes())
+          .build();
+    }
     long bytes = Math.max(limits.bytes(), MAX_BYTES_PER_NS * timeNs);
     return limits.with().timeNs(timeNs).bytes(bytes).warmUpBytes(bytes).build();
   }
@@ -155,16 +163,18 @@ public record Profile(
 
   /** Returns whether a workload can run on this third-party log, or on its store. */
   public boolean takes(LogProvider log) {
-    return workloads.stream().anyMatch(workload -> workload.takes(log));
+    return workloads.stream().anyMatch(workload -> workload.takes(log, limits.sustainNs() > 0));
   }
 
   /** Returns a copy in which each workload that can run on third-party logs also runs on these. */
   public Profile withForeignLogs(Collection<LogProvider> providers) {
     List<ProfileEntry> all = new ArrayList<>(variants);
-    providers.forEach(
-        each -> all.add(new ProfileEntry(LogSpec.of(each), ProfileEntry.DEFAULT_METRIC)));
+    boolean core = limits.sustainNs() > 0;
+    providers.stream()
+        .map(core ? LogSpec::underCoreStore : LogSpec::of)
+        .forEach(log -> all.add(new ProfileEntry(log, ProfileEntry.DEFAULT_METRIC)));
     return withVariants(all)
-        .withWorkloads(workloads.stream().map(w -> w.withForeignLogs(providers)).toList());
+        .withWorkloads(workloads.stream().map(w -> w.withForeignLogs(providers, core)).toList());
   }
 
   /** Returns whether a workload has background I/O in bursts. */

@@ -5,16 +5,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.TextFile;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.files.DurableFile;
+import org.ackmark.results.json.JsonText;
 import org.ackmark.results.text.Wrapping;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneWords;
+import org.ackmark.wal.spi.LogProvider;
 
 /**
  * Reads and writes {@code tuned.yaml}, which holds the log settings that {@code ackmark tune}
@@ -27,6 +31,7 @@ public final class TunedFile {
   private static final String NAME = "tuned.yaml";
   private static final String UNVERIFIED = "unverified.yaml";
   private static final int WIDTH = 98;
+  private static final String LOG = "log";
   private static final String REPLICATION = "replication";
   private static final Pattern KEY =
       Pattern.compile("(?m)^\\h*[\"']?" + REPLICATION + "[\"']?\\h*:(.*)");
@@ -40,10 +45,7 @@ public final class TunedFile {
 
   private TunedFile() {}
 
-  /**
-   * Writes and syncs the file, unless no setting meets the objective or the log is a third-party
-   * log.
-   */
+  /** Writes and syncs the file, unless no setting meets the objective. */
   public static void write(Path run, TuneResult result) {
     if (result.outcome() != Outcome.NOT_MET && !result.best().options().isEmpty()) {
       String name = result.outcome() == Outcome.MET ? NAME : UNVERIFIED;
@@ -63,8 +65,30 @@ public final class TunedFile {
     if (result.best().replication() != null) {
       lines.add(REPLICATION + ": " + result.best().replication());
     }
-    result.best().options().forEach((key, value) -> lines.add(key + ": " + value));
+    result
+        .best()
+        .options()
+        .forEach((key, value) ->
+            lines.add(
+                key
+                    + ": "
+                    + (result.best().options().containsKey(LOG)
+                        ? JsonText.pretty(value).strip()
+                        : value)));
     return lines;
+  }
+
+  /** Returns the lines for a third-party log. */
+  public static Map<String, String> settingsOf(LogProvider log) {
+    return new TreeMap<>(
+        Map.of(LOG, log.name(), "settings", log.settings().orElse("its defaults")));
+  }
+
+  /** Returns whether the file names a third-party log. Blocks while it reads. */
+  public static boolean isOfThirdParty(Path file) {
+    return TextFile.read(file, "file of settings")
+        .lines()
+        .anyMatch(line -> line.startsWith(LOG + ": \""));
   }
 
   /** Returns the replication in that file; empty for a single log. Blocks while it reads. */

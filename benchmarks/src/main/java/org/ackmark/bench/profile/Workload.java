@@ -97,18 +97,18 @@ record Workload(
   }
 
   /** Returns a copy that also runs on those of these third-party logs that can run it. */
-  Workload withForeignLogs(Collection<LogProvider> logs) {
-    Stream<String> added = logs.stream().filter(this::takes).map(LogProvider::name);
+  Workload withForeignLogs(Collection<LogProvider> logs, boolean coreStore) {
+    Stream<String> added =
+        logs.stream().filter(log -> takes(log, coreStore)).map(LogProvider::name);
     return withVariants(Stream.concat(variants.stream(), added).toList());
   }
 
   /** Returns whether a third-party log, or its store, can run it. Neither can be replicated. */
-  boolean takes(LogProvider log) {
+  boolean takes(LogProvider log, boolean coreStore) {
+    boolean hasStore = coreStore ? benchmark.writesLog() : log.store().isPresent();
     return thirdParty
         && alone()
-        && (benchmark == Benchmark.COMMIT
-            || benchmark == Benchmark.APPEND
-            || (benchmark.usesStore() && log.store().isPresent()));
+        && (benchmark.usesStore() ? hasStore : benchmark != Benchmark.SNAPSHOT);
   }
 
   /**

@@ -12,6 +12,7 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.latency.Quantile;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
+import org.ackmark.wal.spi.LogProvider;
 
 /**
  * Computes the peak disk space that a log needs during one measurement. For a log that is truncated
@@ -50,7 +51,8 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
    * the device's discards would be charged to its commits.
    */
   static boolean isCleaned(Point point) {
-    return point.log().recycles()
+    return (point.log().recycles()
+            || point.log().provider().filter(LogProvider::removesRecords).isPresent())
         && (point.benchmark() == Benchmark.COMMIT || point.benchmark() == Benchmark.APPEND);
   }
 
@@ -142,7 +144,9 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
 
   long maxBytes() {
     if (limits.sustains(point)) {
-      return roomRecords() * (point.recordBytes() + BYTES_BESIDE_VALUE);
+      return point.log().grows()
+          ? limits.growthBytes() + limits.bytes()
+          : roomRecords() * (point.recordBytes() + BYTES_BESIDE_VALUE);
     }
     long stored = storedBytes(point);
     long loaded = limits.bytes() + warmUpBytes(false);
@@ -170,7 +174,9 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
   long likelyBytes(Floors floors) {
     LogSpec log = point.log();
     if (limits.sustains(point)) { // the segments that such a store keeps in the long run
-      return Math.max(0, roomBytes() - STOCK_SEGMENTS * log.options().orElseThrow().segmentBytes());
+      return log.options()
+          .map(it -> Math.max(0, roomBytes() - STOCK_SEGMENTS * it.segmentBytes()))
+          .orElse(0L);
     }
     Long syncNs = floors.referenceP50Ns();
     boolean prepares =

@@ -243,7 +243,7 @@ record ObservationRunner(
                 rules(subject, warmUp),
                 new JmhFork.Iterations(warmUpNs, iterationNs, takers));
     result = ObservationFactory.examined(result, files.log, files.folder, recording.results());
-    if (profile.showsResults()) {
+    if (profile.showsResults() && !profile.limits().sustains(subject.point())) {
       result = result.markedIfShort(profile.limits().timeNs());
     }
 

@@ -122,7 +122,7 @@ record RunPlan(
     for (String log : foreignLogs) {
       if (profile.points().stream().noneMatch(point -> point.log().name().equals(log))) {
         throw new UsageException(
-            "profile '%s' has no workload for log '%s'; third-party logs support only commit and append, without replication; only those with a store run the store benchmarks"
+            "profile '%s' has no workload for log '%s'; third-party logs run commit, append, recovery and tradeoffs, without replication; only those with a store run the other store benchmarks"
                 .formatted(profile.name(), log));
       }
     }

@@ -66,7 +66,7 @@ final class CodeVersion {
         List.of(
             OF_FILES.get(Logs.type(log)),
             log.name(),
-            log.guarantee().name(),
+            log.guarantee().name() + log.lossWindow().map(Object::toString).orElse(""),
             log.version().orElse(""),
             log.settings().orElse("")));
   }

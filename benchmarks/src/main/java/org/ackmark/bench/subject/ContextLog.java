@@ -82,6 +82,16 @@ sealed class ContextLog implements ForeignLog {
   }
 
   @Override
+  public void removeBefore(long token) throws IOException {
+    ClassLoader before = enter(loader);
+    try {
+      log.removeBefore(token);
+    } finally {
+      enter(before);
+    }
+  }
+
+  @Override
   public long syncs() {
     return ContextProvider.with(loader, log::syncs);
   }

@@ -2,6 +2,7 @@ package org.ackmark.bench.subject;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.process.PluginLoader;
@@ -48,6 +49,16 @@ record ContextProvider(LogProvider provider, PluginLoader loader) implements Log
   @Override
   public ForeignLog open(Path directory, long segmentBytes) throws IOException {
     return ContextLog.of(with(loader, () -> provider.open(directory, segmentBytes)), loader);
+  }
+
+  @Override
+  public Optional<Duration> lossWindow() {
+    return with(loader, provider::lossWindow);
+  }
+
+  @Override
+  public boolean removesRecords() {
+    return with(loader, provider::removesRecords);
   }
 
   @Override

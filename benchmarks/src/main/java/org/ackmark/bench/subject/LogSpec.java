@@ -42,12 +42,17 @@ public sealed interface LogSpec permits BuiltInLog, PluginLog, EngineLog {
 
   /** Returns the third-party log of a plugin. */
   static LogSpec of(LogProvider provider) {
-    return new PluginLog(provider, Optional.empty());
+    return new PluginLog(provider, Optional.empty(), false);
+  }
+
+  /** Returns a third-party log whose puts go to Ackmark's store, even if it has one of its own. */
+  static LogSpec underCoreStore(LogProvider provider) {
+    return new PluginLog(provider, Optional.empty(), true);
   }
 
   /** Returns a third-party log as it is planned for a build that lacks it. */
   static LogSpec missing(LogProvider provider, String why) {
-    return new PluginLog(provider, Optional.of(why));
+    return new PluginLog(provider, Optional.of(why), false);
   }
 
   /**
@@ -134,6 +139,11 @@ public sealed interface LogSpec permits BuiltInLog, PluginLog, EngineLog {
   /** Returns how the log's bytes become durable; empty if it has no files or opens them itself. */
   default Optional<FileMethod> fileMethod() {
     return options().map(options -> options.variant().fileMethod());
+  }
+
+  /** Returns whether it is a third-party log that keeps all its records. */
+  default boolean grows() {
+    return provider().filter(it -> !it.removesRecords()).isPresent();
   }
 
   /** Returns whether the log reuses segments that were filled before it is opened. */

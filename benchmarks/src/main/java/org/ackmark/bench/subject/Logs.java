@@ -32,7 +32,8 @@ public final class Logs {
     return inAllSettings(providers(loaders));
   }
 
-  private static List<LogProvider> inAllSettings(Stream<LogProvider> logs) {
+  /** Returns each log, followed by its other settings and its tunings. */
+  public static List<LogProvider> inAllSettings(Stream<LogProvider> logs) {
     return logs.flatMap(log -> Stream.of(List.of(log), log.otherSettings(), log.tunings()))
         .flatMap(List::stream)
         .toList();

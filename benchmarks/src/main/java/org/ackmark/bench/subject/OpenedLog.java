@@ -63,6 +63,19 @@ public record OpenedLog(Wal log, KeyValue store, Replicas replicas, Supplier<Wal
     return new OpenedLog(null, store, null, store::counters);
   }
 
+  /** Opens Ackmark's store, with automatic snapshots, on any log. A third-party log must be new. */
+  public static OpenedLog boundedStore(MeasuredLog measured, Disks disks)
+      throws IOException, InterruptedException {
+    if (measured.foreignLog() == null) {
+      return store(measured, disks, StoreOptions.BOUNDED);
+    }
+    LogOpener log =
+        (_, _) -> new NumberedLog(measured.spec(), measured.folder().resolve("records"));
+    LogStore store =
+        LogStore.open(disks.in(measured.folder().resolve("snapshots")), log, StoreOptions.BOUNDED);
+    return new OpenedLog(null, store, null, store::counters);
+  }
+
   private static Replicas replicas(MeasuredLog measured, Disks disks)
       throws IOException, InterruptedException {
     return new Replicas(

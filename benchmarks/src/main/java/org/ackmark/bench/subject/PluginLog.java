@@ -3,6 +3,7 @@ package org.ackmark.bench.subject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +14,7 @@ import org.ackmark.results.Parameters;
 import org.ackmark.results.answer.StoreRace;
 import org.ackmark.results.answer.ThirdPartyComparison;
 import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.crash.LossBound;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
@@ -25,7 +27,8 @@ import org.ackmark.wal.spi.LogProvider;
  *
  * @param missing why a compared build can't run it; empty if it can
  */
-record PluginLog(LogProvider plugin, Optional<String> missing) implements LogSpec {
+record PluginLog(LogProvider plugin, Optional<String> missing, boolean underCoreStore)
+    implements LogSpec {
   @Override
   public String name() {
     return plugin.name();
@@ -57,6 +60,11 @@ record PluginLog(LogProvider plugin, Optional<String> missing) implements LogSpe
   }
 
   @Override
+  public LossBound lossWindow() {
+    return LossBound.of(plugin.lossWindow().map(Duration::toNanos).orElse(null), null);
+  }
+
+  @Override
   public Level level() {
     return syncs() ? Level.SYNCED : Level.WRITTEN;
   }
@@ -83,6 +91,11 @@ record PluginLog(LogProvider plugin, Optional<String> missing) implements LogSpe
 
   @Override
   public Parameters storeKnobs() {
+    if (underCoreStore) {
+      Map<String, Object> stated = new TreeMap<>(knobs().values());
+      stated.put(CrashedLog.GROWS, grows());
+      return Parameters.of(stated);
+    }
     Map<String, Object> stated =
         new TreeMap<>(knobs().without(Set.of(ThirdPartyComparison.ADAPTER_WORK)).values());
     plugin
@@ -98,7 +111,14 @@ record PluginLog(LogProvider plugin, Optional<String> missing) implements LogSpe
   public Optional<CrashedLog> crashedLog() {
     String codeVersion = CodeVersion.of(plugin);
     return Optional.of(
-        new CrashedLog(name(), guarantee(), Parameters.none(), codeVersion, null, null, null));
+        new CrashedLog(
+            name(),
+            guarantee(),
+            Parameters.none(),
+            codeVersion,
+            lossWindow().nsOrNull(),
+            null,
+            null));
   }
 
   @Override

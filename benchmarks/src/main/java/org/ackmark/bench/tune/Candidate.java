@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.profile.KnobTexts;
+import org.ackmark.bench.profile.TunedFile;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.quorum.Quorum;
@@ -52,6 +53,11 @@ record Candidate(LogSpec log, boolean inUse) {
     return log.options().orElseThrow();
   }
 
+  /** Returns what {@code tuned.yaml} holds; for a third-party log, in its own terms. */
+  Map<String, String> settings() {
+    return log.provider().map(TunedFile::settingsOf).orElseGet(() -> options().settings());
+  }
+
   /** Returns whether it has replicas that acknowledge before they sync. */
   boolean hasUnsyncedReplicas() {
     return log.replication().isPresent() && log.level() != Level.SYNCED;
@@ -63,7 +69,7 @@ record Candidate(LogSpec log, boolean inUse) {
     if (log.replication().isEmpty()) {
       return log.mayLose(crash.crashClass());
     }
-    return requirement.replicas().orElseThrow().keeps(log, crash)
+    return requirement.replicas().orElseThrow().of(log.replication().get()).keeps(log, crash)
         ? LossBound.NOTHING
         : LossBound.ANYTHING;
   }

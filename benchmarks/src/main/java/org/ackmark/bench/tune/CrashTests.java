@@ -56,7 +56,8 @@ record CrashTests(Losses logs, List<StoreLoss> stores, Function<LogSpec, Measure
             CrashEvidence.exists(logs.under(load), candidate.log().name(), crash.crashClass()),
             candidate.title() + " has had too few crash tests",
             candidate.isForeign()
-                ? "test it with sudo ackmark crash on this type of file system, then tune again"
+                ? "tune as root, or test it with sudo ackmark crash on this type of file system and"
+                    + " pass --crashes"
                 : "run ackmark crash --tuned with unverified.yaml, then tune again")
         .map(uncovered::orElse);
   }
@@ -77,7 +78,8 @@ record CrashTests(Losses logs, List<StoreLoss> stores, Function<LogSpec, Measure
     return logs.under(loads.apply(candidate.log()))
         .of(candidate.log().name())
         .filter(row -> row.broken() || (stores == null && isEvidence(row, crash)))
-        .map(row -> where(row) + ": lost " + LossLabels.found(row))
+        .map(
+            row -> where(row) + (row.knownFlaws() == null ? ": lost " + LossLabels.found(row) : ""))
         .or(() -> broken(candidate).map(how -> "simulated: " + how))
         .or(() -> confirmation(candidate, crash))
         .orElse("promised");
@@ -104,11 +106,14 @@ record CrashTests(Losses logs, List<StoreLoss> stores, Function<LogSpec, Measure
         .findFirst();
   }
 
-  /** The settings of one search have the same quorum, but may differ in its level. */
   private Stream<StoreLoss> ofStore(Candidate candidate) {
     return Stream.ofNullable(stores)
         .flatMap(List::stream)
         .filter(it -> it.log().variant().equals(candidate.log().name()))
+        .filter(it ->
+            it.log().replicas() == candidate.log().replicas()
+                && it.log().writeQuorum()
+                    == candidate.log().replication().map(on -> on.quorum().w()).orElse(1))
         .filter(it -> it.log().level().equals(candidate.log().level().name()));
   }
 }

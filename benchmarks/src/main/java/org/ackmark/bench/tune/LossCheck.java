@@ -2,9 +2,14 @@ package org.ackmark.bench.tune;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.ackmark.bench.crash.OwnLogTest;
+import org.ackmark.bench.crash.lab.CrashScope;
 import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.simulated.PowerCuts;
 import org.ackmark.bench.crash.simulated.StoreCrashLab;
 import org.ackmark.bench.session.KnownLosses;
@@ -32,6 +37,8 @@ final class LossCheck {
 
   private final Recording recording;
   private final TunePlan plan;
+  private final Set<Candidate> attempted = new HashSet<>();
+  private long thirdPartyNs;
   private CrashTests known = CrashTests.NONE;
 
   LossCheck(Recording recording, TunePlan plan) {
@@ -60,16 +67,48 @@ final class LossCheck {
 
   private CrashTests ofLogs(List<LogSpec> logs, List<LogSpec> builtIn, CrashClass crash)
       throws IOException, InterruptedException {
-    Losses earlier = recorded(builtIn);
-    List<LogSpec> unknown =
-        builtIn.stream()
-            .filter(log -> earlier.broken(log.name()).isEmpty())
-            .filter(log -> !CrashEvidence.exists(earlier.under(load(log)), log.name(), crash))
-            .toList();
+
+    List<LogSpec> unknown = untested(builtIn, crash);
     PowerCuts.simulate(unknown, new StateBudget(Long.MAX_VALUE, SIMULATED_NS), recording);
     Losses all = recorded(logs);
     CrashResult.write(recording.results(), all.results()); // so that the run can be read alone
     return new CrashTests(all, null, this::load);
+  }
+
+  private List<LogSpec> untested(List<LogSpec> logs, CrashClass crash) {
+    Losses earlier = recorded(logs);
+    return logs.stream()
+        .filter(log ->
+            earlier.broken(log.name()).isEmpty()
+                || (log.provider().isPresent() && !plan.knownFlaws().isEmpty()))
+        .filter(log -> !CrashEvidence.exists(earlier.under(load(log)), log.name(), crash))
+        .toList();
+  }
+
+  /**
+   * Crashes the third-party logs that have no test yet, if this machine can. Blocks for minutes.
+   */
+  void testThirdParty(List<Candidate> candidates, CrashClass crash)
+      throws IOException, InterruptedException {
+    List<LogSpec> own =
+        candidates.stream()
+            .filter(it -> it.isForeign() && !plan.store() && attempted.add(it))
+            .map(Candidate::log)
+            .toList();
+    List<TestedLog> logs =
+        untested(own, crash).stream().map(log -> TestedLog.foreign(log.name())).toList();
+    if (!logs.isEmpty()) {
+      long startNs = System.nanoTime();
+      OwnLogTest.run(logs, new CrashScope(crash, true, plan.knownFlaws()), recording)
+          .ifPresent(
+              why -> recording.console().notes().println("your log is not crash-tested: " + why));
+      thirdPartyNs += System.nanoTime() - startNs;
+    }
+  }
+
+  /** Returns the time of those tests, which comes on top of the limit. */
+  long thirdPartyNs() {
+    return thirdPartyNs;
   }
 
   private CrashTests ofStores(List<LogSpec> logs, List<LogSpec> builtIn)
@@ -91,7 +130,8 @@ final class LossCheck {
         logs.stream()
             .map(log -> new LogInRun(log.name(), log.crashedLog().orElseThrow(), fileSystem))
             .toList();
-    CrashArchive archive = KnownLosses.stored().archive();
+    CrashArchive archive =
+        KnownLosses.stored().archive().accepting(plan.knownFlaws()).with(plan.crashes());
     return new Losses(archive.with(KnownLosses.own(recording.results())).of(named));
   }
 }

@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.ackmark.bench.command.CrashesOption;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Formerly;
@@ -17,6 +19,7 @@ import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.command.WorkloadOption;
 import org.ackmark.bench.command.ZoneOptions;
+import org.ackmark.bench.crash.KnownFlawsOption;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.objective.ReplicaTerms;
@@ -30,6 +33,7 @@ import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Zones;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.answer.BackgroundComparison;
@@ -84,6 +88,8 @@ public final class TuneCommand extends RecordingCommand {
   @Mixin private DoctorStrictness doctor;
   @Mixin private WorkloadOption workload;
   @Mixin private OpenLoadOptions traffic;
+  @Mixin private CrashesOption crashes;
+  @Mixin private KnownFlawsOption flaws;
 
   @Option(
       names = "--slo",
@@ -153,8 +159,8 @@ public final class TuneCommand extends RecordingCommand {
       paramLabel = "N|N/R/W",
       description =
           "Replica count N, or N/R/W with read and write quorums, such as 3/2/2 or '2 of 3'"
-              + " (default: W is a majority). The tuner then chooses whether replicas must receive,"
-              + " write or sync a record before acknowledging it.")
+              + " (default: W is a majority), or several with commas. The tuner chooses one, and"
+              + " whether replicas must receive, write or sync a record before acknowledging it.")
   @Formerly("--replicas")
   private String replicas;
 
@@ -209,7 +215,9 @@ public final class TuneCommand extends RecordingCommand {
             ChosenVariants.named(variants, own),
             seed().orElseGet(SessionOptions::newSeed),
             traffic.scenario(),
-            traffic.store);
+            traffic.store,
+            crashes.results(),
+            flaws.read(typed(), own));
     plan.requirePossible();
     for (RuledOut out : plan.candidates().ruledOut()) {
       Candidate asked = out.candidate();
@@ -228,7 +236,17 @@ public final class TuneCommand extends RecordingCommand {
           "--log does not support replication; remove "
               + typed().first(QUORUM, "--ssh").orElse("the zones"));
     }
-    return named;
+    List<String> main = logs.added();
+    return named.stream()
+        .flatMap(log ->
+            main.contains(log.name())
+                ? Logs.inAllSettings(Stream.of(log)).stream()
+                : Stream.of(log))
+        .filter(log -> !traffic.store || log.store().isPresent())
+        .map(LogProvider::name)
+        .distinct()
+        .map(name -> Logs.foreign(name).orElseThrow())
+        .toList();
   }
 
   private Optional<ReplicaTerms> replicas(Optional<Hosts> hosts) {
@@ -245,20 +263,20 @@ public final class TuneCommand extends RecordingCommand {
           .refuse("requires a replicated log; add --quorum " + machines, "--failures", "--hosts");
       return Optional.empty();
     }
-    if (asked.contains(",")) {
+    if (asked.contains(",") && zoned.isPresent()) {
       throw new UsageException(
-          "--quorum %s: the quorum is part of the objective, so tune takes one; ackmark load compares several"
+          "--quorum %s: in zones, tune takes one quorum; ackmark load compares several"
               .formatted(asked));
     }
     Failures together = failures == null ? Failures.ALL : failures;
     Placement placement = hosts.isPresent() ? Placement.HOSTS : Placement.ONE_PROCESS;
     ReplicaTerms terms =
         OptionValues.read(QUORUM, asked, text -> ReplicaTerms.parse(text, together, placement));
-    if (hosts.isPresent() && terms.n() > machines) {
+    int most = terms.each().mapToInt(ReplicaTerms::n).max().orElseThrow();
+    if (hosts.isPresent() && most > machines) {
       throw new UsageException(
           "%s is %s, but there are too few machines: %s lists %s, and this machine makes %s; did you mean %s %s?"
-              .formatted(
-                  QUORUM, terms.n(), others.name(), machines - 1, machines, QUORUM, machines));
+              .formatted(QUORUM, most, others.name(), machines - 1, machines, QUORUM, machines));
     }
     try {
       return Optional.of(zoned.map(terms::in).orElse(terms));

@@ -43,6 +43,6 @@ enum TuneEvidence implements Evidence {
   static boolean needsSyncs(Requirement asked) {
     return asked.crash() == CrashKind.POWER
         && !asked.maxLoss().equals(LossBound.ANYTHING)
-        && asked.replicas().filter(ReplicaTerms::leavesACopy).isEmpty();
+        && asked.replicas().filter(it -> it.each().allMatch(ReplicaTerms::leavesACopy)).isEmpty();
   }
 }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.load.LoadPlan;
@@ -15,6 +16,7 @@ import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.text.Wrapping;
 import org.ackmark.wal.WalOptions;
@@ -41,7 +43,9 @@ record TunePlan(
     ChosenVariants chosen,
     long seed,
     Scenario scenario,
-    boolean store) {
+    boolean store,
+    List<CrashResult> crashes,
+    Set<String> knownFlaws) {
   private static final int COLUMNS = 80;
   private static final int INDENT = 4;
 
@@ -56,7 +60,10 @@ record TunePlan(
           "no objective given; specify a latency limit such as --slo 'p99<2ms', a rate such as"
               + " --rate 20k/s, or both");
     }
-    if (requirement.replicas().filter(it -> it.losesOnlyCopy(requirement.crash())).isPresent()) {
+    if (requirement
+        .replicas()
+        .filter(it -> it.each().allMatch(one -> one.losesOnlyCopy(requirement.crash())))
+        .isPresent()) {
       throw new UsageException(
           "with W = 1, one failed machine can take the only copy; try --quorum '2 of 3'");
     }
@@ -148,6 +155,9 @@ record TunePlan(
                 Quantities.count(candidates().tried().size(), "log"),
                 budget().reservedFinalists() == 1 ? "" : " two",
                 Quantities.duration(budgetNs)));
+    if (!foreign.isEmpty() && !store) {
+      lines.add("plus a minute or two for each crash test that a setting of yours still needs");
+    }
     loads()
         .parameters()
         .forEach((name, value) ->

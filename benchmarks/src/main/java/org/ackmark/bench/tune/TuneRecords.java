@@ -3,13 +3,13 @@ package org.ackmark.bench.tune;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.stats.Interval;
@@ -21,7 +21,7 @@ import org.ackmark.results.tune.TunedSetting.Time;
 import org.ackmark.results.tune.TunedSettingBuilder;
 import org.ackmark.results.verdict.SyncDoubts;
 import org.ackmark.results.verdict.Verdict;
-import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.spi.LogProvider;
 
 /** Converts the tuner's internal result into the {@link TuneResult} that is saved and displayed. */
 final class TuneRecords {
@@ -111,6 +111,14 @@ final class TuneRecords {
     if (!notes.isEmpty()) {
       ranking(tuning).ifPresent(notes::add);
     }
+    tuning
+        .best()
+        .candidate()
+        .log()
+        .provider()
+        .flatMap(LogProvider::settings)
+        .ifPresent(text -> notes.add("In the log's own terms: " + text + "."));
+    ownRanking(tuning.trials()).ifPresent(notes::add);
     notes.addAll(new StallNotes(tuning.best()).notes());
     losses.covered(tuning.best().candidate()).ifPresent(notes::add);
     tuning
@@ -128,7 +136,7 @@ final class TuneRecords {
         .candidate()
         .log()
         .replication()
-        .ifPresent(on -> notes.addAll(requirement.replicas().orElseThrow().notes(on)));
+        .ifPresent(on -> notes.addAll(requirement.replicas().orElseThrow().of(on).notes(on)));
     return notes;
   }
 
@@ -141,6 +149,21 @@ final class TuneRecords {
         : List.of(
             "The p99 of %s is %s."
                 .formatted(best.candidate().title(), Quantities.time(best.ns(Slo.Statistic.P99))));
+  }
+
+  /** A log with a flaw gets no recommendation, but its team still wants to know what is fastest. */
+  private static Optional<String> ownRanking(TrialTable trials) {
+    List<String> ranked =
+        trials.ranking().stream()
+            .filter(it ->
+                it.isForeign() && trials.ns(it, Slo.Statistic.P99) <= LatencyHistogram.LONGEST_NS)
+            .map(it -> it.title() + " " + Quantities.time(trials.ns(it, Slo.Statistic.P99)))
+            .toList();
+    return Optional.of(
+            "Your settings, ranked by short trials, with their p99: "
+                + String.join(", ", ranked)
+                + ".")
+        .filter(_ -> ranked.size() > 1);
   }
 
   /** By the bounded statistic alone, the runner-up may look better. */
@@ -225,12 +248,14 @@ final class TuneRecords {
         .setting(candidate.title())
         .place(place)
         .inUse(candidate.inUse())
-        .options(candidate.log().options().map(WalOptions::settings).orElse(Map.of()))
+        .options(candidate.settings())
         .reason(reason)
         .p99Ns(p99Ns == null || p99Ns > LatencyHistogram.LONGEST_NS ? null : p99Ns) // it failed
         .blocks(p99Ns == null ? 0 : 1)
         .mayLoseNs(loss.nsOrNull())
         .mayLoseBytes(loss.bytesOrNull())
+        .knownFlaws(
+            CrashRow.knownFlawsOf(losses.logs().rows(candidate.log().name()).toList()).orElse(null))
         .lossKnown(losses.inWords(candidate, requirement.crash()))
         .promiseBroken(losses.broken(candidate).isPresent())
         .replication(candidate.log().replication().map(on -> on.in(null).label()).orElse(null));

@@ -29,6 +29,7 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.answer.SeparateDisk;
 import org.ackmark.results.answer.SizeLatencies;
+import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneWords;
 import org.ackmark.results.verdict.CountedSyncs;
@@ -98,7 +99,9 @@ final class TuneSession extends RateExperiment {
       LossCheck losses = new LossCheck(recording, plan);
       TimedTrials trials =
           new TimedTrials(
-              new LoadTrials(observer, budget, recording.results()), budget, TuneSession::uptimeNs);
+              new LoadTrials(observer, budget, recording.results()),
+              budget,
+              () -> uptimeNs() - losses.thirdPartyNs());
       Optional<SyncFloor> floor =
           trials.inTime(() -> floorAgainst(candidates, recording)).orElse(Optional.empty());
       if (floor.isPresent()) {
@@ -106,10 +109,12 @@ final class TuneSession extends RateExperiment {
         result = records.of(floor.get(), candidates);
         return stored(recording);
       }
+      CrashClass crash = plan.requirement().crash().crashClass();
       Tuner.LossJudge judge =
-          finalists ->
-              trials.inTime(
-                  () -> losses.broken(finalists, plan.requirement().crash().crashClass()));
+          finalists -> {
+            losses.testThirdParty(finalists, crash);
+            return trials.inTime(() -> losses.broken(finalists, crash));
+          };
       TuningResult tuning = new Tuner(candidates, trials, judge).tune();
       recording.throwIfStopped(); // Ctrl-C may have come together with the end of the budget
       String unsynced =

@@ -44,11 +44,10 @@ final class Tuner {
   /** Runs the search and the verification; blocks until both have ended. */
   TuningResult tune() throws IOException, InterruptedException {
     boolean rateIsGiven = requirement.ratePerSecond().isPresent();
-    List<Finalist> finalists = rateIsGiven ? atGivenRate() : atHighestRate();
+    List<Finalist> finalists = new ArrayList<>(rateIsGiven ? atGivenRate() : atHighestRate());
     ruledOut.addAll(candidates.ruledOut());
     long ratePerSecond = finalists.getFirst().ratePerSecond();
-    Optional<Map<Candidate, String>> broken =
-        losses.broken(finalists.stream().map(Finalist::candidate).toList());
+    Optional<Map<Candidate, String>> broken = crashTest(finalists);
     Optional<TuningResult.Looser> looser = looser(ratePerSecond, finalists.size());
     List<VerifiedSetting> verified =
         broken.isPresent()
@@ -63,6 +62,33 @@ final class Tuner {
       going = rates.step(this::verifiedAlone);
     }
     return new TuningResult(rates.found(), other, ruledOut, looser, rates.unverifiedRate(), table);
+  }
+
+  /**
+   * The fastest settings of a third-party log may owe that to a broken promise, so the next ones
+   * move up until one is sound.
+   */
+  private Optional<Map<Candidate, String>> crashTest(List<Finalist> finalists)
+      throws IOException, InterruptedException {
+    List<Candidate> tested = new ArrayList<>(finalists.stream().map(Finalist::candidate).toList());
+    while (true) {
+      Optional<Map<Candidate, String>> broken = losses.broken(tested);
+      Optional<RuledOut> next =
+          ruledOut.stream()
+              .filter(it -> !tested.contains(it.candidate()) && !candidates.ruledOut().contains(it))
+              .findFirst();
+      Candidate last = tested.getLast();
+      if (broken.isEmpty()
+          || !broken.get().keySet().containsAll(tested)
+          || !last.isForeign()
+          || next.isEmpty()) {
+        return broken;
+      }
+      ruledOut.remove(next.get());
+      ruledOut.add(RuledOut.untried(last, broken.get().get(last)));
+      finalists.add(new Finalist(next.get().candidate(), finalists.removeLast().ratePerSecond()));
+      tested.add(next.get().candidate());
+    }
   }
 
   private List<Finalist> atGivenRate() throws IOException, InterruptedException {

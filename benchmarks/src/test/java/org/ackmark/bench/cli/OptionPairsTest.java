@@ -43,6 +43,7 @@ class OptionPairsTest {
         "gets",
         "variants: [group, group-direct]\n"
             + "workloads: [{benchmark: store-get, quorum: 3, protocol: abd}]");
+    write("flaws", "power:torn-tail");
     write("tuned", "variant: mmap-group");
     write(
         "workload",

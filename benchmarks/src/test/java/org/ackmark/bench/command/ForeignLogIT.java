@@ -87,6 +87,7 @@ class ForeignLogIT {
   @ParameterizedTest
   @CsvSource({
     "run smoke, true",
+    "run tradeoffs, true",
     "run smoke --variant outside, false",
     "run smoke --variant group, true",
     "load --rate 1/s, true",
@@ -215,5 +216,15 @@ class ForeignLogIT {
     assertEquals(ExitCode.USAGE.code(), invocation.code(), invocation.err());
     assertTrue(invocation.err().contains(sentence), invocation.err());
     assertEquals(1, invocation.err().lines().count(), invocation.err());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"nothing, false", "100ms, false", "1s, true"})
+  void shouldTuneAnotherSettingOnlyIfItsDeclaredLossIsAllowed(String lose, boolean tried)
+      throws IOException {
+    OwnLogSource.template().compile(folder);
+    Invocation invocation = dryRun("tune --rate 1k/s --variant my-log --lose " + lose);
+    assertEquals(0, invocation.code(), invocation.err());
+    assertEquals(tried, invocation.out().contains("my-log-200ms"), invocation.out());
   }
 }

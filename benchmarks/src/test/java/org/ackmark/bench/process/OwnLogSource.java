@@ -23,6 +23,30 @@ public record OwnLogSource(String type, String text) {
         "MyLog", Files.readString(Path.of("src", "main", "my-log", "MyLog.java")));
   }
 
+  /**
+   * Returns the template, which hides the records that it is to remove, and so many more. The size
+   * of {@code mark} says which.
+   */
+  public static OwnLogSource removing(int tooMany) throws IOException {
+    return template()
+        .with(
+            "public String name() {",
+            "public boolean removesRecords() { return true; } public String name() {")
+        .with("readAll((lsn, record) -> {});", "readAll((lsn, record) -> appended = lsn);")
+        .with(
+            "readAll(visitor);",
+            """
+            long first = path.resolveSibling("mark").toFile().length();
+            readAll((lsn, record) -> { if (lsn >= first) visitor.visit(lsn, record); });
+            }
+            public void removeBefore(long token) throws IOException {
+              try (var mark = new RandomAccessFile(path.resolveSibling("mark").toFile(), "rw")) {
+                mark.setLength(token + %s);
+              }
+            """
+                .formatted(tooMany));
+  }
+
   /** Returns a copy in which {@code part}, which occurs once, is replaced. */
   public OwnLogSource with(String part, String other) {
     assertEquals(2, text.split(Pattern.quote(part), -1).length, part);

@@ -50,6 +50,7 @@ class TunedFileTest {
             "promised",
             false,
             replication,
+            null,
             null);
     TunedFile.write(
         run,

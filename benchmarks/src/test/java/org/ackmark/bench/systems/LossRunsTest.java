@@ -123,6 +123,7 @@ class LossRunsTest {
             "all",
             "nothing",
             "ackmark crash",
+            null,
             null));
     runs.next();
     assertEquals(

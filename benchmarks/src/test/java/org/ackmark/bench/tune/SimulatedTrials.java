@@ -168,6 +168,9 @@ final class SimulatedTrials implements SettingTrials {
       return LoadTestResult.stopped(ratePerSecond);
     }
     loads++;
+    if (candidate.isForeign()) { // its name is its p99
+      return held(Long.parseLong(candidate.title()));
+    }
     WalOptions options = candidate.options();
     loaded.add(options);
     rates.add(ratePerSecond);

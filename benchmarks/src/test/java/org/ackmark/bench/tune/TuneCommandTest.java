@@ -49,6 +49,8 @@ class TuneCommandTest {
         "--rate 1k/s --failures one    | --failures requires a replicated log; add --quorum 3",
         "--rate 1k/s --quorum 3/2/4  | did you mean 3/1/3?",
         "--rate 1k/s --quorum 99     | --quorum must be from 2 to 7, but is 99; did you mean 7?",
+        "--rate 1k/s --quorum 3/3/1 --failures one --dry-run | can take the only copy",
+        "--rate 1k/s --known-flaws any | applies only to a third-party log",
         "--rate 1k/s --quorum some   | --quorum must be a number such as 3, or N/R/W",
         "--rate 1k/s --recover-within 5 | --recover-within needs a unit",
         "--rate 1k/s --log mine        | there is no log 'mine'",
@@ -144,5 +146,15 @@ class TuneCommandTest {
         Invocation.of((command + " --zones three-zones --leader x --dry-run").split(" "));
     assertEquals(ExitCode.USAGE.code(), wrong.code(), wrong.err());
     assertTrue(wrong.err().contains("--leader can't be 'x'"), wrong.err());
+  }
+
+  @Test
+  void shouldJudgeEachOfSeveralQuorumsByItself() throws IOException {
+    String tried =
+        dryRun("tune", "--rate", "1k/s", "--quorum", "3,3 of 4", "--failures", "one")
+            .get("settings")
+            .toString();
+    assertTrue(tried.contains("3/2/2 synced") && tried.contains("4/2/3 written"), tried);
+    assertFalse(tried.contains("3/2/2 written"), tried);
   }
 }

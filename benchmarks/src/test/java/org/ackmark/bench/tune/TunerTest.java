@@ -4,13 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.results.Objective.Outcome;
+import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.spi.ForeignLog;
+import org.ackmark.wal.spi.LogProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -207,5 +213,28 @@ class TunerTest {
     TuningResult tuning = trials.tune(candidates, 5 * MINUTE_NS, Map.of(broken, "lost 3 records"));
     assertEquals(Variant.GROUP, tuning.best().candidate().options().variant());
     assertEquals("lost 3 records", tuning.runnerUp().orElseThrow().brokenPromise());
+  }
+
+  private record Setting(String name, Guarantee guarantee) implements LogProvider {
+    @Override
+    public ForeignLog open(Path directory) {
+      throw new UnsupportedOperationException();
+    }
+  }
+
+  @Test
+  void shouldTakeASlowerSettingIfAllFasterOnesBreakTheirPromise() {
+    List<LogProvider> own =
+        Stream.of("1000", "3000", "9000", "27000", "81000")
+            .<LogProvider>map(name -> new Setting(name, Guarantee.POWER_LOSS))
+            .toList();
+    Candidates candidates =
+        new ChosenVariants(false, List.of())
+            .among(Candidates.of(Requirement.parse("p99<2ms,20k/s"), FACTS, Optional.empty(), own));
+    Map<Candidate, String> broken =
+        own.stream().limit(3).collect(Collectors.toMap(Candidate::of, _ -> "lost"));
+    TuningResult tuning = new SimulatedTrials(1, 0).tune(candidates, 5 * MINUTE_NS, broken);
+    assertEquals(Outcome.MET, tuning.outcome());
+    assertEquals("27000", tuning.best().candidate().title());
   }
 }

@@ -64,6 +64,7 @@ record Need(String words, RowLoss power, boolean machine) {
 
   boolean metBy(Tradeoff row) {
     return row.loses().processCrash().nothing()
+        && cells(row).stream().noneMatch(cell -> cell.check() == RowLoss.Check.FLAWED)
         && (!machine || survivesMachine(row))
         && (power == null || RowLoss.ORDER.compare(row.loses().powerLoss(), power) <= 0);
   }

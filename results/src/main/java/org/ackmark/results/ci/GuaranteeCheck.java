@@ -15,8 +15,10 @@ import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.CoverageText;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.MeasuredLoad;
 import org.ackmark.results.summary.Groups;
+import org.ackmark.results.text.Phrases;
 import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.results.verdict.Evidence;
 import org.ackmark.results.verdict.Gap;
@@ -61,9 +63,14 @@ public record GuaranteeCheck(
       return Optional.empty();
     }
     Verdict verdict = Verdict.passIf(Needed.class, this::gap, String.join("; ", tried));
+    String limits =
+        Phrases.joined(
+            "; ",
+            CrashRow.knownFlawsOf(tests().toList()).map("no new flaw, only "::concat).orElse(""),
+            powerWasCut() ? "" : lesserEvidence() + "power loss not tested");
     return Optional.of(
-        verdict instanceof Verdict.Passed passed && !powerWasCut()
-            ? passed.only(lesserEvidence() + "power loss not tested")
+        verdict instanceof Verdict.Passed passed && !limits.isEmpty()
+            ? passed.only(limits)
             : verdict);
   }
 
@@ -81,6 +88,7 @@ public record GuaranteeCheck(
   private boolean hasThirdPartyStore() {
     return observations.stream()
         .filter(it -> MeasuredLoad.of(it).thirdParty())
+        .filter(it -> it.knobs().value(CrashedLog.GROWS).isEmpty())
         .map(Observation::point)
         .anyMatch(it ->
             it.benchmark().startsWith("store-") || it.params().value("operation").isPresent());
@@ -108,7 +116,7 @@ public record GuaranteeCheck(
 
   private Optional<String> lost(String log) {
     return tests()
-        .filter(row -> row.broken() && row.log().variant().equals(log))
+        .filter(row -> row.fails() && row.log().variant().equals(log))
         .findFirst()
         .map(row ->
             "%s on %s: %s".formatted(row.crashClass().happened(), row.fileSystem(), row.reason()));

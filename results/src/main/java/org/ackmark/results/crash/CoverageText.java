@@ -26,7 +26,7 @@ public final class CoverageText {
         .forEach((log, own) -> Coverage.of(own).ifPresent(it -> logs.put(log, it)));
     // The test of a log that fails ends early, and would understate that of the others.
     List<String> failed =
-        rows.stream().filter(CrashRow::broken).map(row -> row.log().variant()).toList();
+        rows.stream().filter(CrashRow::fails).map(row -> row.log().variant()).toList();
     if (!failed.containsAll(logs.keySet())) {
       failed.forEach(logs::remove);
     }

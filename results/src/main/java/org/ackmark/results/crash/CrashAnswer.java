@@ -28,7 +28,8 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
   }
 
   public Verdict verdict() {
-    if (!result.failures().isEmpty() || result.rows().stream().anyMatch(CrashRow::broken)) {
+    if (result.failures().stream().anyMatch(FailingState::fails)
+        || result.rows().stream().anyMatch(CrashRow::fails)) {
       return new Verdict.Failed(failure());
     }
     return Verdict.passIf(Needed.class, this::gap, tried());
@@ -116,6 +117,10 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
     if (result.hasCheck()) {
       return "the check passed in all " + states;
     }
+    Optional<String> known = CrashRow.knownFlawsOf(result.rows());
+    if (known.isPresent()) {
+      return "no new flaw showed in %s, only %s".formatted(states, known.get());
+    }
     long writes =
         outcomes().mapToLong(outcome -> outcome.acknowledgedRecords().max()).max().orElse(0);
     boolean uncut = result.rows().stream().noneMatch(row -> row.cutsPower() && row.hasVerdict());
@@ -135,8 +140,8 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
               Quantities.count(sum(CrashOutcome::checked), "crash state"));
     }
     return Stream.concat(
-            result.rows().stream().filter(CrashRow::broken).map(row -> row.log().variant()),
-            result.failures().stream().map(FailingState::variant))
+            result.rows().stream().filter(CrashRow::fails).map(row -> row.log().variant()),
+            result.failures().stream().filter(FailingState::fails).map(FailingState::variant))
         .distinct()
         .collect(Collectors.joining(", ", "the guarantee was violated by ", ""));
   }

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.files.RunDirectory;
@@ -67,6 +68,18 @@ public record CrashArchive(List<CrashResult> results, List<String> leftOut) {
       }
     }
     return found;
+  }
+
+  /** Returns a copy in which only these flaws count as known. */
+  public CrashArchive accepting(Set<String> flaws) {
+    UnaryOperator<CrashRow> judge =
+        row ->
+            row.knownFlaws() == null || flaws.containsAll(row.knownFlaws())
+                ? row
+                : row.withKnownFlaws(null);
+    return new CrashArchive(
+        results.stream().map(it -> it.withRows(it.rows().stream().map(judge).toList())).toList(),
+        leftOut);
   }
 
   private boolean isDecided(Key key) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ackmark.results.Checks;
 import org.ackmark.results.OlderFiles;
 import org.ackmark.results.Quantities;
@@ -26,6 +27,8 @@ import org.ackmark.results.verdict.Verdict;
  * @param lossProbabilityBound the 95 % upper confidence bound on the probability that a run's crash
  *     loses data; absent if data was lost
  * @param outcome the measured losses; absent if the row was skipped
+ * @param knownFlaws the accepted groups to which all failures of a broken row belong; otherwise
+ *     absent. Since 1.7
  */
 @RecordBuilder
 public record CrashRow(
@@ -36,7 +39,8 @@ public record CrashRow(
     String reason,
     Gap gap,
     Double lossProbabilityBound,
-    CrashOutcome outcome)
+    CrashOutcome outcome,
+    List<String> knownFlaws)
     implements CrashRowBuilder.With {
   private static final String REPEAT = "repeat the test";
 
@@ -46,6 +50,10 @@ public record CrashRow(
     Checks.present("crashClass", crashClass);
     Checks.text("fileSystem", fileSystem);
     Checks.present("verdict", verdict);
+    knownFlaws =
+        verdict != CrashVerdict.BROKEN || knownFlaws == null || knownFlaws.isEmpty()
+            ? null
+            : List.copyOf(knownFlaws);
     if (verdict.needsReason() != (reason != null)) {
       throw new IllegalArgumentException(
           "verdict="
@@ -89,7 +97,8 @@ public record CrashRow(
         broken.isEmpty() ? null : String.join("; ", broken),
         null,
         outcome.lostNothing() ? outcome.lossProbabilityBound() : null,
-        outcome);
+        outcome,
+        null);
   }
 
   public static CrashRow skipped(
@@ -101,6 +110,7 @@ public record CrashRow(
         CrashVerdict.SKIPPED,
         reason,
         new Gap(reason, REPEAT),
+        null,
         null,
         null);
   }
@@ -124,24 +134,37 @@ public record CrashRow(
     return outcome == null
         ? this
         : new CrashRow(
-            log, crashClass, fileSystem, CrashVerdict.NOT_JUDGED, why, missing, null, outcome);
+            log,
+            crashClass,
+            fileSystem,
+            CrashVerdict.NOT_JUDGED,
+            why,
+            missing,
+            null,
+            outcome,
+            null);
   }
 
   /** Returns a copy without a verdict if there is a gap. A loss that was found stands. */
   public CrashRow lacking(Optional<Gap> gap) {
-    return gap.isEmpty() || broken() || !hasVerdict() ? this : notJudged(gap.get());
+    return gap.isEmpty() || fails() || !hasVerdict() ? this : notJudged(gap.get());
   }
 
   /** What a row needs to pass. */
   private enum Needed implements Evidence {
     /** The test ran, its controls lost what they should, and it left out no kind of state. */
     VALID_TEST,
-    ENOUGH_STATES
+    ENOUGH_STATES,
+    /** A state that a known flaw has damaged can't show another. */
+    UNDAMAGED_STATES
   }
 
-  /** Returns whether the log is shown to keep its guarantee in this kind of crash. */
+  /**
+   * Returns whether the log is shown to keep its guarantee in this kind of crash, apart from known
+   * flaws.
+   */
   public Verdict judged() {
-    if (broken()) {
+    if (fails()) {
       return new Verdict.Failed(reason);
     }
     String states = Quantities.count(outcome == null ? 0 : outcome.statesDistinct(), "crash state");
@@ -156,8 +179,17 @@ public record CrashRow(
                       "too few crashes were tested (%s of %s)"
                           .formatted(states, Quantities.count(outcome.independentRuns(), "run")),
                       "use --states %s or more".formatted(CrashOutcome.MIN_STATES));
+              case UNDAMAGED_STATES ->
+                  Gap.unless(
+                      outcome.statesTried()
+                              - (log.mayLose(crashClass).isNothing()
+                                  ? outcome.failing()
+                                  : outcome.damaged())
+                          >= CrashOutcome.MIN_STATES / 2,
+                      "known flaws spoiled nearly all crash states",
+                      "mend them, or increase --states");
             },
-        "the guarantee held in " + states);
+        (broken() ? "no new flaw showed in " : "the guarantee held in ") + states);
   }
 
   /** Returns a copy in which the log has the label that a run gave it. */
@@ -182,6 +214,26 @@ public record CrashRow(
 
   public boolean broken() {
     return verdict == CrashVerdict.BROKEN;
+  }
+
+  /** Returns whether it is broken by more than known flaws. */
+  public boolean fails() {
+    return broken() && knownFlaws == null;
+  }
+
+  /** Returns a phrase such as {@code known flaws: power:torn-tail}; there must be one. */
+  public String knownFlawsInWords() {
+    return knownFlawsOf(List.of(this)).orElseThrow();
+  }
+
+  /** Returns that phrase for several rows; empty if they have no known flaw. */
+  public static Optional<String> knownFlawsOf(List<CrashRow> rows) {
+    return rows.stream()
+        .flatMap(row -> Stream.ofNullable(row.knownFlaws))
+        .flatMap(List::stream)
+        .distinct()
+        .reduce((some, next) -> some + ", " + next)
+        .map("known flaws: "::concat);
   }
 
   private static CrashVerdict implied(CrashedLog log, CrashClass crashClass, CrashOutcome outcome) {

@@ -34,6 +34,9 @@ public record CrashedLog(
   /** A knob of every third-party log, also in runs without {@link #CODE_VERSION}. */
   public static final String RIVAL = "rival";
 
+  /** The knob of a third-party log under Ackmark's store: whether it keeps all its records. */
+  public static final String GROWS = "logGrows";
+
   public CrashedLog {
     Checks.text("variant", variant);
     Checks.present("guarantee", guarantee);

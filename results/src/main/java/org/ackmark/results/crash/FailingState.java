@@ -15,6 +15,7 @@ import org.ackmark.results.Checks;
  * @param dropped the unflushed writes that the device dropped or tore; absent if unknown
  * @param replay the command that reproduces the state
  * @param diagnosis why it violated the guarantee; absent if that was not examined
+ * @param group the failures of a third-party log that it stands for; otherwise absent. Since 1.7
  */
 @RecordBuilder
 public record FailingState(
@@ -27,8 +28,13 @@ public record FailingState(
     String kept,
     String dropped,
     String replay,
-    Diagnosis diagnosis)
+    Diagnosis diagnosis,
+    Group group)
     implements FailingStateBuilder.With {
+
+  /** Failures with one symptom; {@code known} says whether the user has accepted them. */
+  public record Group(String name, boolean known) {}
+
   public FailingState {
     Checks.text("variant", variant);
     Checks.present("crashClass", crashClass);
@@ -47,5 +53,10 @@ public record FailingState(
     return variant.equals(row.log().variant())
         && crashClass == row.crashClass()
         && fileSystem.equals(row.fileSystem());
+  }
+
+  /** Returns whether it belongs to no group that the user has accepted. */
+  public boolean fails() {
+    return group == null || !group.known;
   }
 }

@@ -17,7 +17,10 @@ public final class FailureText {
   static Document document(CrashResult result) {
     Document text = new Document(INDENT);
     for (GuaranteeViolation broken : GuaranteeViolation.of(result)) {
-      String title = "x " + broken.title() + (broken.repeated() ? "; the cause is the same" : "");
+      String title =
+          (broken.isKnown() ? "! " : "x ")
+              + broken.title()
+              + (broken.repeated() ? "; the cause is the same" : "");
       text.warning(title);
       broken
           .state()
@@ -29,6 +32,9 @@ public final class FailureText {
             text.line("  " + state.replay());
           });
       text.space();
+    }
+    if (result.failures().stream().anyMatch(it -> it.group() != null && it.fails())) {
+      text.paragraph("To accept a group, write its name into a file for --known-flaws.").space();
     }
     result.warnings().forEach(warning -> text.warning("! " + warning).space());
     return text;

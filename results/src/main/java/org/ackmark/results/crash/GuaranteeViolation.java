@@ -26,26 +26,39 @@ public record GuaranteeViolation(String title, Optional<FailingState> state, boo
     List<GuaranteeViolation> all = new ArrayList<>();
     Set<List<String>> seen = new HashSet<>();
     List<FailingState> others = new ArrayList<>(result.failures());
-    for (CrashRow row : result.rows().stream().filter(CrashRow::broken).toList()) {
+    for (CrashRow row : result.rows().stream().filter(CrashRow::fails).toList()) {
       Optional<FailingState> best =
           others.stream()
-              .filter(state -> state.of(row))
+              .filter(state -> state.of(row) && state.fails())
               .min(Comparator.comparing(state -> firstCause(state).isEmpty()));
       String title =
           title(result, row.log().variant(), row.crashClass(), row.fileSystem(), row.reason());
       all.add(new GuaranteeViolation(title, best, best.filter(s -> repeats(s, seen)).isPresent()));
-      others.removeIf(state -> state.of(row));
+      others.removeIf(state -> state.of(row) && state.group() == null);
+      best.ifPresent(others::remove);
     }
     for (FailingState state : others) {
       String title =
-          title(result, state.variant(), state.crashClass(), state.fileSystem(), state.found());
+          title(
+              result,
+              state.variant(),
+              state.crashClass(),
+              state.fileSystem(),
+              state.group() == null
+                  ? state.found()
+                  : state.fails() ? "a further kind of failure" : "a known flaw");
       all.add(new GuaranteeViolation(title, Optional.of(state), repeats(state, seen)));
     }
     all.sort(
-        Comparator.comparing((GuaranteeViolation each) ->
-                each.state.flatMap(GuaranteeViolation::firstCause).isEmpty())
+        Comparator.comparing(GuaranteeViolation::isKnown)
+            .thenComparing(each -> each.state.flatMap(GuaranteeViolation::firstCause).isEmpty())
             .thenComparing(each -> each.state.isEmpty()));
     return all;
+  }
+
+  /** Returns whether the user has accepted it. */
+  public boolean isKnown() {
+    return state.filter(it -> !it.fails()).isPresent();
   }
 
   private static String title(
@@ -55,6 +68,9 @@ public record GuaranteeViolation(String title, Optional<FailingState> state, boo
   }
 
   private static boolean repeats(FailingState state, Set<List<String>> seen) {
+    if (state.group() != null) {
+      return !seen.add(List.of(state.variant(), state.group().name()));
+    }
     // Numbers differ between states: those of acknowledgements, and those in names of files.
     return firstCause(state)
         .map(cause -> List.of(state.variant(), cause.sentence().replaceAll("[0-9]+", "0")))
@@ -69,6 +85,9 @@ public record GuaranteeViolation(String title, Optional<FailingState> state, boo
   /** Returns what is known about a state, as sentences under their headings, in reading order. */
   public static Map<String, List<String>> facts(FailingState state) {
     Map<String, List<String>> facts = new LinkedHashMap<>();
+    if (state.group() != null) {
+      facts.put("Group", List.of(state.group().name()));
+    }
     facts.put("Found", List.of(state.found()));
     facts.putAll(facts(state.diagnosis()));
     return facts;

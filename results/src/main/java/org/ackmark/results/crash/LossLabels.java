@@ -16,6 +16,9 @@ public final class LossLabels {
   /** Shown if more was lost than allowed. Capitals stand out without colour. */
   public static final String BROKEN = "BROKEN";
 
+  /** Shown instead if the user has accepted all those failures as known flaws. */
+  public static final String FLAWED = "flawed";
+
   /** Shown if nothing was lost in as many crashes as {@link CrashOutcome#isConclusive} requires. */
   public static final String NONE = "none";
 
@@ -51,7 +54,7 @@ public final class LossLabels {
    */
   public static String lost(CrashRow row) {
     return switch (row.verdict()) {
-      case BROKEN -> BROKEN;
+      case BROKEN -> row.fails() ? BROKEN : FLAWED;
       case KEPT -> isScaledDown(row) ? BOUNDED : amount(row.outcome());
       case NO_PROMISE -> isUnbounded(row) ? UNBOUNDED : amount(row.outcome());
       case NOT_JUDGED, SKIPPED ->
@@ -71,6 +74,9 @@ public final class LossLabels {
   }
 
   private static String worst(CrashRow row) {
+    if (row.knownFlaws() != null) {
+      return "data to " + row.knownFlawsInWords() + ",";
+    }
     if (row.outcome().lostNothing()) {
       return "nothing";
     }

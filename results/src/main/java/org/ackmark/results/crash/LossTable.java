@@ -115,7 +115,10 @@ public final class LossTable {
           "The log lost records, but stayed within its byte limit, which the simulation scales"
               + " down. Time is not simulated.");
     }
-    if (has(CrashVerdict.BROKEN)) {
+    if (CrashRow.knownFlawsOf(result.rows()).isPresent()) {
+      define(LossLabels.FLAWED, "The log broke its guarantee, but only by known flaws.");
+    }
+    if (result.rows().stream().anyMatch(CrashRow::fails)) {
       define(LossLabels.BROKEN, "The log lost more than allowed, or did not recover correctly.");
     }
     if (outcomes().anyMatch(outcome -> outcome.lostNothing() && !outcome.isConclusive())) {
@@ -139,10 +142,6 @@ public final class LossTable {
 
   private Stream<CrashOutcome> outcomes() {
     return result.rows().stream().filter(CrashRow::hasVerdict).map(CrashRow::outcome);
-  }
-
-  private boolean has(CrashVerdict verdict) {
-    return result.rows().stream().anyMatch(row -> row.verdict() == verdict);
   }
 
   private void define(String term, String meaning) {
@@ -201,7 +200,7 @@ public final class LossTable {
           lines.add(
               new Line(
                   "must survive " + log.guarantee().label(),
-                  rows.stream().anyMatch(row -> row.log().equals(log) && row.broken()),
+                  rows.stream().anyMatch(row -> row.log().equals(log) && row.fails()),
                   log.variant(),
                   LossLabels.allowed(log),
                   costs.stream().filter(c -> c.point().variant().equals(log.variant())).findFirst(),

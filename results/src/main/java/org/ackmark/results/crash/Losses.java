@@ -51,6 +51,7 @@ public record Losses(List<CrashResult> results, boolean syncsDropped) {
    */
   public Optional<CrashRow> of(String variant) {
     return broken(variant)
+        .or(() -> rows(variant).filter(row -> row.knownFlaws() != null).findFirst())
         .or(() ->
             rows(variant)
                 .filter(CrashRow::hasVerdict)
@@ -60,9 +61,12 @@ public record Losses(List<CrashResult> results, boolean syncsDropped) {
                         .thenComparingLong(row -> -row.outcome().lostBytes().max())));
   }
 
-  /** Returns the first row in which the log violated a guarantee, in any kind of crash. */
+  /**
+   * Returns the first row in which the log violated a guarantee, in any kind of crash; known flaws
+   * do not count.
+   */
   public Optional<CrashRow> broken(String variant) {
-    return rows(variant).filter(CrashRow::broken).findFirst();
+    return rows(variant).filter(CrashRow::fails).findFirst();
   }
 
   /** Returns the rows of a log, for all kinds of crash. */

@@ -4,11 +4,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.ackmark.results.Cost;
 import org.ackmark.results.CpuLoss;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Replication;
+import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Phrases;
@@ -46,23 +49,13 @@ public final class MachineNotes {
     if (!falls.isEmpty()) {
       notes.add("v fell, and has its lower rate: " + Phrases.first(MAX_NAMED, "; ", falls) + ".");
     }
-    List<String> busy =
-        rows.stream().filter(MachineNotes::fillsGeneratorsCore).map(Tradeoff::name).toList();
-    if (!busy.isEmpty()) {
-      notes.add(
-          "The load generator's one core limits " + Phrases.first(MAX_NAMED, ", ", busy) + ".");
-    }
-    List<String> batching =
-        rows.stream()
-            .filter(row -> rows.stream().anyMatch(alone -> sharesSyncsUnlike(row, alone)))
-            .map(Tradeoff::name)
-            .distinct()
-            .toList();
-    if (!batching.isEmpty()) {
-      notes.add(
-          "The replicas of %s fell behind, and shared syncs to catch up."
-              .formatted(Phrases.first(MAX_NAMED, ", ", batching)));
-    }
+    named(rows, MachineNotes::grows, rows.size())
+        .ifPresent(names -> notes.add("The log grows, and pays for no cleaning: " + names + "."));
+    named(rows, MachineNotes::fillsGeneratorsCore, MAX_NAMED)
+        .ifPresent(names -> notes.add("The load generator's one core limits " + names + "."));
+    named(rows, row -> rows.stream().anyMatch(alone -> sharesSyncsUnlike(row, alone)), MAX_NAMED)
+        .map("The replicas of %s fell behind, and shared syncs to catch up."::formatted)
+        .ifPresent(notes::add);
     List<Tradeoff> paused =
         rows.stream()
             .filter(
@@ -79,6 +72,15 @@ public final class MachineNotes {
                     .formatted(
                         who, Phrases.first(MAX_NAMED, ", ", names.stream().distinct().toList()))));
     return notes;
+  }
+
+  private static Optional<String> named(List<Tradeoff> rows, Predicate<Tradeoff> which, int max) {
+    List<String> names = rows.stream().filter(which).map(Tradeoff::name).distinct().toList();
+    return names.isEmpty() ? Optional.empty() : Optional.of(Phrases.first(max, ", ", names));
+  }
+
+  private static boolean grows(Tradeoff row) {
+    return row.observations().getFirst().knobs().value(CrashedLog.GROWS).equals(Optional.of(true));
   }
 
   private static boolean fillsGeneratorsCore(Tradeoff row) {

@@ -44,22 +44,25 @@ public record RowLoss(
     ALL
   }
 
-  /** What a test says about the extent. */
+  /** What a test says about the extent, the best first. */
   public enum Check implements Labelled {
     CONFIRMED,
     UNTESTED,
+    /** It is broken, but only by flaws that the user has accepted. */
+    FLAWED,
     BROKEN
   }
 
   /** Returns whether the design loses nothing, and no test contradicts that. */
   public boolean nothing() {
-    return extent == Extent.NONE && check != Check.BROKEN;
+    return extent == Extent.NONE && check != Check.BROKEN && check != Check.FLAWED;
   }
 
   /** Returns the text of its cell, such as {@code none} or {@code 20 ms/4096}. */
   public String label() {
     return switch (check) {
       case BROKEN -> LossLabels.BROKEN;
+      case FLAWED -> LossLabels.FLAWED;
       case UNTESTED -> "untested";
       case CONFIRMED ->
           extent == Extent.BOUNDED

@@ -77,7 +77,7 @@ final class RowTests {
     }
     return Stream.of(byStore(failure, claim), byLog(failure, claim), byReplicas(failure, claim))
         .flatMap(found -> found)
-        .min(Comparator.comparing(found -> found.check() != Check.BROKEN))
+        .max(Comparator.comparing(RowLoss::check))
         .orElseGet(
             () -> with(claim, Check.UNTESTED, 0, uncovered(failure).orElseGet(this::remedy)));
   }
@@ -107,13 +107,17 @@ final class RowTests {
                 : found(claim, false, it.crashes()).withCoverage(it.coverage()));
   }
 
+  /** The store on a built-in log has a test of its own, so that of its log can only refute. */
   private Stream<RowLoss> byLog(Failure failure, RowLoss claim) {
     return ofLog.stream()
         .filter(row -> decides(row, failure) && load.gap(row).isEmpty())
-        .filter(row -> row.broken() || !point.benchmark().startsWith("store")) // it can only refute
+        .filter(row -> row.broken() || isThirdParty() || !point.benchmark().startsWith("store"))
         .sorted(Comparator.comparing(CrashRow::crashClass))
         .map(row -> {
           long states = row.outcome().statesDistinct();
+          if (row.knownFlaws() != null) {
+            return with(claim, Check.FLAWED, states, row.knownFlawsInWords());
+          }
           if (row.broken()) {
             return with(
                 claim,
@@ -183,7 +187,9 @@ final class RowTests {
 
   /** Such a store shares its name with a log, but not its code and settings. */
   private boolean isThirdPartyStore() {
-    return isThirdParty() && point.benchmark().startsWith("store");
+    return isThirdParty()
+        && point.benchmark().startsWith("store")
+        && observation.knobs().value(CrashedLog.GROWS).isEmpty();
   }
 
   private Long knob(String name) {

@@ -31,7 +31,11 @@ public final class TuneWords {
                   measurements(best),
                   margin(best),
                   result.crash(),
-                  best.losesNothing() ? "loses nothing" : "may lose " + best.mayLose().inWords(),
+                  best.knownFlaws() != null
+                      ? "keeps its guarantee only apart from " + best.knownFlaws()
+                      : best.losesNothing()
+                          ? "loses nothing"
+                          : "may lose " + best.mayLose().inWords(),
                   best.lossKnown());
       case NOT_MET ->
           "No setting meets %s here; %s comes nearest: %s."

@@ -37,6 +37,8 @@ import org.ackmark.results.crash.LossBound;
  * @param times the response time statistics that the requirement limits. Absent if the requirement
  *     limits only the p99, if the configuration was not verified, or if the file is from an earlier
  *     version
+ * @param knownFlaws names the accepted flaws by which it loses more than its bounds; absent for
+ *     none. Since 1.7
  */
 @RecordBuilder
 public record TunedSetting(
@@ -57,7 +59,8 @@ public record TunedSetting(
     String lossKnown,
     boolean promiseBroken,
     String replication,
-    List<Time> times) {
+    List<Time> times,
+    String knownFlaws) {
 
   /**
    * A statistic of the response time over all records, or of the typical block if that is higher.

@@ -28,6 +28,7 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashSamples;
 import org.ackmark.results.table.LoadTable;
 import org.ackmark.results.verdict.CountedSyncs;
+import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.verdict.StoredVerdict;
 import org.ackmark.results.verdict.Verdict;
 import org.junit.jupiter.api.Test;
@@ -322,5 +323,25 @@ class GuaranteeCheckTest {
     return Samples.observation(Samples.point("journal", guarantee, writers), 0)
         .knobs(Parameters.of(Map.of(ThirdPartyComparison.RIVAL, true)))
         .cost(Samples.cost(40_000, 1));
+  }
+
+  @Test
+  void shouldListAKnownFlawAndPassOnlyIfItLeavesStatesToJudge() {
+    CrashRow known =
+        row(CrashClass.POWER, CrashSamples.lost(3, 1)).withKnownFlaws(List.of("power:torn-tail"));
+    GateResult result = gate(SYNCED, known);
+    assertEquals(Outcome.IMPROVED, result.outcome());
+    for (String text : outputs(result)) {
+      assertTrue(text.contains("power:torn-tail") && !text.contains("guarantee passed"), text);
+    }
+    assertEquals(
+        Outcome.BROKEN,
+        gate(SYNCED, known, row(CrashClass.KILL, CrashSamples.lost(3, 1))).outcome());
+    assertEquals(
+        Outcome.INCONCLUSIVE,
+        gate(SYNCED, known.lacking(Optional.of(new Gap("cut short", "repeat")))).outcome());
+    assertEquals(
+        Outcome.INCONCLUSIVE,
+        gate(SYNCED, known.withOutcome(known.outcome().withStatesLosing(12_399))).outcome());
   }
 }

@@ -121,6 +121,7 @@ public final class CrashSamples {
         "writes 338, 339",
         "write 340, 512 bytes at 81920",
         "ackmark crash --replay crash/group-ext4-4711.replay",
+        null,
         null);
   }
 
@@ -163,7 +164,8 @@ public final class CrashSamples {
                     null,
                     null,
                     "ackmark crash --replay " + crash.label() + ".gz",
-                    why))
+                    why,
+                    null))
             .toList(),
         List.of());
   }

@@ -43,6 +43,7 @@ class TuneReportTest {
         "promised",
         false,
         null,
+        null,
         null);
   }
 

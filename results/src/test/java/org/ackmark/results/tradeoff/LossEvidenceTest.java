@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -21,7 +22,9 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Samples;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.crash.CrashArchive;
 import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashSamples;
 import org.ackmark.results.crash.CrashedLog;
@@ -206,5 +209,42 @@ class LossEvidenceTest {
         .of(StoreRun.window(StoreRun.point(variant, n, w, 64), 0, 100).ok())
         .mayFail()
         .label();
+  }
+
+  @Test
+  void shouldNotSayNoneForAKnownFlawUnderTheCoreStore() {
+    CrashedLog log = CrashSamples.log("mine", POWER_LOSS);
+    CrashResult result =
+        CrashSamples.result(
+            CrashRow.of(log, CrashClass.KILL, "ext4", CrashSamples.nothingLost(5)),
+            CrashRow.of(log, CrashClass.POWER, "ext4", CrashSamples.lost(1, 1))
+                .withKnownFlaws(List.of("power:torn-tail")));
+    ObservationBuilder row =
+        Samples.observation(
+                new Point(
+                    "store-put",
+                    "mine",
+                    POWER_LOSS,
+                    1,
+                    ThreadKind.PLATFORM,
+                    1024,
+                    Parameters.none()),
+                0)
+            .cost(Samples.cost(1000, 1))
+            .knobs(
+                Parameters.of(
+                    Map.of(CrashedLog.CODE_VERSION, CrashSamples.CODE, CrashedLog.GROWS, true)));
+    Function<Set<String>, String> accepting =
+        flaws ->
+            cells(
+                new LossEvidence(
+                    new Losses(
+                        new CrashArchive(List.of(result), List.of()).accepting(flaws).results()),
+                    ReplicaLosses.NONE,
+                    List.of()),
+                row);
+    assertEquals("untested, untested, all", cells(LossEvidence.NONE, row));
+    assertEquals("none, flawed, all", accepting.apply(Set.of("power:torn-tail")));
+    assertEquals("none, BROKEN, all", accepting.apply(Set.of()));
   }
 }

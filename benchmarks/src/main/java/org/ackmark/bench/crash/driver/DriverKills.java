@@ -201,6 +201,7 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
         null,
         null,
         driver.again(CrashClass.KILL),
+        null,
         null);
   }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -86,7 +87,10 @@ public record KillLab(
     List<KillResults> kills =
         subjects.stream()
             .map(each ->
-                new KillResults(small(each), notes.tally(each.log(), CrashClass.KILL, fileSystem)))
+                new KillResults(
+                    small(each),
+                    notes.tally(each.log(), CrashClass.KILL, fileSystem),
+                    notes.groups))
             .toList();
     long startNs = System.nanoTime();
     try {
@@ -98,6 +102,12 @@ public record KillLab(
             return (killed >= budget.states() && !lackStates(kills, killed))
                 || kills.stream().allMatch(each -> budget.spent(each.tally(), startNs));
           });
+      for (KillResults each : kills) {
+        if (budget.allowsAVerdict() && each.obstacle().isEmpty()) {
+          notes.restarts.test(
+              each.subject(), folder, failed, fileSystem, Map.of(CrashClass.KILL, each.tally()));
+        }
+      }
     } finally { // an interrupted run keeps its findings
       for (int i = 0; i < kills.size(); i++) {
         notes.add(row(subjects.get(i), kills.get(i)));
@@ -123,8 +133,7 @@ public record KillLab(
                 .obstacle()
                 .orElse(
                     new Gap("the run was stopped before this log was tested", "repeat the test")))
-        : CrashRow.of(subject.log(), CrashClass.KILL, fileSystem, kills.tally().outcome(true))
-            .lacking(kills.obstacle());
+        : kills.tally().row(subject.log(), CrashClass.KILL, fileSystem).lacking(kills.obstacle());
   }
 
   /**

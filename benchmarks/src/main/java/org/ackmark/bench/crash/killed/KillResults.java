@@ -1,8 +1,12 @@
 package org.ackmark.bench.crash.killed;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.crash.lab.CrashTally;
+import org.ackmark.bench.crash.lab.FailureGroups;
+import org.ackmark.bench.crash.lab.StateVerdict;
+import org.ackmark.bench.crash.lab.Symptom;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.verdict.Gap;
@@ -14,11 +18,13 @@ import org.ackmark.results.verdict.Gap;
 final class KillResults {
   private final TestedLog subject;
   private final CrashTally tally;
+  private final FailureGroups groups;
   private int logs; // guarded by this
   private long count; // guarded by this
   private Gap obstacle; // guarded by this; null if there was none
 
-  KillResults(TestedLog subject, CrashTally tally) {
+  KillResults(TestedLog subject, CrashTally tally, FailureGroups groups) {
+    this.groups = groups;
     this.tally = tally;
     this.subject = subject;
   }
@@ -39,6 +45,14 @@ final class KillResults {
         new Gap(
             "the log %s, with %s free: %s".formatted(what, free, error),
             "if it needs more space, choose another --dir");
+  }
+
+  /** Returns the group of a failing state, and notes it for the row. */
+  FailureGroups.Group group(StateVerdict verdict, String fileSystem) {
+    FailureGroups.Group group =
+        groups.add(subject.label(), fileSystem, Symptom.of("kill", verdict, List::of));
+    tally.blame(group);
+    return group;
   }
 
   synchronized Optional<Gap> obstacle() {

@@ -44,6 +44,13 @@ final class KilledLog implements VictimListener {
   private static final int BARE_BYTES = 1 << 10;
   private static final int SLOW_RECORDS = 1000; // about 3 s
   private static final int BARE_WRITERS = 64;
+
+  /**
+   * So often a log is killed at rest. Under load, the next append would push out a record that it
+   * holds back.
+   */
+  private static final int RESTING_IN = 3;
+
   private static final long BARE_PACE_NS = 200_000;
 
   // Each kill copies all files, so the records of an incarnation and the size of a log are limited.
@@ -151,13 +158,14 @@ final class KilledLog implements VictimListener {
     if (!script.numbered()) {
       return new BenchmarkLoad.Writers(null, OUTSTANDING, 0, Long.MAX_VALUE);
     }
+    boolean rests = random.nextInt(RESTING_IN) == 0;
     ThreadKind[] kinds = ThreadKind.values();
     return new BenchmarkLoad.Writers(
         incarnations % 2 == 1 ? null : kinds[random.nextInt(kinds.length)],
         BARE_WRITERS,
         random.nextBoolean() ? BARE_PACE_NS : 0,
-        script.recordsIn(MAX_BARE_BYTES) + SLOW_RECORDS,
-        SLOW_RECORDS);
+        rests ? 1 + random.nextInt(BARE_WRITERS) : script.recordsIn(MAX_BARE_BYTES) + SLOW_RECORDS,
+        rests ? 0 : SLOW_RECORDS);
   }
 
   private void begin() throws IOException {
@@ -172,6 +180,9 @@ final class KilledLog implements VictimListener {
                 largeBytes == 0 ? BARE_BYTES : VALUE_BYTES,
                 Math.max(BARE_BYTES, largeBytes))
             : new RecordScript(random.nextLong(), VALUE_BYTES, largeBytes);
+    if (subject.removesRecords() && random.nextBoolean()) {
+      script = script.removing();
+    }
     covered = new CoverageCounter();
     acks = new AcknowledgedRecords(script, 0);
     crash = null;
@@ -261,7 +272,8 @@ final class KilledLog implements VictimListener {
     kills.tally().add(crash.contents.hash(), verdict);
     if (!verdict.isIntact()) {
       SavedState state = new SavedState(subject, script, verdict.neededLsn(), verdict.text());
-      failures.add(state, crash.contents, CrashClass.KILL, fileSystem, verdict.found(), crash.how);
+      Failures place = subject.isOurs() ? failures : failures.of(kills.group(verdict, fileSystem));
+      place.add(state, crash.contents, CrashClass.KILL, fileSystem, verdict.found(), crash.how);
     }
   }
 

@@ -1,7 +1,6 @@
 package org.ackmark.bench.crash.lab;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import org.ackmark.wal.Wal;
 import org.apache.commons.io.function.IOBiConsumer;
 import org.apache.commons.io.function.IOSupplier;
@@ -52,25 +51,21 @@ public record BareRecovery(IOSupplier<Wal> opening) {
   RecoveryFinding inspectAndContinue(RecordScript script) {
     RecoveryFinding found =
         inspect(
-            script, (log, held) -> commit(log, script.resumedAfter(held).record(held.lsn() + 1)));
+            script,
+            (log, held) ->
+                commit(log, log.append(script.resumedAfter(held).record(held.lsn() + 1))));
     if (!found.valid()) {
       return found;
     }
     RecoveryFinding again =
         inspect(script.resumedAfter(found))
             .reaching(found.lsn() + 1, () -> "that commit is missing");
-    return again.valid()
-        ? found
-        : new RecoveryFinding(
-            0,
-            again.fault(),
-            "the log recovered, but after one more commit and a clean restart: " + again.detail(),
-            found.recoveryNs());
+    return again.valid() ? found : again.ofNextCommit(found.recoveryNs());
   }
 
-  private static void commit(Wal log, ByteBuffer record) throws IOException {
+  static void commit(Wal log, long lsn) throws IOException {
     try {
-      log.commit(log.append(record));
+      log.commit(lsn);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("the first commit after the recovery was interrupted", e);

@@ -11,6 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.ackmark.bench.measure.ClosedLoop;
@@ -59,17 +60,22 @@ public final class BenchmarkLoad implements CommitTarget {
 
   private record Appended(long token, long begunNs) {}
 
+  /** A token before which the log holds no record with a number above {@code lastNumber}. */
+  private record Mark(long token, long lastNumber) {}
+
   private final Wal log;
   private final RecordScript script;
   private final Writers writers;
   private final Consumer<Commit> commits;
   private final WriterGroup group = new WriterGroup(1, /* repeatsRecord= */ true);
   private final Map<Long, Appended> appended = new ConcurrentHashMap<>(); // until they are awaited
+  private final LongAccumulator acknowledged = new LongAccumulator(Math::max, 0);
   private final AtomicInteger inFlight = new AtomicInteger();
   private final AtomicLong dueNs = new AtomicLong(System.nanoTime());
   private final NavigableSet<Long> appending = new TreeSet<>(); // guarded by this, as is all below
   private long lastNumber;
   private long begun;
+  private Mark mark; // of the next removal; null until the next append
 
   /**
    * Creates a load that continues after the script's last resumption.
@@ -100,6 +106,7 @@ public final class BenchmarkLoad implements CommitTarget {
       }
       while (group.isOpen()) {
         Thread.sleep(1);
+        removeOldRecords();
       }
     } finally {
       group.setOpen(false);
@@ -109,6 +116,18 @@ public final class BenchmarkLoad implements CommitTarget {
       load.drain();
     }
     group.throwIfFailed();
+  }
+
+  private void removeOldRecords() throws IOException {
+    Mark due;
+    synchronized (this) {
+      if (mark == null || acknowledged.get() < mark.lastNumber + script.keptRecords()) {
+        return;
+      }
+      due = mark;
+      mark = null;
+    }
+    log.truncateBefore(due.token);
   }
 
   private boolean isMixed() {
@@ -144,9 +163,13 @@ public final class BenchmarkLoad implements CommitTarget {
     NumberedRecord record = begin();
     ByteBuffer bytes = record.encode(script, script.generation(record.number()));
     long begunNs = System.nanoTime();
-    appended.put(record.number(), new Appended(log.append(bytes), begunNs));
+    long token = log.append(bytes);
+    appended.put(record.number(), new Appended(token, begunNs));
     synchronized (this) { // not after a failure: the record may be missing then
       appending.remove(record.number());
+      if (mark == null && script.keptRecords() > 0) {
+        mark = new Mark(token, lastNumber);
+      }
     }
     return record.number();
   }
@@ -192,6 +215,7 @@ public final class BenchmarkLoad implements CommitTarget {
     commits.accept(
         new Commit(
             number, record.begunNs, System.nanoTime(), callback, inFlight.getAndDecrement()));
+    acknowledged.accumulate(number);
   }
 
   @Override

@@ -83,8 +83,6 @@ public final class CrashLoop {
             crashClass,
             fileSystem,
             obstacle.orElse(delayed.hasGivenUp() ? DelayedRuns.GAP : StateBudget.NO_STATE))
-        : delayed
-            .qualify(CrashRow.of(log, crashClass, fileSystem, tally.outcome(true)))
-            .lacking(obstacle);
+        : delayed.qualify(tally.row(log, crashClass, fileSystem)).lacking(obstacle);
   }
 }

@@ -28,6 +28,9 @@ import org.ackmark.results.environment.Kernel;
  */
 public final class CrashNotes {
   private volatile UnaryOperator<FailingState> completion = UnaryOperator.identity();
+  public final CrashScope scope;
+  public final FailureGroups groups;
+  public final CleanRestarts restarts = new CleanRestarts(this);
   private final Consumer<String> stages;
   private final Consumer<String> details;
   private final List<CrashRow> rows = new ArrayList<>(); // guarded by this, as is all below
@@ -49,6 +52,12 @@ public final class CrashNotes {
    * @param details receives the progress of the step, as often as the lab reports it
    */
   public CrashNotes(Consumer<String> stages, Consumer<String> details) {
+    this(stages, details, CrashScope.VERDICT);
+  }
+
+  public CrashNotes(Consumer<String> stages, Consumer<String> details, CrashScope scope) {
+    this.scope = scope;
+    this.groups = new FailureGroups(scope.knownFlaws());
     this.stages = stages;
     this.details = details;
   }
@@ -122,7 +131,7 @@ public final class CrashNotes {
             .findFirst()
             .orElse(skipped);
     rows.removeIf(skipped::isSameCase);
-    add(found.broken() ? found : found.notJudged(skipped.gap()));
+    add(found.fails() ? found : found.notJudged(skipped.gap()));
   }
 
   /** Adds a control experiment. It replaces an earlier one of the same kind. */
@@ -135,7 +144,9 @@ public final class CrashNotes {
   }
 
   public synchronized void add(FailingState failure) {
-    failures.add(completion.apply(failure));
+    FailingState completed = completion.apply(failure);
+    failures.removeIf(it -> secondRound && it.replay().equals(completed.replay())); // saved anew
+    failures.add(completed);
   }
 
   /** Completes the command of each failure that is added from now on. */
@@ -146,6 +157,13 @@ public final class CrashNotes {
   /** Adds a sentence about a danger that no crash state shows, unless it is there already. */
   public synchronized void warn(String warning) {
     warnings.add(warning);
+  }
+
+  /** Adds a warning with its first example only. */
+  public synchronized void warnOnce(String warning, String example) {
+    if (warnings.stream().noneMatch(it -> it.startsWith(warning))) {
+      warn(warning + ": " + example);
+    }
   }
 
   /** Adds the cost of a subject's commits on the real disk. */

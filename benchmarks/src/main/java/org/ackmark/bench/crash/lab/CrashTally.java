@@ -10,7 +10,10 @@ import java.util.function.ToLongFunction;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
 import org.ackmark.results.crash.Coverage;
+import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashOutcome;
+import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.Spread;
 
 /**
@@ -30,6 +33,7 @@ public final class CrashTally {
   private final Set<Long> hashes = new HashSet<>(); // guarded by this, as is all below
   private final List<State> states = new ArrayList<>();
   private final Map<ContentFault, Long> faults = new EnumMap<>(ContentFault.class);
+  private final Set<FailureGroups.Group> groups = new HashSet<>();
   private int runs;
   private int runsBegun; // with those that did not count
   private long tried;
@@ -122,6 +126,27 @@ public final class CrashTally {
             verdict.ackedLsn(),
             found.valid() ? verdict.loss() : LostRecords.NONE,
             found.recoveryNs()));
+  }
+
+  /** Notes the group of a failing state. A third-party log must have one for each. */
+  public synchronized void blame(FailureGroups.Group group) {
+    groups.add(group);
+  }
+
+  /** Returns the row of a test with meaningful times. There must be a state. */
+  public synchronized CrashRow row(CrashedLog log, CrashClass crashClass, String fileSystem) {
+    // A Java log has a run that is longer than its window, so losing all of a shorter one says
+    // nothing.
+    boolean outlasted = coverage != null && log.statedWindowNs() != null;
+    CrashRow row =
+        CrashRow.of(
+            log,
+            crashClass,
+            fileSystem,
+            outlasted ? outcome(true).withRunsLostWhole(0) : outcome(true));
+    return groups.stream().allMatch(it -> it.known)
+        ? row.withKnownFlaws(groups.stream().map(FailureGroups.Group::name).sorted().toList())
+        : row;
   }
 
   synchronized int runsBegun() {

@@ -59,6 +59,8 @@ public final class DelayedRuns {
   /** Returns the row, without its verdict if that depends on a delay. */
   public synchronized CrashRow qualify(CrashRow row) {
     boolean open = tallied || runIsUndecided || attempts > 0;
-    return open && !violated.contains(row.crashClass()) ? row.notJudged(GAP) : row;
+    return open && !(row.knownFlaws() == null && violated.contains(row.crashClass()))
+        ? row.notJudged(GAP)
+        : row;
   }
 }

@@ -3,8 +3,12 @@ package org.ackmark.bench.crash.lab;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import org.ackmark.bench.crash.lab.FailureGroups.Group;
 import org.ackmark.bench.crash.lab.SavedState.Contents;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.FailingState;
 
@@ -19,10 +23,22 @@ public final class Failures {
   private final Path folder; // null to store none
   private final List<FailingState> kept = new ArrayList<>(); // guarded by this
   private IOException unwritable; // guarded by this
+  private final Map<Group, Failures> ofGroups = new LinkedHashMap<>(); // guarded by this
+  private final Group group; // null unless it keeps the one state of a group
 
   /** Stores states in new directories in {@code folder}, which need not exist. */
   public Failures(Path folder) {
+    this(folder, null);
+  }
+
+  private Failures(Path folder, Group group) {
     this.folder = folder;
+    this.group = group;
+  }
+
+  /** Returns the part that stores one state of a group, however many others there are. */
+  public synchronized Failures of(Group which) {
+    return ofGroups.computeIfAbsent(which, _ -> new Failures(folder, which));
   }
 
   /** Returns an instance that stores nothing, for logs that are expected to fail. */
@@ -42,13 +58,16 @@ public final class Failures {
       String fileSystem,
       RecoveryFinding found,
       String position) {
-    if (folder == null || kept.size() >= MAX_STATES || unwritable != null) {
+    if (folder == null || kept.size() >= (group == null ? MAX_STATES : 1) || unwritable != null) {
       return;
     }
     String label = state.subject().label();
-    String name = "%s-%s-%s".formatted(crashClass.label(), label, kept.size() + 1);
+    String name =
+        "%s-%s-%s"
+            .formatted(crashClass.label(), label, group == null ? kept.size() + 1 : group.number);
     Path place = folder.resolve(name);
     try {
+      DirectoryTrees.delete(place); // that of an earlier round or attempt
       state.save(place, contents.files());
     } catch (IOException e) {
       unwritable = e;
@@ -65,6 +84,7 @@ public final class Failures {
             null,
             null,
             ReplayCommand.of(place),
+            null,
             null));
   }
 
@@ -73,6 +93,10 @@ public final class Failures {
     if (unwritable != null) {
       throw unwritable;
     }
-    return List.copyOf(kept);
+    List<FailingState> all = new ArrayList<>(kept);
+    for (Failures part : ofGroups.values()) {
+      part.kept().forEach(state -> all.add(part.group.label(state)));
+    }
+    return all;
   }
 }

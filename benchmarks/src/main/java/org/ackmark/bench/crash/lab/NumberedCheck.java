@@ -21,6 +21,9 @@ final class NumberedCheck implements RecordVisitor {
   private final Set<Long> skipped;
   private int complete; // all records up to this one were seen or skipped
 
+  private NumberedRecord latest =
+      new NumberedRecord(0, 0); // only the end tells what may be removed
+
   NumberedCheck(RecordScript script) {
     this.script = script;
     this.skipped = Set.copyOf(script.skipped());
@@ -44,16 +47,24 @@ final class NumberedCheck implements RecordVisitor {
       throw new FaultException(
           ContentFault.PHANTOM, "lsn=%s repeats record %s".formatted(lsn, number));
     }
+    if (script.keptRecords() == 0) {
+      requireEarlier(record);
+    } else if (record.after() >= latest.after()) {
+      latest = record;
+    }
+    seen.set((int) number);
+    advance();
+  }
+
+  private void requireEarlier(NumberedRecord record) throws FaultException {
     if (record.after() > complete) {
       throw new FaultException(
           ContentFault.HOLE,
           complete,
-          number,
+          record.number(),
           "record %s is missing before record %s, which was appended later"
-              .formatted(complete + 1, number));
+              .formatted(complete + 1, record.number()));
     }
-    seen.set((int) number);
-    advance();
   }
 
   private void advance() {
@@ -63,6 +74,7 @@ final class NumberedCheck implements RecordVisitor {
   }
 
   private FaultException corrupt(long lsn, ByteBuffer bytes) {
+    excuseRemoved();
     return new FaultException(
         ContentFault.WRONG_BYTES,
         complete,
@@ -70,10 +82,19 @@ final class NumberedCheck implements RecordVisitor {
         "lsn=" + lsn + " contains data that was never written: " + Bytes.of(bytes));
   }
 
-  RecoveryFinding finding(long recoveryNs) {
+  RecoveryFinding finding(long recoveryNs) throws FaultException {
+    excuseRemoved();
+    requireEarlier(latest);
     long last = Math.max(0, seen.length() - 1);
     List<Long> absent =
         LongStream.range(1, last).filter(number -> !seen.get((int) number)).boxed().toList();
     return new RecoveryFinding(last, ContentFault.NONE, "", recoveryNs, null, absent);
+  }
+
+  private void excuseRemoved() {
+    if (script.keptRecords() > 0) {
+      seen.set(0, Math.max(0, seen.length() - script.keptRecords()));
+      advance();
+    }
   }
 }

@@ -51,7 +51,7 @@ public record NumberedRecord(long number, long after) {
 
   ByteBuffer encode(RecordScript script, int generation) {
     SplittableRandom random = script.random(number, generation);
-    int sizeBytes = sizeBytes(script, random);
+    int sizeBytes = sizeBytes(script, number, random);
     int from = random.nextInt(FILLING.length - sizeBytes + 1);
     ByteBuffer record = ByteBuffer.wrap(Arrays.copyOfRange(FILLING, from, from + sizeBytes));
     for (int end = sizeBytes; end >= MIN_BYTES; end -= UNIQUE_EVERY_BYTES) {
@@ -67,9 +67,12 @@ public record NumberedRecord(long number, long after) {
         .clear();
   }
 
-  static int sizeBytes(RecordScript script, SplittableRandom random) {
+  static int sizeBytes(RecordScript script, long number, SplittableRandom random) {
     int minBytes = script.valueBytes();
     int maxBytes = Math.max(minBytes, script.largeBytes());
+    if (number <= script.edgeEnd()) {
+      return Math.clamp(script.edgeBytes() - (number - 1) * maxBytes, minBytes, maxBytes);
+    }
     double share = random.nextDouble();
     return (int)
         Math.min(

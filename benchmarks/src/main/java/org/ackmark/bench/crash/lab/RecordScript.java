@@ -1,5 +1,6 @@
 package org.ackmark.bench.crash.lab;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,14 +36,26 @@ import org.ackmark.wal.store.StoreRecord;
  *     order
  * @param skipped the numbered records that a recovery did not return, although it returned higher
  *     ones
+ * @param keptRecords if positive, the log may remove all but so many of its last numbered records
+ * @param edgeBytes if positive, the log has its real segment size. The largest records then make so
+ *     many bytes, and {@link #EDGE_RECORDS} of the smallest follow
  */
+@RecordBuilder
 public record RecordScript(
     long seed,
     int valueBytes,
     int largeBytes,
     List<Long> resumptions,
     boolean numbered,
-    List<Long> skipped) {
+    List<Long> skipped,
+    int keptRecords,
+    int edgeBytes)
+    implements RecordScriptBuilder.With {
+  static final int EDGE_RECORDS = 256;
+
+  /** More than are in flight in a run that removes records. */
+  private static final int KEPT_RECORDS = 100;
+
   /** Few keys, so that most records of a log affect the store's content. */
   public static final int KEYS = 24;
 
@@ -70,7 +83,7 @@ public record RecordScript(
   }
 
   public RecordScript(long seed, int valueBytes, int largeBytes) {
-    this(seed, valueBytes, largeBytes, List.of(), false, List.of());
+    this(seed, valueBytes, largeBytes, List.of(), false, List.of(), 0, 0);
   }
 
   /** Returns a numbered script with records between these sizes, most of them near the smaller. */
@@ -79,7 +92,12 @@ public record RecordScript(
       throw new IllegalArgumentException("minBytes=" + minBytes);
     }
     return new RecordScript(
-        seed, minBytes, maxBytes == minBytes ? 0 : maxBytes, List.of(), true, List.of());
+        seed, minBytes, maxBytes == minBytes ? 0 : maxBytes, List.of(), true, List.of(), 0, 0);
+  }
+
+  /** Returns a copy whose old records are removed while it is written. */
+  public RecordScript removing() {
+    return withKeptRecords(KEPT_RECORDS);
   }
 
   /** Returns a script with the same records up to {@code lsn}, and other records after it. */
@@ -91,7 +109,7 @@ public record RecordScript(
   public RecordScript resumedAfter(RecoveryFinding found) {
     List<Long> more = new ArrayList<>(resumptions);
     more.add(found.lsn());
-    return new RecordScript(seed, valueBytes, largeBytes, more, numbered, found.absent());
+    return withResumptions(more).withSkipped(found.absent());
   }
 
   /** Returns how often writing had been resumed when the current record of that LSN was written. */
@@ -161,7 +179,7 @@ public record RecordScript(
 
   public int recordBytes(long lsn) {
     return numbered
-        ? NumberedRecord.sizeBytes(this, random(lsn, generation(lsn)))
+        ? NumberedRecord.sizeBytes(this, lsn, random(lsn, generation(lsn)))
         : Math.toIntExact(batch(lsn).encodedBytes());
   }
 
@@ -187,5 +205,10 @@ public record RecordScript(
     Map<Bytes, Bytes> state = new HashMap<>();
     last.forEach((key, value) -> value.ifPresent(v -> state.put(key, v)));
     return state;
+  }
+
+  /** Returns the number of the last of the smallest records; see {@link #edgeBytes}. */
+  long edgeEnd() {
+    return edgeBytes == 0 ? 0 : Math.ceilDiv(edgeBytes, largeBytes) + EDGE_RECORDS;
   }
 }

@@ -23,6 +23,9 @@ public record RecoveryFinding(
     long lsn, ContentFault fault, String detail, long recoveryNs, Long nextLsn, List<Long> absent) {
   private static final String OUT_OF_MEMORY = "the recovery ran out of memory: ";
 
+  private static final String OF_NEXT_COMMIT =
+      "the log recovered, but after one more commit and a clean restart: ";
+
   public RecoveryFinding {
     absent = List.copyOf(absent);
   }
@@ -60,6 +63,18 @@ public record RecoveryFinding(
 
   public boolean ranOutOfMemory() {
     return detail.contains(OUT_OF_MEMORY);
+  }
+
+  /**
+   * Returns this fault as one that showed only after a sound recovery of that duration, and one
+   * more commit.
+   */
+  RecoveryFinding ofNextCommit(long firstNs) {
+    return new RecoveryFinding(0, fault, OF_NEXT_COMMIT + detail, firstNs);
+  }
+
+  boolean isOfNextCommit() {
+    return detail.startsWith(OF_NEXT_COMMIT);
   }
 
   public boolean holds(long number) {

@@ -81,6 +81,11 @@ public record TestedLog(WalOptions options, String foreignLog) implements Lab.Su
         : this;
   }
 
+  /** Returns whether it is a third-party log whose old records can be removed. */
+  public boolean removesRecords() {
+    return !isOurs() && !spec().grows();
+  }
+
   /** Returns the recovery of the log without a store, in an existing directory. */
   public BareRecovery bare(Path directory, RecordScript script) {
     if (isOurs()) {
@@ -90,7 +95,7 @@ public record TestedLog(WalOptions options, String foreignLog) implements Lab.Su
       LogProvider provider = spec().provider().orElseThrow();
       return new ForeignWal(
           provider,
-          script.numbered()
+          script.numbered() && script.edgeBytes() == 0
               ? provider.open(directory, FOREIGN_SEGMENT_BYTES)
               : provider.open(directory));
     });

@@ -74,6 +74,11 @@ record CrashState(Shape shape, int from, int cut, List<Fragment> dropped) {
     return new CrashState(Shape.PREFIX, from, cut, dropped);
   }
 
+  /** Returns the crash of the kernel at the same moment. */
+  CrashState asKernelCrash() {
+    return new CrashState(Shape.KEPT, from, cut, List.of());
+  }
+
   CrashState dropping(List<Fragment> parts) {
     return new CrashState(shape, from, cut, parts);
   }

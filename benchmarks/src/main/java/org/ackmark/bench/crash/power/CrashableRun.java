@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
+import org.ackmark.bench.crash.lab.Symptom;
 import org.ackmark.results.Reason;
 import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.CrashedLog;
@@ -46,6 +47,11 @@ interface CrashableRun {
 
   /** Returns crashes that are likely to reveal a loss, in order; none if nothing is suspicious. */
   List<CrashState> suspicious();
+
+  /** Returns how a state of a third-party log broke the guarantee; empty for other subjects. */
+  default Optional<Symptom> symptom(CrashState state, StateVerdict verdict) {
+    return Optional.empty();
+  }
 
   /** Returns why a state broke the guarantee. {@code lane} must be free meanwhile. */
   Diagnosis diagnose(CrashState state, StateVerdict verdict, RecoveryLane lane) throws IOException;

@@ -3,6 +3,7 @@ package org.ackmark.bench.crash.power;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -10,6 +11,7 @@ import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.killed.SmallDiskException;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.FailureGroups;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.power.Recording.Defect;
@@ -19,7 +21,11 @@ import org.ackmark.bench.crash.power.Recording.Defect;
  * acknowledged records and reject all further writes. The log must not retry, because a retried
  * sync can succeed even though data was lost. Not thread-safe.
  */
-record DeviceErrorTrials(PowerHarness harness, SmallestFailures failures, SplittableRandom random) {
+record DeviceErrorTrials(
+    PowerHarness harness,
+    SmallestFailures failures,
+    SplittableRandom random,
+    FailureGroups groups) {
   private static final int STATES = 30;
   private static final long FREE_BYTES = 400 << 10; // about ten segments
   private static final int VALUE_BYTES = 200;
@@ -75,7 +81,10 @@ record DeviceErrorTrials(PowerHarness harness, SmallestFailures failures, Splitt
             (chosen, verdict, lane) -> {
               if (verdict.breaks(run.log(), chosen.state().crashClass())) {
                 broken.incrementAndGet();
-                failures.add(run, chosen.state(), verdict, lane);
+                Optional<FailureGroups.Group> group =
+                    run.symptom(chosen.state(), verdict)
+                        .map(it -> groups.add(subject.label(), testedFs.type().text(), it));
+                failures.add(run, chosen.state(), verdict, lane, group.orElse(null));
               }
             });
     return broken.get();

@@ -67,6 +67,7 @@ final class FaultFailures implements DiskFaultTrial.Listener {
                 null,
                 null,
                 replay,
+                null,
                 null)
             .with(why));
   }

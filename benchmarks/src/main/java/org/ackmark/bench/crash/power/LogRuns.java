@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
 import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.RecordScript;
@@ -49,6 +50,7 @@ final class LogRuns implements FaultedRuns {
   private RunKind lastKind; // null after the run of a store
   private RecordedRun last; // null before the first
   private RecordedRun lastOfStore;
+  private UnaryOperator<CrashState> allowed = UnaryOperator.identity();
 
   /** Creates the runs of a log from {@link KillLab#small}. */
   LogRuns(TestedLog subject, PowerHarness harness, SplittableRandom random) {
@@ -97,15 +99,23 @@ final class LogRuns implements FaultedRuns {
           || harness.testedFs().empty().sizeBytes() < DISK_FOR_LONG_RUN_BYTES) {
         skipLongRun();
       }
-      if (!waitsForDevice()) {
-        untried.remove(RunKind.SLOW_FLUSH);
-      }
+      untried.removeIf(kind -> !kind.appliesTo(subject));
     }
     return untried.remove();
   }
 
   private void skipLongRun() {
     untried.removeAll(Set.of(RunKind.LONG, RunKind.AFTER_ROLL));
+  }
+
+  @Override
+  public void keepPower() {
+    allowed = CrashState::asKernelCrash;
+  }
+
+  @Override
+  public Optional<TestedLog> thirdParty() {
+    return Optional.of(subject).filter(it -> !it.isOurs());
   }
 
   @Override
@@ -120,12 +130,13 @@ final class LogRuns implements FaultedRuns {
 
   private RecordedRun bare(RunKind kind) throws IOException, InterruptedException {
     Start start = fresh(kind.script(random.nextLong()));
-    if (kind.continues()) {
+    if (kind.continues() && last != null) {
       start = after(last, last.chosen().getLast()).orElse(start);
     }
+    last = null; // in case the log fails
     Surroundings surroundings = kind.surroundings(harness.testedFs().type());
     last =
-        record(start, kind.load(waitsForDevice()), surroundings)
+        record(start, kind.load(subject.spec().mayLose(CrashClass.POWER)), surroundings)
             .examined(surroundings.momentsNs(), harness.lanes().first());
     if (kind == RunKind.LONG ? last.rollCount() == 0 : last.rollCount() >= ENOUGH_ROLLS) {
       skipLongRun();
@@ -158,7 +169,7 @@ final class LogRuns implements FaultedRuns {
   /** Returns what a crash leaves; empty if the log is damaged. */
   private Optional<Start> after(RecordedRun before, CrashState state) throws IOException {
     TestedFileSystem left =
-        harness.testedFs().holding(new TracePlayer(before.trace()).image(state));
+        harness.testedFs().holding(new TracePlayer(before.trace()).image(allowed.apply(state)));
     RecordScript script = before.acks().script();
     RecoveryFinding found = harness.lanes().first().inspect(left.empty(), subject, script);
     return found.valid()

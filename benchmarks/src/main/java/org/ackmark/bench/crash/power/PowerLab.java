@@ -12,6 +12,7 @@ import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.device.FileSystemLike;
+import org.ackmark.results.crash.CrashClass;
 
 /**
  * Tests how logs recover from kernel crashes and power loss on a real file system, using a virtual
@@ -57,11 +58,11 @@ public record PowerLab(long seed, StateBudget budget, FileSystemLike spec, Path 
       throws IOException, InterruptedException {
     List<TestedLog> logs =
         subjects.stream().filter(TestedLog.class::isInstance).map(TestedLog.class::cast).toList();
-    if (!logs.isEmpty()) {
+    if (!logs.isEmpty() && notes.scope.worst() == CrashClass.POWER) {
       SmallestFailures failures = new SmallestFailures(failed.resolve("defects"));
       order(notes)
           .open((harness, random) ->
-              new DeviceErrorTrials(harness, failures, random).run(logs, notes));
+              new DeviceErrorTrials(harness, failures, random, notes.groups).run(logs, notes));
     }
   }
 

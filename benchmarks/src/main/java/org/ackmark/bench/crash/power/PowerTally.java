@@ -1,17 +1,23 @@
 package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import org.ackmark.bench.crash.killed.VictimRunner.LogFailedException;
 import org.ackmark.bench.crash.lab.CrashLoop;
+import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.CrashTally;
+import org.ackmark.bench.crash.lab.FailureGroups.Group;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
+import org.ackmark.bench.crash.lab.Symptom;
 import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashOutcome;
@@ -26,33 +32,49 @@ final class PowerTally {
   private final PowerHarness harness;
   private final SmallestFailures failures;
   private final SplittableRandom random;
-  private final CrashTally kernel;
-  private final CrashTally power;
+  private final CrashNotes notes;
+  private final String fileSystem;
+  private final Map<CrashClass, CrashTally> rows = new EnumMap<>(CrashClass.class);
   private final Set<CrashClass> broken = ConcurrentHashMap.newKeySet();
   private final CrashLoop loop = new CrashLoop();
   private volatile long maxCounted = Long.MAX_VALUE;
-  private volatile boolean lostInPowerLoss;
+  private volatile boolean lost;
   private long salt; // equal hashes of different runs are different states
 
   PowerTally(
       PowerHarness harness,
       SmallestFailures failures,
       SplittableRandom random,
-      Function<CrashClass, CrashTally> tallies) {
-    this.kernel = tallies.apply(CrashClass.KERNEL);
-    this.power = tallies.apply(CrashClass.POWER);
+      CrashedLog log,
+      CrashNotes notes) {
+    this.notes = notes;
+    this.fileSystem = harness.testedFs().type().text();
+    EnumSet.of(CrashClass.KERNEL, notes.scope.worst())
+        .forEach(each -> rows.put(each, notes.tally(log, each, fileSystem)));
     this.harness = harness;
     this.failures = failures;
     this.random = random;
   }
 
   CrashTally of(CrashClass crashClass) {
-    return crashClass == CrashClass.KERNEL ? kernel : power;
+    return rows.get(crashClass);
   }
 
-  /** Returns whether a power loss did worse than tear the records after the acknowledged ones. */
-  boolean hasLostInPowerLoss() {
-    return lostInPowerLoss;
+  CrashTally worst() {
+    return of(notes.scope.worst());
+  }
+
+  Map<CrashClass, CrashTally> rows() {
+    return rows;
+  }
+
+  /** Returns whether a new flaw did worse than tear the records after the acknowledged ones. */
+  boolean hasLost() {
+    return lost;
+  }
+
+  boolean hasFailedFast() {
+    return lost && notes.scope.failsFast();
   }
 
   boolean isBroken(CrashClass crashClass) {
@@ -70,24 +92,22 @@ final class PowerTally {
 
   /** Returns whether no further state is worth checking. */
   boolean isSettled() {
-    return loop.isOver() || (isBroken(CrashClass.KERNEL) && isBroken(CrashClass.POWER));
+    return loop.isOver() || broken.containsAll(rows.keySet());
   }
 
   /** Begins a run, to which the following states belong. */
   void beginRun() {
-    kernel.addRun();
-    power.addRun();
+    rows.values().forEach(CrashTally::addRun);
     salt = random.nextLong();
   }
 
   void cover(Coverage coverage) {
-    kernel.cover(coverage);
-    power.cover(coverage);
+    rows.values().forEach(each -> each.cover(coverage));
   }
 
   /** Ends a run. Returns whether a delay has made it worthless, so that it must be repeated. */
   boolean endRun() {
-    return loop.endRun(kernel, power);
+    return loop.endRun(rows.values().toArray(CrashTally[]::new));
   }
 
   /** Checks states of the current run until there are enough. */
@@ -97,11 +117,12 @@ final class PowerTally {
         .lanes()
         .judge(
             run,
-            states,
+            allowed(run, states),
             () -> loop.isOver() || enough.getAsBoolean(),
             (chosen, verdict, lane) -> {
               count(chosen, verdict);
               note(run, chosen.state(), verdict, lane);
+              countAsPowerLoss(run, chosen.state(), verdict);
             });
   }
 
@@ -112,7 +133,7 @@ final class PowerTally {
   void check(SteppedRun stepped, BooleanSupplier overdue) throws IOException, InterruptedException {
     DriverRun run = stepped.run();
     boolean counts =
-        power.isTelling(); // these states drop no write, and must not replace those that do
+        worst().isTelling(); // these states drop no write, and must not replace those that do
     beginRun();
     harness
         .lanes()
@@ -122,7 +143,8 @@ final class PowerTally {
             () -> isSettled() || overdue.getAsBoolean(),
             (chosen, verdict, lane) -> {
               for (CrashState state : List.of(chosen.state().asPowerLoss(), chosen.state())) {
-                if (!verdict.isUndecided(run.log(), state.crashClass())
+                if (rows.containsKey(state.crashClass())
+                    && !verdict.isUndecided(run.log(), state.crashClass())
                     && (counts || !verdict.isIntact())) {
                   of(state.crashClass()).add(chosen.fingerprint() ^ salt, verdict);
                   note(run, state, verdict, lane);
@@ -137,17 +159,17 @@ final class PowerTally {
    * but not that it recovers from anything.
    */
   void checkUncounted(CrashableRun run) throws IOException, InterruptedException {
-    kernel.addUncountedRun();
-    power.addUncountedRun();
+    rows.values().forEach(CrashTally::addUncountedRun);
     harness
         .lanes()
         .judge(
             run,
-            StateSelection.these(run.trace(), run.suspicious()),
+            allowed(run, StateSelection.these(run.trace(), run.suspicious())),
             () -> false,
             (chosen, verdict, lane) -> {
               of(chosen.state().crashClass()).addUncounted(verdict);
               note(run, chosen.state(), verdict, lane);
+              countAsPowerLoss(run, chosen.state(), verdict);
             });
   }
 
@@ -160,29 +182,71 @@ final class PowerTally {
     }
   }
 
-  private void note(CrashableRun run, CrashState state, StateVerdict verdict, RecoveryLane lane)
-      throws IOException {
-    loop.note(verdict, run.log(), state.crashClass());
-    if (verdict.breaks(run.log(), state.crashClass())) {
-      broken.add(state.crashClass());
-      if (state.crashClass() == CrashClass.POWER
-          && verdict.found().fault() != RecoveryFinding.ContentFault.TORN_TAIL) {
-        lostInPowerLoss = true;
-      }
-      failures.add(run, state, verdict, lane);
+  /** A test of kernel crashes keeps the moments that were chosen, but drops no write. */
+  private List<StateSelection.Chosen> allowed(
+      CrashableRun run, List<StateSelection.Chosen> states) {
+    return rows.containsKey(CrashClass.POWER)
+        ? states
+        : StateSelection.these(
+            run.trace(), states.stream().map(it -> it.state().asKernelCrash()).distinct().toList());
+  }
+
+  /** A power loss can leave the very state in which a crash of the kernel has failed. */
+  private void countAsPowerLoss(CrashableRun run, CrashState state, StateVerdict verdict) {
+    if (state.crashClass() != notes.scope.worst() && verdict.breaks(run.log(), CrashClass.POWER)) {
+      worst().addUncounted(verdict);
+      var _ = blame(run.log(), CrashClass.POWER, verdict, run.symptom(state, verdict));
     }
   }
 
+  private void note(CrashableRun run, CrashState state, StateVerdict verdict, RecoveryLane lane)
+      throws IOException {
+    boolean breaks = verdict.breaks(run.log(), state.crashClass());
+    Group group =
+        breaks ? blame(run.log(), state.crashClass(), verdict, run.symptom(state, verdict)) : null;
+    // A known flaw must not keep a delayed run from being repeated.
+    if (group == null
+        || !group.known
+        || verdict.found().fault() == RecoveryFinding.ContentFault.LATE) {
+      loop.note(verdict, run.log(), state.crashClass());
+    }
+    if (breaks) {
+      failures.add(run, state, verdict, lane, group);
+    }
+  }
+
+  /** Notes a failure for its row, and returns its group; null without a symptom. */
+  private Group blame(
+      CrashedLog log, CrashClass crash, StateVerdict verdict, Optional<Symptom> symptom) {
+    Optional<Group> group = symptom.map(it -> notes.groups.add(log.variant(), fileSystem, it));
+    group.ifPresent(of(crash)::blame);
+    if (group.filter(it -> it.known).isEmpty()) {
+      broken.add(crash);
+      if (crash == notes.scope.worst()
+          && verdict.found().fault() != RecoveryFinding.ContentFault.TORN_TAIL) {
+        lost = true;
+      }
+    }
+    return group.orElse(null);
+  }
+
   /** Counts a run that ended without a crash. */
-  void add(CrashedLog log, LogFailedException failure) {
+  void add(PowerTrial.Runs runs, LogFailedException failure) {
+    CrashClass crash = notes.scope.worst();
     StateVerdict failed = new StateVerdict(failure.found(), 0);
-    power.addRun();
-    power.add(random.nextLong(), failed);
-    loop.note(failed, log, CrashClass.POWER);
-    failures.add(harness.testedFs(), failure);
+    worst().addRun();
+    worst().add(random.nextLong(), failed);
+    loop.note(failed, runs.log(), crash);
+    failures.add(
+        SmallestFailures.beforeAnyCrash(crash, harness.testedFs(), failure),
+        blame(
+            runs.log(),
+            crash,
+            failed,
+            runs.thirdParty().map(_ -> Symptom.of("power", failed, List::of))));
   }
 
   CrashRow row(CrashedLog log, CrashClass crashClass) {
-    return loop.row(log, crashClass, harness.testedFs().type().text(), of(crashClass));
+    return loop.row(log, crashClass, fileSystem, of(crashClass));
   }
 }

@@ -15,6 +15,7 @@ import org.ackmark.bench.crash.killed.VictimRunner.LogFailedException;
 import org.ackmark.bench.crash.lab.CrashLoop;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.power.CrashState.Shape;
 import org.ackmark.bench.crash.power.StateSelection.Chosen;
 import org.ackmark.bench.process.Tasks;
@@ -31,6 +32,7 @@ import org.ackmark.results.verdict.Gap;
 final class PowerTrial {
   private static final int RUNS = 4; // the minimum, however few states are wanted
   private static final int MAX_OF_A_RUN = 500;
+  private static final int MAX_FAILED_RUNS = 3;
   private static final int MAX_OF_A_LOG_RUN = 100; // a log has more kinds of runs
   private static final int MAX_OF_A_LARGE_RUN = 8;
   private static final int KERNEL_OF_A_RUN = CrashOutcome.MIN_STATES / CrashOutcome.MIN_RUNS;
@@ -53,6 +55,7 @@ final class PowerTrial {
   private final PowerHarness harness;
   private final SmallestFailures failures;
   private final SplittableRandom random;
+  private int failedRuns; // in a row, without a crash
   private PowerTally tally; // null until the trial runs
   private Optional<Gap> gap = Optional.empty(); // why required states are missing
 
@@ -77,6 +80,13 @@ final class PowerTrial {
 
     /** Returns the runs of a program, which can also run step by step; empty for a log. */
     default Optional<DriverRuns> steppable() {
+      return Optional.empty();
+    }
+
+    /** Lets no run continue from a power loss. */
+    default void keepPower() {}
+
+    default Optional<TestedLog> thirdParty() {
       return Optional.empty();
     }
 
@@ -111,7 +121,7 @@ final class PowerTrial {
       return;
     }
     int states = Math.clamp(budget.states() / RUNS, 1, isLog ? MAX_OF_A_LOG_RUN : MAX_OF_A_RUN);
-    BooleanSupplier enough = () -> loop.hasSpent(budget, tally.of(CrashClass.POWER));
+    BooleanSupplier enough = () -> loop.hasSpent(budget, tally.worst());
     BooleanSupplier enoughOfKernel =
         () ->
             tally.isBroken(CrashClass.KERNEL)
@@ -146,10 +156,19 @@ final class PowerTrial {
     tally
         .loop()
         .run(
-            () -> runs.hasUntriedKind() && !tally.hasLostInPowerLoss() && !budget.isTimeUp(),
+            () -> runs.hasUntriedKind() && !tally.hasFailedFast() && !budget.isTimeUp(),
             () ->
                 judgeNext(runs, run -> tally.check(run, someOfEachShape(run), () -> false), notes));
     boolean leftOut = runs.hasUntriedKind() || tally.loop().isOver();
+
+    if (!leftOut && runs.thirdParty().isPresent()) {
+      notes.restarts.test(
+          runs.thirdParty().get(),
+          harness.folder().resolve("restarted"),
+          failures.folder,
+          harness.testedFs().type().text(),
+          tally.rows());
+    }
     gap =
         Optional.of(budget.isTimeUp() ? StateBudget.OUT_OF_TIME : KINDS_LEFT_OUT)
             .filter(_ -> leftOut);
@@ -230,18 +249,32 @@ final class PowerTrial {
   /** Records a run, and checks its suspicious states and a sample. Returns whether it counts. */
   private boolean judgeNext(Runs runs, Tasks.Action<CrashableRun> sample, CrashNotes notes)
       throws IOException, InterruptedException {
-    if (tally.of(CrashClass.POWER).tried() > 0) { // until then, the caller's message stands
-      String failed = tally.isBroken(CrashClass.POWER) ? ", guarantee violated" : "";
-      notes.progress(where(runs) + tally.of(CrashClass.POWER).distinct() + " states" + failed);
+    if (tally.worst().tried() > 0) { // until then, the caller's message stands
+      String failed = tally.isBroken(notes.scope.worst()) ? ", guarantee violated" : "";
+      notes.progress(where(runs) + tally.worst().distinct() + " states" + failed);
     }
-    CrashableRun run = runs.next();
+    CrashableRun run;
+    try {
+      run = runs.next();
+    } catch (SmallDiskException e) {
+      throw e;
+    } catch (LogFailedException e) {
+      tally.add(runs, e);
+      if (tally.hasFailedFast() || ++failedRuns == MAX_FAILED_RUNS) {
+        tally.loop().stop(KINDS_LEFT_OUT);
+      } else if (failedRuns == 1) {
+        runs.repeatKind();
+      }
+      return false;
+    }
+    failedRuns = 0;
     if (run.reachedTheDevice()) {
       tally.beginRun();
       run.coverage().ifPresent(tally::cover);
       tally.check(
           run,
           StateSelection.these(run.trace(), run.suspicious()),
-          () -> run.isLarge() && tally.hasLostInPowerLoss());
+          () -> run.isLarge() && tally.hasLost());
       sample.on(run);
       failures.warnOf(run, harness.lanes().first());
     } else {
@@ -256,11 +289,12 @@ final class PowerTrial {
 
   private void run(Runs runs, CrashNotes notes, List<Task> parts)
       throws IOException, InterruptedException {
-    String fileSystem = harness.testedFs().type().text();
-    tally =
-        new PowerTally(
-            harness, failures, random, each -> notes.tally(runs.log(), each, fileSystem));
-    List<CrashClass> classes = List.of(CrashClass.KERNEL, CrashClass.POWER);
+
+    tally = new PowerTally(harness, failures, random, runs.log(), notes);
+    Set<CrashClass> classes = tally.rows().keySet();
+    if (!classes.contains(CrashClass.POWER)) {
+      runs.keepPower();
+    }
     if (runs.forcesSyncs()) {
       classes.forEach(each -> tally.of(each).noteForcedSyncs());
     }
@@ -277,12 +311,19 @@ final class PowerTrial {
       }
     } catch (SmallDiskException e) {
       tally.loop().stop(e.gap());
-    } catch (LogFailedException e) {
-      tally.add(runs.log(), e);
+
     } finally { // an interrupted run keeps its findings
       classes.forEach(each -> notes.add(tally.row(runs.log(), each).lacking(gap)));
       failures.kept().forEach(notes::add);
       failures.warnings().forEach(notes::warn);
+      harness
+          .lanes()
+          .takeLeakedFile()
+          .ifPresent(file ->
+              notes.warnOnce(
+                  "%s keeps a file open after close(), which slows the test"
+                      .formatted(runs.log().variant()),
+                  file));
     }
   }
 }

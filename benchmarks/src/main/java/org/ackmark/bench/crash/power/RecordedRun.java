@@ -15,8 +15,10 @@ import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.ReplayCommand;
 import org.ackmark.bench.crash.lab.StateVerdict;
+import org.ackmark.bench.crash.lab.Symptom;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.lab.TooSlowException;
+import org.ackmark.bench.crash.lab.WatchedRecovery;
 import org.ackmark.bench.machine.trace.RecordedCalls;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.Coverage;
@@ -44,6 +46,7 @@ record RecordedRun(
       RecordedCalls.none("system calls are not traced in a control test");
 
   private static final long LARGE_BYTES = 32 << 20;
+  private static final int LONGEST_PAUSES = 6;
 
   RecordedRun(
       TestedLog subject, TestedFileSystem testedFs, AcknowledgementTimes acks, BlockTrace trace) {
@@ -158,11 +161,25 @@ record RecordedRun(
               trace, atNs -> acks.ackedLsn(atNs) - heldLsn);
       states.addAll(isLarge() ? after.subList(after.size() - 2, after.size()) : after);
       states.addAll(aroundRolls());
+      if (subject.spec().lossWindow().isLimited()) {
+        states.addAll(afterLongestPauses());
+      }
       if (!isLarge()) {
         states.addAll(EarlyAcknowledgement.afterFewestFlushes(this));
       }
     }
     return states.stream().distinct().sorted(Comparator.comparingInt(CrashState::cut)).toList();
+  }
+
+  /** A log with a limit in time loses most just before the flush that it has put off longest. */
+  private List<CrashState> afterLongestPauses() {
+    return FlushEpoch.of(trace).stream()
+        .map(FlushEpoch::dropped)
+        .sorted(
+            Comparator.comparingLong(
+                it -> trace.atNs(Math.max(0, it.from() - 1)) - trace.atNs(it.cut())))
+        .limit(LONGEST_PAUSES)
+        .toList();
   }
 
   /**
@@ -180,6 +197,14 @@ record RecordedRun(
       }
     }
     return states;
+  }
+
+  @Override
+  public Optional<Symptom> symptom(CrashState state, StateVerdict verdict) {
+    return subject.isOurs()
+        ? Optional.empty()
+        : Optional.of(
+            Symptom.of("power", verdict, () -> LossCircumstances.of(this, state, verdict.found())));
   }
 
   @Override

@@ -3,10 +3,13 @@ package org.ackmark.bench.crash.power;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.ackmark.bench.crash.cause.Crash.Visit;
 import org.ackmark.bench.crash.killed.SmallDiskException;
 import org.ackmark.bench.crash.lab.RecordScript;
@@ -30,6 +33,7 @@ final class RecoveryLane implements AutoCloseable {
 
   private final TestedFileSystem testedFs;
   private final Path folder;
+  final AtomicReference<String> leakedFile = new AtomicReference<>(); // holds null for none
   private MemoryDevice device;
   private int abandoned;
 
@@ -78,7 +82,26 @@ final class RecoveryLane implements AutoCloseable {
       throw new SmallDiskException(
           run.log().variant(), error, /* atStart= */ false, testedFs.empty().sizeBytes());
     }
+    if (run instanceof RecordedRun && verdict.found().valid()) {
+      noteLeak(directory.toRealPath());
+    }
     return verdict;
+  }
+
+  private void noteLeak(Path directory) throws IOException {
+    try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
+      for (Path descriptor : descriptors) {
+        try {
+          Path file = Files.readSymbolicLink(descriptor);
+          if (file.startsWith(directory)) {
+            leakedFile.set(
+                file.equals(directory) ? "its directory" : directory.relativize(file).toString());
+          }
+        } catch (NoSuchFileException _) {
+          // another thread has closed it
+        }
+      }
+    }
   }
 
   private static RecoveryFinding refusal(UnmountableException e, long startNs) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -48,6 +49,14 @@ final class RecoveryLanes implements AutoCloseable {
   interface Listener {
     void judged(StateSelection.Chosen chosen, StateVerdict verdict, RecoveryLane lane)
         throws IOException;
+  }
+
+  /** Returns and forgets a file that a log has left open after a sound recovery. */
+  Optional<String> takeLeakedFile() {
+    return lanes.stream()
+        .map(lane -> lane.leakedFile.getAndSet(null))
+        .filter(Objects::nonNull)
+        .min(String::compareTo);
   }
 
   RecoveryLane first() {

@@ -4,8 +4,11 @@ import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.NumberedRecord;
 import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.LossBound;
 
 /** The runs in which the loads of the benchmarks drive a bare log, in the order of a test. */
 enum RunKind {
@@ -40,6 +43,10 @@ enum RunKind {
   BETWEEN_CALLS(ThreadKind.PLATFORM, 1, 16 << 10, 256 << 10, 40),
 
   SLOW_FLUSH(null, 8, 1 << 10, 1 << 10, 60),
+  /** Only for a log that removes old records. */
+  REMOVING(null, 16, 1 << 10, 16 << 10, 700),
+  /** Only for a log with a limit in time. The other runs end before it could exceed that. */
+  BEYOND_WINDOW(ThreadKind.PLATFORM, 1, 128, 128, 300),
 
   /** About 200 MiB, for three rolls of 64 MiB. Only a log that has shown too few rolls needs it. */
   LONG(null, 32, 8 << 10, KillLab.LARGE_BYTES, 8700),
@@ -49,6 +56,7 @@ enum RunKind {
 
   private static final long PACE_NS = 250_000;
   private static final int FEW_WRITERS = 8;
+  private static final int WINDOWS = 3;
   private static final int MAX_SURPLUS = 600;
 
   private final ThreadKind threads;
@@ -70,20 +78,36 @@ enum RunKind {
     this(threads, writers, 0, 0, records);
   }
 
+  boolean appliesTo(TestedLog log) {
+    LossBound allowed = log.spec().mayLose(CrashClass.POWER);
+    return switch (this) {
+      case SLOW_FLUSH -> allowed.isNothing();
+      // A log that may lose its newest records could keep too few for the check.
+      case REMOVING -> allowed.isNothing() && log.removesRecords();
+      case BEYOND_WINDOW -> allowed.isLimited() && !allowed.isNothing();
+      default -> true;
+    };
+  }
+
   boolean continues() {
     return minBytes == 0;
   }
 
   RecordScript script(long seed) {
-    return continues() ? MIXED.script(seed) : RecordScript.ofNumbered(seed, minBytes, maxBytes);
+    RecordScript script =
+        continues() ? MIXED.script(seed) : RecordScript.ofNumbered(seed, minBytes, maxBytes);
+    return this == REMOVING ? script.removing() : script;
   }
 
   /**
    * A log that doesn't wait for the device is paced, or it could write all before its first sync.
    * Many writers are paced less, because a listener that waits delays the reports of all others.
    */
-  Load load(boolean waitsForDevice) {
-    long paceNs = waitsForDevice ? 0 : PACE_NS * FEW_WRITERS / Math.max(FEW_WRITERS, writers);
+  Load load(LossBound allowed) {
+    long paceNs =
+        this == BEYOND_WINDOW
+            ? WINDOWS * allowed.ns() / records
+            : allowed.isNothing() ? 0 : PACE_NS * FEW_WRITERS / Math.max(FEW_WRITERS, writers);
     return new Load(
         records,
         this == RESTARTED ? 2 : 1,

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ackmark.bench.crash.killed.SmallDiskException;
 import org.ackmark.bench.crash.killed.VictimRunner.LogFailedException;
-import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
+import org.ackmark.bench.crash.lab.FailureGroups.Group;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.machine.device.PagedImage;
@@ -40,11 +41,12 @@ final class SmallestFailures {
   private static final int TRIALS_IF_LARGE = 5; // take as long
   private static final long MAX_NS = 20_000_000_000L; // for all trials of a slow driver
 
-  private final Path folder;
+  final Path folder;
   private final int max;
   private final List<FailingState> kept = new ArrayList<>(); // guarded by this
+  private final Map<Group, FailingState> ofGroups = new LinkedHashMap<>(); // guarded by this
   private final List<String> warnings = new ArrayList<>(); // guarded by this
-  private final Map<ContentFault, Integer> seen = new ConcurrentHashMap<>();
+  private final Map<String, Integer> seen = new ConcurrentHashMap<>();
 
   /** Stores states in {@code folder}, which need not exist. */
   SmallestFailures(Path folder) {
@@ -57,14 +59,25 @@ final class SmallestFailures {
     this.max = max;
   }
 
-  /** Stores a state, unless there are enough. {@code lane} must be free meanwhile. */
-  void add(CrashableRun run, CrashState state, StateVerdict verdict, RecoveryLane lane)
+  /**
+   * Stores a state, unless there are enough. {@code lane} must be free meanwhile.
+   *
+   * @param group null for none. A group has one state, which gives way to one that has widened its
+   *     name, or that may have a proved cause
+   */
+  void add(CrashableRun run, CrashState state, StateVerdict verdict, RecoveryLane lane, Group group)
       throws IOException {
     // Checked first, to avoid waiting for the lock.
-    int number = seen.merge(verdict.found().fault(), 1, Integer::sum);
-    if (number <= max && (number == 1 || !isLarge(run))) {
-      keep(run, state, verdict, lane);
+    int number =
+        seen.merge(group == null ? verdict.found().fault().name() : group.name(), 1, Integer::sum);
+    if (number <= max && (number == 1 || !(isLarge(run) || isExplained(group)))) {
+      keep(run, state, verdict, lane, group);
     }
+  }
+
+  private synchronized boolean isExplained(Group group) {
+    Diagnosis why = ofGroups.containsKey(group) ? ofGroups.get(group).diagnosis() : null;
+    return why != null && (group.known || !why.proved().isEmpty());
   }
 
   private static boolean isLarge(CrashableRun run) {
@@ -72,24 +85,26 @@ final class SmallestFailures {
   }
 
   private synchronized void keep(
-      CrashableRun run, CrashState state, StateVerdict verdict, RecoveryLane lane)
+      CrashableRun run, CrashState state, StateVerdict verdict, RecoveryLane lane, Group group)
       throws IOException {
-    CrashState smallest = shrunk(run, state, lane);
+    CrashState smallest = shrunk(run, state, lane, group);
     StateVerdict shown =
-        broken(run, smallest, lane).orElse(verdict); // some states fail only sometimes
+        broken(run, smallest, lane, group).orElse(verdict); // some states fail only sometimes
     String name =
         "%s-%s-%s-%s"
             .formatted(
                 state.crashClass().label(),
                 run.log().variant().replaceAll("[^\\w.-]+", "-"),
                 run.testedFs().type().text(),
-                kept.size() + 1);
+                group == null ? kept.size() + 1 : group.number);
     Files.createDirectories(folder);
     Path file = folder.resolve(name + ".gz");
     Diagnosis why = run.diagnoseOrSayWhyNot(smallest, shown, lane);
     String replay = run.keep(smallest, shown, why, file);
     Files.writeString(folder.resolve(name + ".txt"), files(image(run, smallest), lane));
-    kept.add(failing(run, smallest, shown, replay).with(why));
+    FailingState failing = failing(run, smallest, shown, replay).with(why);
+    ofGroups.remove(group);
+    add(failing, group);
   }
 
   private static String files(PagedImage state, RecoveryLane lane) throws IOException {
@@ -106,7 +121,7 @@ final class SmallestFailures {
     if ((warnings.isEmpty() || run instanceof RecordedRun)
         && warnings.size() < MAX_WARNINGS
         && max > 0
-        && seen.isEmpty()) {
+        && kept().stream().noneMatch(FailingState::fails)) {
       String where = "%s on %s: ".formatted(run.log().variant(), run.testedFs().type().text());
       run.warning(lane).map(where::concat).ifPresent(warnings::add);
     }
@@ -116,9 +131,13 @@ final class SmallestFailures {
     return List.copyOf(warnings);
   }
 
-  /** Records a log that failed without a crash, for which there is no state to store. */
-  synchronized void add(TestedFileSystem testedFs, LogFailedException failure) {
-    kept.add(beforeAnyCrash(CrashClass.POWER, testedFs, failure));
+  /** Records a failure, unless its group has one; {@code group} is null for none. */
+  synchronized void add(FailingState failure, Group group) {
+    if (group == null) {
+      kept.add(failure);
+    } else {
+      ofGroups.putIfAbsent(group, failure);
+    }
   }
 
   static FailingState beforeAnyCrash(
@@ -140,11 +159,12 @@ final class SmallestFailures {
         null,
         null,
         repeat,
+        null,
         null);
   }
 
-  private static CrashState shrunk(CrashableRun run, CrashState state, RecoveryLane lane)
-      throws IOException {
+  private static CrashState shrunk(
+      CrashableRun run, CrashState state, RecoveryLane lane, Group group) throws IOException {
     long startNs = System.nanoTime();
     return state.dropping(
         Shrinking.smallest(
@@ -152,14 +172,15 @@ final class SmallestFailures {
             isLarge(run) ? TRIALS_IF_LARGE : TRIALS,
             dropped ->
                 System.nanoTime() - startNs < MAX_NS
-                    && broken(run, state.dropping(dropped), lane).isPresent()));
+                    && broken(run, state.dropping(dropped), lane, group).isPresent()));
   }
 
   private static Optional<StateVerdict> broken(
-      CrashableRun run, CrashState state, RecoveryLane lane) throws IOException {
+      CrashableRun run, CrashState state, RecoveryLane lane, Group group) throws IOException {
     try {
       return lane.judge(run, state, image(run, state))
-          .filter(v -> v.breaks(run.log(), state.crashClass()));
+          .filter(v -> v.breaks(run.log(), state.crashClass()))
+          .filter(v -> group == null || group.covers(run.symptom(state, v).orElseThrow()));
     } catch (SmallDiskException e) {
       return Optional.empty();
     }
@@ -189,6 +210,7 @@ final class SmallestFailures {
         "%s of %s unflushed writes intact".formatted(pending - hit, pending),
         dropped(trace, state),
         replay,
+        null,
         null);
   }
 
@@ -206,6 +228,8 @@ final class SmallestFailures {
   }
 
   synchronized List<FailingState> kept() {
-    return List.copyOf(kept);
+    List<FailingState> all = new ArrayList<>(kept);
+    ofGroups.forEach((group, state) -> all.add(group.label(state)));
+    return all;
   }
 }

@@ -78,6 +78,7 @@ record FaultLab(long seed) implements Lab<TestedLog> {
         null,
         null,
         "ackmark crash --class simulated --variant " + result.log() + " --seed " + seed,
+        null,
         null);
   }
 

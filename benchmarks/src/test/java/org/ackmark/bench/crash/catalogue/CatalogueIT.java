@@ -24,10 +24,13 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.verdict.Verdict;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the crash test: {@code ackmark crash} with the default budget must catch each wrong log,
@@ -46,6 +49,12 @@ class CatalogueIT {
 
   @TempDir private Path folder;
 
+  @BeforeEach
+  void needsTheLab() {
+    String missing = LabRequirements.missing(List.of(FileSystemType.EXT4)).orElse("");
+    assumeTrue(missing.isEmpty(), "SKIPPED: " + missing);
+  }
+
   @AfterEach
   void forget() {
     ClassPath.add(List.of());
@@ -53,8 +62,7 @@ class CatalogueIT {
 
   @TestFactory
   Stream<DynamicTest> shouldCatchEachWrongLogAndNoSoundOne() throws IOException {
-    String missing = LabRequirements.missing(List.of(FileSystemType.EXT4)).orElse("");
-    assumeTrue(missing.isEmpty(), "SKIPPED: " + missing);
+
     List<CatalogueProvider> logs =
         CatalogueProvider.all().filter(log -> log.name().matches(NAMES)).toList();
     assertFalse(logs.isEmpty(), "no log matches " + NAMES);
@@ -62,7 +70,8 @@ class CatalogueIT {
     Map<String, CrashResult> results = new HashMap<>();
     List<CatalogueProvider> left = logs;
     for (int attempt = 0; attempt < ATTEMPTS && !left.isEmpty(); attempt++) {
-      CrashResult result = crash(left, plugin, attempt);
+      CrashResult result =
+          crash(left.stream().map(CatalogueProvider::name).toList(), plugin, attempt);
       left.forEach(log -> results.put(log.name(), result));
       left =
           left.stream()
@@ -76,14 +85,43 @@ class CatalogueIT {
         .map(log -> DynamicTest.dynamicTest(log.name(), () -> check(log, results.get(log.name()))));
   }
 
-  private CrashResult crash(List<CatalogueProvider> logs, Path plugin, int attempt)
+  /** Users commit these names. {@code -Dcrash.known=REGEX} selects by the old flaw. */
+  @ParameterizedTest
+  @CsvSource({
+    "early-callback, power:lost-commits/callback, short-batch",
+    "refused-tear, power:error/has-a-wrong-checksum, early-callback",
+    "kept-tear, power:next-commit/missing-records, unsynced-roll",
+    "large-unsynced, power:lost-commits/large-record, dirty-flag",
+    "plain-reopen, power:lost-commits/reopened, stale-manifest"
+  })
+  void shouldPassAKnownFlawButNotASecondOne(String old, String group, String second)
+      throws IOException {
+    assumeTrue(old.matches(System.getProperty("crash.known", ".*")), "SKIPPED: by crash.known");
+    Path known = Files.writeString(folder.resolve("known-flaws.txt"), group);
+    String unchanged = old + "-small";
+    CrashResult result =
+        crash(
+            List.of(unchanged, old + "-and-" + second + "-small"),
+            plugin(),
+            0,
+            "--known-flaws=" + known);
+
+    List<CrashRow> rows = result.rows().stream().filter(CrashRow::cutsPower).toList();
+    assertTrue(rows.getFirst().judged().passed(), result.failures()::toString);
+    assertEquals(List.of(group), rows.getFirst().knownFlaws());
+    assertTrue(rows.getLast().fails(), rows::toString);
+  }
+
+  private CrashResult crash(List<String> logs, Path plugin, int attempt, String... more)
       throws IOException {
     Path out = folder.resolve("out-" + attempt);
-    List<String> words = new ArrayList<>(List.of("crash", "--class", "power", "--fs", "ext4"));
+    List<String> words =
+        new ArrayList<>(List.of("crash", "--class", "power", "--fs", "ext4", "--fail-fast"));
     words.addAll(List.of("--dir", folder.resolve("data").toString(), "--out", out.toString()));
     words.addAll(List.of("--seed", Long.toString(Long.getLong("seed", 20_261_230) + attempt)));
     words.addAll(List.of("--log-path", plugin.toString()));
-    logs.forEach(log -> words.addAll(List.of("--log", log.name())));
+    logs.forEach(log -> words.addAll(List.of("--log", log)));
+    words.addAll(List.of(more));
     Invocation call = Invocation.of(words.toArray(String[]::new));
     assertTrue(Files.exists(out.resolve(CrashResult.FILE)), call::toString);
     return CrashResult.read(RunDirectory.open(out)).getFirst();

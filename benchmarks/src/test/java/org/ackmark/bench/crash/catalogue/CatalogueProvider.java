@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
@@ -24,12 +26,18 @@ public class CatalogueProvider implements LogProvider {
   private final Design design;
   private final Flaw flaw;
   private final boolean small;
+  private final Flaw second;
 
   public CatalogueProvider() {
     this(Design.LEADER, Flaw.NONE, false);
   }
 
   private CatalogueProvider(Design design, Flaw flaw, boolean small) {
+    this(design, flaw, small, Flaw.NONE);
+  }
+
+  private CatalogueProvider(Design design, Flaw flaw, boolean small, Flaw second) {
+    this.second = second;
     this.design = design;
     this.flaw = flaw;
     this.small = small;
@@ -53,6 +61,24 @@ public class CatalogueProvider implements LogProvider {
             .map(flaw -> new CatalogueProvider(flaw.design(), flaw, small)));
   }
 
+  /** Returns wrong logs with a second flaw, which must show although the first is accepted. */
+  private static Stream<CatalogueProvider> withTwoFlaws() {
+    return Map.of(
+            Flaw.EARLY_CALLBACK,
+            Flaw.SHORT_BATCH,
+            Flaw.REFUSED_TEAR,
+            Flaw.EARLY_CALLBACK,
+            Flaw.KEPT_TEAR,
+            Flaw.UNSYNCED_ROLL,
+            Flaw.LARGE_UNSYNCED,
+            Flaw.DIRTY_FLAG,
+            Flaw.PLAIN_REOPEN,
+            Flaw.STALE_MANIFEST)
+        .entrySet()
+        .stream()
+        .map(it -> new CatalogueProvider(it.getKey().design(), it.getKey(), true, it.getValue()));
+  }
+
   Flaw flaw() {
     return flaw;
   }
@@ -67,7 +93,10 @@ public class CatalogueProvider implements LogProvider {
 
   @Override
   public String name() {
-    String name = isSound() ? "sound-" + design.name() : flaw.name();
+    String name =
+        isSound()
+            ? "sound-" + design.name()
+            : flaw.name() + (second == Flaw.NONE ? "" : "-and-" + second.name());
     return name.toLowerCase(Locale.ROOT).replace('_', '-') + (small ? "-small" : "");
   }
 
@@ -84,12 +113,15 @@ public class CatalogueProvider implements LogProvider {
   @Override
   public ForeignLog open(Path directory, long segmentBytes) throws IOException {
     Files.createDirectories(directory);
-    return design.open(new SegmentFolder(directory, small ? segmentBytes : SEGMENT_BYTES), flaw);
+    return design.open(
+        new SegmentFolder(directory, small ? segmentBytes : SEGMENT_BYTES),
+        EnumSet.of(flaw, second));
   }
 
   @Override
   public List<LogProvider> otherSettings() {
-    return List.copyOf(all().filter(log -> !log.name().equals(name())).toList());
+    return List.copyOf(
+        Stream.concat(all(), withTwoFlaws()).filter(log -> !log.name().equals(name())).toList());
   }
 
   @Override

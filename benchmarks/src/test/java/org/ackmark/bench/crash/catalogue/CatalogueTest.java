@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -79,7 +80,7 @@ class CatalogueTest {
   @Test
   void shouldNotHangIfAListenerAppends() throws Exception {
     CompletableFuture<IOException> outcome = new CompletableFuture<>();
-    try (ForeignLog log = new QueueLog(new SegmentFolder(folder, SEGMENT_BYTES), Flaw.NONE)) {
+    try (ForeignLog log = new QueueLog(new SegmentFolder(folder, SEGMENT_BYTES), Set.of())) {
       log.await(
           append(log, 1),
           (_, _) -> {

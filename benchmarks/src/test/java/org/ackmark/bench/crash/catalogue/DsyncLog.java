@@ -16,6 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.spi.ForeignLog;
 
@@ -27,7 +28,7 @@ final class DsyncLog implements ForeignLog {
   private static final int FIRST_NUMBER = 8; // so that numbers soon have two digits
 
   private final SegmentFolder folder;
-  private final Flaw flaw;
+  private final Set<Flaw> flaws;
   private final Path manifest;
   private final FailStop failStop = new FailStop();
   private final List<Integer> numbers = new ArrayList<>();
@@ -36,9 +37,9 @@ final class DsyncLog implements ForeignLog {
   private long end;
   private boolean manifestIsStale;
 
-  DsyncLog(SegmentFolder folder, Flaw flaw) throws IOException {
+  DsyncLog(SegmentFolder folder, Set<Flaw> flaws) throws IOException {
     this.folder = folder;
-    this.flaw = flaw;
+    this.flaws = flaws;
     manifest = folder.path().resolve("MANIFEST");
     try {
       if (Files.exists(manifest)) {
@@ -59,20 +60,22 @@ final class DsyncLog implements ForeignLog {
     if (numbers.isEmpty()) {
       throw new IOException(manifest + " lists no segment");
     }
-    if (flaw == Flaw.TEXT_ORDER) {
+    if (flaws.contains(Flaw.TEXT_ORDER)) {
       numbers.sort(Comparator.comparing(Object::toString));
     }
     int last = numbers.getLast();
     end = Frames.scan(folder.file(last), 0, _ -> {}).offset();
-    file = flaw == Flaw.PLAIN_REOPEN ? folder.open(last) : folder.open(last, DSYNC);
+    file = flaws.contains(Flaw.PLAIN_REOPEN) ? folder.open(last) : folder.open(last, DSYNC);
     Frames.cut(file, end);
   }
 
   private void start(int number) throws IOException {
-    file = folder.open(number, DSYNC, flaw == Flaw.LEFTOVER_FILE ? CREATE_NEW : TRUNCATE_EXISTING);
+    file =
+        folder.open(
+            number, DSYNC, flaws.contains(Flaw.LEFTOVER_FILE) ? CREATE_NEW : TRUNCATE_EXISTING);
     end = 0;
     numbers.add(number);
-    manifestIsStale = flaw == Flaw.STALE_MANIFEST && numbers.size() == 2;
+    manifestIsStale = flaws.contains(Flaw.STALE_MANIFEST) && numbers.size() == 2;
     if (!manifestIsStale) {
       writeManifest();
     }
@@ -86,7 +89,7 @@ final class DsyncLog implements ForeignLog {
         CREATE,
         WRITE,
         TRUNCATE_EXISTING,
-        flaw == Flaw.UNSYNCED_CREATION && numbers.size() == 1 ? WRITE : DSYNC);
+        flaws.contains(Flaw.UNSYNCED_CREATION) && numbers.size() == 1 ? WRITE : DSYNC);
     Files.move(next, manifest, StandardCopyOption.ATOMIC_MOVE);
     folder.sync();
   }

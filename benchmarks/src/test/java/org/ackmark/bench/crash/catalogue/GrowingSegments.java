@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Segments that begin with a header and grow with each write. Thread-safe, but only one thread may
@@ -20,7 +21,7 @@ final class GrowingSegments implements AutoCloseable {
   private static final int HEADER_BYTES = Long.BYTES;
 
   private final SegmentFolder folder;
-  private final Flaw flaw;
+  private final Set<Flaw> flaws;
   private final FailStop failStop = new FailStop();
   private final List<FileChannel> full = new ArrayList<>(); // a sync may still be using one
   private final Object syncLock = new Object(); // of two syncs at once, only one learns of an error
@@ -28,9 +29,9 @@ final class GrowingSegments implements AutoCloseable {
   private int number;
   private long end;
 
-  GrowingSegments(SegmentFolder folder, Flaw flaw) throws IOException {
+  GrowingSegments(SegmentFolder folder, Set<Flaw> flaws) throws IOException {
     this.folder = folder;
-    this.flaw = flaw;
+    this.flaws = flaws;
     number = Math.max(1, folder.lastNumber());
     file = folder.open(number);
     try {
@@ -46,10 +47,10 @@ final class GrowingSegments implements AutoCloseable {
     if (file.read(header, 0) == HEADER_BYTES && header.getLong(0) == MAGIC) {
       end = findEnd();
       Frames.cut(file, end);
-      if (flaw == Flaw.UNLINKED_SEGMENT && end == HEADER_BYTES) {
+      if (flaws.contains(Flaw.UNLINKED_SEGMENT) && end == HEADER_BYTES) {
         Files.delete(folder.file(number));
       }
-    } else if (flaw == Flaw.HEADERLESS_SEGMENT && number > 1) {
+    } else if (flaws.contains(Flaw.HEADERLESS_SEGMENT) && number > 1) {
       throw new IOException(folder.file(number) + " has no header");
     } else {
       writeHeader();
@@ -57,10 +58,12 @@ final class GrowingSegments implements AutoCloseable {
   }
 
   private long findEnd() throws IOException {
-    if (flaw == Flaw.KEPT_CLEAN_MARK && Files.exists(cleanMark()) && Files.size(cleanMark()) > 0) {
+    if (flaws.contains(Flaw.KEPT_CLEAN_MARK)
+        && Files.exists(cleanMark())
+        && Files.size(cleanMark()) > 0) {
       return Long.parseLong(Files.readString(cleanMark()));
     }
-    return flaw == Flaw.KEPT_TEAR
+    return flaws.contains(Flaw.KEPT_TEAR)
         ? file.size()
         : Frames.scan(folder.file(number), HEADER_BYTES, _ -> {}).offset();
   }
@@ -92,7 +95,7 @@ final class GrowingSegments implements AutoCloseable {
   /** Goes on in a segment without records, and returns its number. */
   synchronized int roll() throws IOException {
     if (end > HEADER_BYTES) {
-      if (flaw != Flaw.UNSYNCED_ROLL) {
+      if (!flaws.contains(Flaw.UNSYNCED_ROLL)) {
         force(file);
       }
       full.add(file);
@@ -137,7 +140,7 @@ final class GrowingSegments implements AutoCloseable {
   public synchronized void close() throws IOException {
     closeFull();
     try (FileChannel last = file) {
-      if (flaw == Flaw.KEPT_CLEAN_MARK && last.isOpen()) {
+      if (flaws.contains(Flaw.KEPT_CLEAN_MARK) && last.isOpen()) {
         force(last);
         Files.writeString(cleanMark(), Long.toString(end), CREATE, DSYNC);
         folder.sync();

@@ -2,6 +2,7 @@ package org.ackmark.bench.crash.catalogue;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Set;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.spi.ForeignLog;
 
@@ -11,8 +12,8 @@ final class LeaderLog implements ForeignLog {
   private boolean hasLeader;
   private long durableToken;
 
-  LeaderLog(SegmentFolder folder, Flaw flaw) throws IOException {
-    segments = new GrowingSegments(folder, flaw);
+  LeaderLog(SegmentFolder folder, Set<Flaw> flaws) throws IOException {
+    segments = new GrowingSegments(folder, flaws);
   }
 
   @Override

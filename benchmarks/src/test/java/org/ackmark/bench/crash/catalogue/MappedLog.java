@@ -8,6 +8,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.util.Set;
 import java.util.concurrent.locks.StampedLock;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.spi.ForeignLog;
@@ -23,7 +24,7 @@ final class MappedLog implements ForeignLog {
   private static final ValueLayout.OfInt LENGTH = ValueLayout.JAVA_INT_UNALIGNED;
 
   private final SegmentFolder folder;
-  private final Flaw flaw;
+  private final Set<Flaw> flaws;
   private final FailStop failStop = new FailStop();
   private final StampedLock mapping = new StampedLock(); // shared by copies outside the monitor
   private Arena arena; // null if nothing is mapped
@@ -33,9 +34,9 @@ final class MappedLog implements ForeignLog {
   private long committedEnd;
   private long commits;
 
-  MappedLog(SegmentFolder folder, Flaw flaw) throws IOException {
+  MappedLog(SegmentFolder folder, Set<Flaw> flaws) throws IOException {
     this.folder = folder;
-    this.flaw = flaw;
+    this.flaws = flaws;
     map(Math.max(1, folder.lastNumber()), 0);
   }
 
@@ -63,7 +64,7 @@ final class MappedLog implements ForeignLog {
     synchronized (this) {
       slot = reserve(record);
       token = SegmentFolder.token(number, end);
-      if (flaw != Flaw.UNFILLED_SLOT) {
+      if (!flaws.contains(Flaw.UNFILLED_SLOT)) {
         slot.copyFrom(MemorySegment.ofBuffer(record));
         return token;
       }
@@ -105,11 +106,11 @@ final class MappedLog implements ForeignLog {
       return;
     }
     commits++;
-    if (flaw != Flaw.EARLY_POINTER) {
+    if (!flaws.contains(Flaw.EARLY_POINTER)) {
       segment.asSlice(committedEnd, end - committedEnd).force();
     }
     segment.set(POINTER, 0, end);
-    if (flaw != Flaw.RARE_SKIP || commits % RARE_COMMITS != 0) {
+    if (!flaws.contains(Flaw.RARE_SKIP) || commits % RARE_COMMITS != 0) {
       segment.asSlice(0, end).force();
     }
     committedEnd = end;

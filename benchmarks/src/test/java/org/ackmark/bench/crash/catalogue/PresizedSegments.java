@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 
 /**
  * Sparse segments that have their full size from the start, for one writing thread. Recovery leaves
@@ -17,20 +18,20 @@ final class PresizedSegments implements AutoCloseable {
   private static final int CHUNK_BYTES = 32 << 10;
 
   private final SegmentFolder folder;
-  private final Flaw flaw;
+  private final Set<Flaw> flaws;
   private FileChannel file;
   private int number;
   private long end;
 
-  PresizedSegments(SegmentFolder folder, Flaw flaw) throws IOException {
+  PresizedSegments(SegmentFolder folder, Set<Flaw> flaws) throws IOException {
     this.folder = folder;
-    this.flaw = flaw;
+    this.flaws = flaws;
     number = folder.lastNumber();
     if (number > 0) {
       recover();
     }
     startNext();
-    if (flaw == Flaw.RELOGGED_RECOVERY && number > 1) {
+    if (flaws.contains(Flaw.RELOGGED_RECOVERY) && number > 1) {
       relogIfTorn(folder.file(number - 1));
     }
   }
@@ -45,7 +46,7 @@ final class PresizedSegments implements AutoCloseable {
   }
 
   private void recover() throws IOException {
-    if (flaw == Flaw.REFUSED_TEAR && Frames.scan(folder.file(number), 0, _ -> {}).torn()) {
+    if (flaws.contains(Flaw.REFUSED_TEAR) && Frames.scan(folder.file(number), 0, _ -> {}).torn()) {
       throw new IOException(folder.file(number) + " has a wrong checksum");
     }
     try (FileChannel last = folder.open(number)) {
@@ -79,12 +80,12 @@ final class PresizedSegments implements AutoCloseable {
   }
 
   void scan(Frames.Sink sink) throws IOException {
-    if (flaw == Flaw.STALE_CHUNK) {
+    if (flaws.contains(Flaw.STALE_CHUNK)) {
       scanThroughBuffer(sink);
       return;
     }
     for (int each : folder.numbers()) {
-      if (Frames.scan(folder.file(each), 0, sink).torn() && flaw == Flaw.HIDDEN_SEGMENTS) {
+      if (Frames.scan(folder.file(each), 0, sink).torn() && flaws.contains(Flaw.HIDDEN_SEGMENTS)) {
         return;
       }
     }

@@ -3,6 +3,7 @@ package org.ackmark.bench.crash.catalogue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,14 +19,14 @@ final class PutLog implements ForeignLog {
   private static final int LARGE_BYTES = 32 << 10;
 
   private final GrowingSegments segments;
-  private final Flaw flaw;
+  private final Set<Flaw> flaws;
   private final FailStop failStop = new FailStop();
   private final AtomicLong lastKey;
   private final AtomicBoolean dirty = new AtomicBoolean();
 
-  PutLog(SegmentFolder folder, Flaw flaw) throws IOException {
-    this.flaw = flaw;
-    segments = new GrowingSegments(folder, flaw);
+  PutLog(SegmentFolder folder, Set<Flaw> flaws) throws IOException {
+    this.flaws = flaws;
+    segments = new GrowingSegments(folder, flaws);
     try {
       lastKey = new AtomicLong(SegmentFolder.token(segments.roll(), 0));
     } catch (IOException e) {
@@ -42,11 +43,11 @@ final class PutLog implements ForeignLog {
             .putLong(key)
             .put(record.duplicate())
             .flip());
-    if (flaw != Flaw.LARGE_UNSYNCED || record.remaining() <= LARGE_BYTES) {
+    if (!flaws.contains(Flaw.LARGE_UNSYNCED) || record.remaining() <= LARGE_BYTES) {
       dirty.set(true);
     }
     Thread.yield(); // a store would update its index here, while other puts go on
-    if (flaw != Flaw.DIRTY_FLAG || dirty.get()) {
+    if (!flaws.contains(Flaw.DIRTY_FLAG) || dirty.get()) {
       syncIfDirty();
     }
     return key;

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.RecordVisitor;
@@ -18,7 +19,7 @@ final class QueueLog implements ForeignLog {
   private record Waiter(long token, AckListener listener) {}
 
   private final PresizedSegments segments;
-  private final Flaw flaw;
+  private final Set<Flaw> flaws;
   private final Thread writer;
   private final List<ByteBuffer> queue = new ArrayList<>();
   private final PriorityQueue<Waiter> waiters =
@@ -28,9 +29,9 @@ final class QueueLog implements ForeignLog {
   private boolean closing;
   private IOException ended; // why the writer has ended; null while it runs
 
-  QueueLog(SegmentFolder folder, Flaw flaw) throws IOException {
-    this.flaw = flaw;
-    segments = new PresizedSegments(folder, flaw);
+  QueueLog(SegmentFolder folder, Set<Flaw> flaws) throws IOException {
+    this.flaws = flaws;
+    segments = new PresizedSegments(folder, flaws);
     appendedToken = SegmentFolder.token(segments.number(), 0);
     durableToken = appendedToken;
     writer = Thread.ofPlatform().daemon().name("journal").start(this::writeUntilClosed);
@@ -103,7 +104,9 @@ final class QueueLog implements ForeignLog {
     long token;
     synchronized (this) {
       int count =
-          flaw == Flaw.SHORT_BATCH ? Math.min(queue.size(), SHORT_BATCH_RECORDS) : queue.size();
+          flaws.contains(Flaw.SHORT_BATCH)
+              ? Math.min(queue.size(), SHORT_BATCH_RECORDS)
+              : queue.size();
       batch = List.copyOf(queue.subList(0, count));
       queue.subList(0, count).clear();
       token = appendedToken;
@@ -111,7 +114,7 @@ final class QueueLog implements ForeignLog {
     for (ByteBuffer frame : batch) {
       segments.write(frame);
     }
-    if (flaw == Flaw.EARLY_CALLBACK) {
+    if (flaws.contains(Flaw.EARLY_CALLBACK)) {
       callListeners(token);
     }
     if (!batch.isEmpty()) {

@@ -15,9 +15,13 @@ import java.util.SplittableRandom;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import org.ackmark.bench.crash.lab.CrashTally;
+import org.ackmark.bench.crash.lab.FailureGroups;
 import org.ackmark.bench.crash.lab.Failures;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.process.ClassPath;
+import org.ackmark.bench.process.OwnLogSource;
+import org.ackmark.bench.process.Plugin;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
@@ -44,7 +48,9 @@ class KillLabIT {
   private List<KillResults> kill(List<TestedLog> subjects, Failures failures, LongPredicate enough)
       throws Exception {
     List<KillResults> kills =
-        subjects.stream().map(it -> new KillResults(it, new CrashTally())).toList();
+        subjects.stream()
+            .map(it -> new KillResults(it, new CrashTally(), new FailureGroups(Set.of())))
+            .toList();
     lab().killAll(kills, failures, enough);
     return kills;
   }
@@ -120,7 +126,9 @@ class KillLabIT {
         InterruptedException.class,
         () ->
             lab.killAll(
-                List.of(new KillResults(small(Variant.BUFFERED), new CrashTally())),
+                List.of(
+                    new KillResults(
+                        small(Variant.BUFFERED), new CrashTally(), new FailureGroups(Set.of()))),
                 new Failures(folder.resolve("failed")),
                 count -> {
                   caller.interrupt();
@@ -136,5 +144,33 @@ class KillLabIT {
         .children()
         .filter(ProcessHandle::isAlive)
         .collect(Collectors.toSet());
+  }
+
+  @Test
+  void shouldFindARecordThatOnlyTheNextAppendWrites() throws Exception {
+    Path classes =
+        OwnLogSource.template()
+            .with("private final Path path;", "private final Path path; private byte[] held = {};")
+            .with(
+                "attempt(() -> file.write(entry.array()));",
+                "attempt(() -> file.write(held)); held = entry.array();")
+            .compile(folder.resolve("classes"));
+    ClassPath.add(List.of(new Plugin(List.of(classes), List.of())));
+    try {
+      KillResults kills =
+          new KillResults(
+              TestedLog.foreign("my-log"), new CrashTally(), new FailureGroups(Set.of()));
+      Failures failures = new Failures(folder.resolve("failed"));
+      lab()
+          .killAll(
+              List.of(kills),
+              failures,
+              count ->
+                  count >= 60
+                      || (kills.tally().tried() > 0 && !kills.tally().outcome(true).lostNothing()));
+      assertTrue(failures.kept().getFirst().group().name().startsWith("kill:lost-commits"));
+    } finally {
+      ClassPath.add(List.of());
+    }
   }
 }

@@ -73,4 +73,13 @@ class NumberedCheckTest {
       assertEquals(ContentFault.WRONG_BYTES, replayed(SCRIPT, record(1, 0).limit(at)).fault());
     }
   }
+
+  @Test
+  void shouldExcuseOnlyTheRecordsThatMayBeRemoved() {
+    RecordScript keepsTwo = SCRIPT.withKeptRecords(2);
+    assertEquals(
+        RecoveryFinding.valid(9, 0), replayed(keepsTwo, record(3, 2), record(8, 7), record(9, 8)));
+    assertEquals(ContentFault.HOLE, replayed(keepsTwo, record(7, 6), record(9, 8)).fault());
+    assertEquals(ContentFault.HOLE, replayed(SCRIPT, record(8, 7), record(9, 8)).fault());
+  }
 }

@@ -32,6 +32,7 @@ class ReplayCommandTest {
                 null,
                 null,
                 command,
+                null,
                 null))
         .replay();
   }

@@ -18,9 +18,9 @@ import org.ackmark.bench.crash.driver.Commands;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.crash.lab.CrashNotes;
-import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.device.FileSystemLike;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.device.LabRequirements;
@@ -30,6 +30,8 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashVerdict;
 import org.ackmark.results.crash.Diagnosis;
 import org.ackmark.results.crash.FailingState;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -339,7 +341,8 @@ class DriverPowerIT {
         harness,
         new SmallestFailures(folder, 0),
         new SplittableRandom(SEED),
-        _ -> new CrashTally());
+        TestedLog.of(WalOptions.of(Variant.GROUP)).log(), // only names the tallies
+        new CrashNotes(_ -> {}, _ -> {}));
   }
 
   @ParameterizedTest

@@ -13,7 +13,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.RecordScript;
@@ -41,6 +44,7 @@ class MyLogIT {
       new FileSystemLike(FileSystemType.EXT4, List.of(), "", List.of());
 
   @TempDir private Path folder;
+  private Optional<String> leaked;
   private final long seed = Long.getLong("seed", 20_261_221);
 
   private void use(OwnLogSource source) throws IOException {
@@ -136,5 +140,53 @@ class MyLogIT {
       }
     }
     return held;
+  }
+
+  private List<Boolean> breaksItsWindow(OwnLogSource source) throws Exception {
+    use(source);
+    String missing = LabRequirements.missing(List.of(FileSystemType.EXT4)).orElse("");
+    assumeTrue(missing.isEmpty(), "SKIPPED: " + missing);
+    TestedLog log = TestedLog.foreign(NAME + "-200ms");
+    RunKind kind = RunKind.BEYOND_WINDOW;
+    assertTrue(kind.appliesTo(log));
+    List<Boolean> broken = new CopyOnWriteArrayList<>();
+    try (PowerHarness harness = PowerHarness.open(EXT4, folder)) {
+      RecordedRun run =
+          harness
+              .recorder()
+              .record(
+                  log,
+                  harness.testedFs(),
+                  kind.script(seed),
+                  0,
+                  kind.load(log.spec().lossWindow()));
+      harness
+          .lanes()
+          .judge(
+              run,
+              StateSelection.these(run.trace(), run.suspicious()),
+              () -> false,
+              (state, verdict, _) ->
+                  broken.add(verdict.breaks(run.log(), state.state().crashClass())));
+      leaked = harness.lanes().takeLeakedFile();
+    }
+    return broken;
+  }
+
+  @Test
+  void shouldKeepTheWindowThatItDeclares() throws Exception {
+    assertEquals(Set.of(false), Set.copyOf(breaksItsWindow(OwnLogSource.template())));
+    assertEquals(Optional.empty(), leaked);
+  }
+
+  @Test
+  void shouldBeCaughtIfItSyncsLaterThanItDeclaresOrLeaksItsFile() throws Exception {
+    assertTrue(
+        breaksItsWindow(
+                OwnLogSource.template()
+                    .with("interval.toNanos()", "5 * interval.toNanos()")
+                    .with("file.close();", ""))
+            .contains(true));
+    assertEquals(Optional.of("my.log"), leaked);
   }
 }

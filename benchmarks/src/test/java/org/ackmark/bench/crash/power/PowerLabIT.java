@@ -12,10 +12,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.FailureGroups;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateBudget;
@@ -105,7 +107,7 @@ class PowerLabIT {
           verdict.breaks(GROUP.log(), state.crashClass()), () -> "nothing was lost, seed=" + seed);
 
       SmallestFailures failures = new SmallestFailures(failed);
-      failures.add(claimed, state, verdict, lane);
+      failures.add(claimed, state, verdict, lane, null);
 
       assertEquals(1, failures.kept().size());
     }
@@ -165,7 +167,8 @@ class PowerLabIT {
     try (PowerHarness harness = PowerHarness.open(EXT4, folder)) {
       SmallestFailures failures = new SmallestFailures(folder.resolve("failed"));
       DeviceErrorTrials defects =
-          new DeviceErrorTrials(harness, failures, new SplittableRandom(seed));
+          new DeviceErrorTrials(
+              harness, failures, new SplittableRandom(seed), new FailureGroups(Set.of()));
       for (Defect defect : Defect.values()) {
         assertEquals(
             0,

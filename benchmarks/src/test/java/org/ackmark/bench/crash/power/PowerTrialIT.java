@@ -11,9 +11,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.CrashScope;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.StateVerdict;
@@ -46,19 +48,20 @@ class PowerTrialIT {
   private static BlockTrace recorded;
 
   private final List<FakeRun> made = new ArrayList<>();
-  private boolean loses;
+  private CrashClass loses; // null for none
+  private CrashScope scope = CrashScope.VERDICT;
 
   private record FakeRun(
       CrashedLog log,
       TestedFileSystem testedFs,
       BlockTrace trace,
-      boolean loses,
+      CrashClass loses,
       List<CrashState> judged)
       implements CrashableRun {
     @Override
     public StateVerdict judge(CrashState state, Path directory) {
       judged.add(state);
-      long lost = loses && state.crashClass() == CrashClass.POWER ? 1 : 0;
+      long lost = state.crashClass() == loses ? 1 : 0;
       return new StateVerdict(
           new RecoveryFinding(1, RecoveryFinding.ContentFault.NONE, "", 1),
           1 + lost,
@@ -139,7 +142,7 @@ class PowerTrialIT {
             return made.size() < KINDS;
           }
         };
-    CrashNotes notes = new CrashNotes(_ -> {}, _ -> {});
+    CrashNotes notes = new CrashNotes(_ -> {}, _ -> {}, scope);
     new PowerTrial(harness, new SmallestFailures(folder, 0), new SplittableRandom(1))
         .run(runs, budget, notes);
     return notes.rows();
@@ -157,7 +160,7 @@ class PowerTrialIT {
 
   @Test
   void shouldNotPassKernelCrashesOfALogWhoseTestEndedWithALoss() throws Exception {
-    loses = true;
+    loses = CrashClass.POWER;
     assertEquals(
         List.of(CrashVerdict.NOT_JUDGED, CrashVerdict.BROKEN),
         crash(StateBudget.ofStates(400)).stream().map(CrashRow::verdict).toList());
@@ -177,5 +180,29 @@ class PowerTrialIT {
       assertFalse(row.outcome().isConclusive());
     }
     assertTrue(made.size() < KINDS);
+  }
+
+  private List<CrashVerdict> verdicts() throws Exception {
+    return crash(new StateBudget(30, 1)).stream().map(CrashRow::verdict).toList();
+  }
+
+  @Test
+  void shouldGoOnAfterALoss() throws Exception {
+    loses = CrashClass.POWER;
+    scope = new CrashScope(CrashClass.POWER, false, Set.of());
+    assertEquals(List.of(CrashVerdict.KEPT, CrashVerdict.BROKEN), verdicts());
+  }
+
+  @Test
+  void shouldNotFailKernelCrashesForAPowerLossThatWasNotAskedFor() throws Exception {
+    loses = CrashClass.POWER;
+    scope = new CrashScope(CrashClass.KERNEL, false, Set.of());
+    assertEquals(List.of(CrashVerdict.KEPT), verdicts());
+  }
+
+  @Test
+  void shouldNotPassPowerLossesBesideAFailedKernelCrash() throws Exception {
+    loses = CrashClass.KERNEL;
+    assertEquals(List.of(CrashVerdict.BROKEN, CrashVerdict.BROKEN), verdicts());
   }
 }

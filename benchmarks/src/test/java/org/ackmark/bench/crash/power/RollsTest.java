@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.results.crash.LossBound;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ class RollsTest {
   @Test
   void shouldFillThreeSegmentsOf64MibInTheLongRun() {
     assertTrue(
-        RunKind.LONG.script(1).recordsIn(3 * (65 << 20)) < RunKind.LONG.load(true).records());
+        RunKind.LONG.script(1).recordsIn(3 * (65 << 20))
+            < RunKind.LONG.load(LossBound.NOTHING).records());
   }
 }

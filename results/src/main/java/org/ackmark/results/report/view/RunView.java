@@ -75,7 +75,7 @@ public record RunView(
   public List<PointResult> ofSingleLogs() {
     return points.stream()
         .filter(point -> !point.offered() && !point.replicated())
-        .filter(point -> losses.of(point.point().variant()).filter(CrashRow::broken).isEmpty())
+        .filter(point -> losses.of(point.point().variant()).filter(CrashRow::fails).isEmpty())
         .toList();
   }
 

@@ -1,11 +1,10 @@
-package org.ackmark.bench.crash.power;
+package org.ackmark.bench.crash.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.junit.jupiter.api.Test;
 

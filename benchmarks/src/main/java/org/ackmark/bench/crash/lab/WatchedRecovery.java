@@ -1,19 +1,17 @@
-package org.ackmark.bench.crash.power;
+package org.ackmark.bench.crash.lab;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
-import org.ackmark.bench.crash.lab.RecoveryFinding;
-import org.ackmark.bench.crash.lab.TooSlowException;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.process.AwakeClock;
 import org.ackmark.bench.process.Tasks;
 import org.ackmark.wal.io.Uninterrupted;
 
 /** Runs the recovery of a third-party log on its own thread, because it may never end. */
-final class WatchedRecovery {
+public final class WatchedRecovery {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
   private static final Duration TO_STOP = Duration.ofSeconds(5);
 
@@ -24,7 +22,8 @@ final class WatchedRecovery {
    *
    * @throws TooSlowException if it ignores the interrupt; its disk can't be used again then
    */
-  static RecoveryFinding of(Callable<RecoveryFinding> recovery, long limitNs) throws IOException {
+  public static RecoveryFinding of(Callable<RecoveryFinding> recovery, long limitNs)
+      throws IOException {
     FutureTask<RecoveryFinding> task = new FutureTask<>(recovery);
     Thread thread = Thread.ofPlatform().daemon().name("recovery").start(task);
     try {

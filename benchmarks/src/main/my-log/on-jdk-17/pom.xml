@@ -1,0 +1,39 @@
+<!--
+  Builds the adapter in a project on JDK 17. Only a JDK 25 can read Ackmark's classes, so Maven calls its compiler.
+  ackmark-ci sets JAVAC and ACKMARK_LIB; give it BUILD='mvn -q -f on-jdk-17 compile' and LOG_PATH=on-jdk-17/target/classes.
+-->
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>example</groupId>
+  <artifactId>my-log-adapter</artifactId>
+  <version>1</version>
+  <properties>
+    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.fork>true</maven.compiler.fork>
+    <maven.compiler.executable>${env.JAVAC}</maven.compiler.executable>
+  </properties>
+  <dependencies>
+    <dependency>
+      <groupId>org.ackmark</groupId>
+      <artifactId>ackmark-wal</artifactId>
+      <version>1.0.0</version>
+      <scope>system</scope>
+      <systemPath>${env.ACKMARK_LIB}/ackmark-wal-1.0.0.jar</systemPath>
+    </dependency>
+  </dependencies>
+  <build>
+    <sourceDirectory>..</sourceDirectory>
+    <resources>
+      <resource>
+        <directory>../META-INF</directory>
+        <targetPath>META-INF</targetPath>
+      </resource>
+    </resources>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <version>3.14.1</version>
+      </plugin>
+    </plugins>
+  </build>
+</project>
