@@ -13,7 +13,7 @@ class SchemaVersionTest {
   @Test
   void shouldDistinguishANewerMinorVersionFromAnotherMajorOne() {
     assertTrue(SchemaVersion.parse("1.8").newer());
-    assertTrue(SchemaVersion.parse("1.7").readable());
+    assertTrue(SchemaVersion.parse("1.8").readable());
     assertFalse(SchemaVersion.parse("2.0").readable());
     assertFalse(SchemaVersion.CURRENT.newer());
   }

@@ -20,6 +20,7 @@ import org.ackmark.bench.session.RunConsole;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.crash.CrashArchive;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
@@ -160,7 +161,10 @@ final class CrashSession implements Experiment {
   private void recall(RunDirectory results) {
     List<CrashRow> cutShort =
         results.exists(CUT_SHORT) ? results.list(CUT_SHORT, CrashRow.class) : List.of();
-    for (CrashResult earlier : CrashResult.read(results)) {
+    for (CrashResult earlier :
+        new CrashArchive(CrashResult.read(results), List.of())
+            .accepting(notes.scope.knownFlaws())
+            .results()) {
       List<CrashRow> rows =
           earlier.rows().stream()
               .filter(row -> cutShort.stream().noneMatch(row::isSameCase))

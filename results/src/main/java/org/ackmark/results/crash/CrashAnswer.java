@@ -119,7 +119,7 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
     }
     Optional<String> known = CrashRow.knownFlawsOf(result.rows());
     if (known.isPresent()) {
-      return "no new flaw showed in %s, only %s".formatted(states, known.get());
+      return "no new flaw showed in %s; %s".formatted(states, known.get());
     }
     long writes =
         outcomes().mapToLong(outcome -> outcome.acknowledgedRecords().max()).max().orElse(0);

@@ -27,8 +27,8 @@ import org.ackmark.results.verdict.Verdict;
  * @param lossProbabilityBound the 95 % upper confidence bound on the probability that a run's crash
  *     loses data; absent if data was lost
  * @param outcome the measured losses; absent if the row was skipped
- * @param knownFlaws the accepted groups to which all failures of a broken row belong; otherwise
- *     absent. Since 1.7
+ * @param knownFlaws the accepted groups that apply to it, even if they did not show; absent if a
+ *     failure belongs to none. Since 1.7
  */
 @RecordBuilder
 public record CrashRow(
@@ -51,7 +51,9 @@ public record CrashRow(
     Checks.text("fileSystem", fileSystem);
     Checks.present("verdict", verdict);
     knownFlaws =
-        verdict != CrashVerdict.BROKEN || knownFlaws == null || knownFlaws.isEmpty()
+        (verdict != CrashVerdict.BROKEN && verdict != CrashVerdict.KEPT)
+                || knownFlaws == null
+                || knownFlaws.isEmpty()
             ? null
             : List.copyOf(knownFlaws);
     if (verdict.needsReason() != (reason != null)) {
@@ -189,7 +191,7 @@ public record CrashRow(
                       "known flaws spoiled nearly all crash states",
                       "mend them, or increase --states");
             },
-        (broken() ? "no new flaw showed in " : "the guarantee held in ") + states);
+        (knownFlaws != null ? "no new flaw showed in " : "the guarantee held in ") + states);
   }
 
   /** Returns a copy in which the log has the label that a run gave it. */

@@ -16,7 +16,7 @@ public final class LossLabels {
   /** Shown if more was lost than allowed. Capitals stand out without colour. */
   public static final String BROKEN = "BROKEN";
 
-  /** Shown instead if the user has accepted all those failures as known flaws. */
+  /** Shown if the log has known flaws, and no other has shown. */
   public static final String FLAWED = "flawed";
 
   /** Shown if nothing was lost in as many crashes as {@link CrashOutcome#isConclusive} requires. */
@@ -55,7 +55,8 @@ public final class LossLabels {
   public static String lost(CrashRow row) {
     return switch (row.verdict()) {
       case BROKEN -> row.fails() ? BROKEN : FLAWED;
-      case KEPT -> isScaledDown(row) ? BOUNDED : amount(row.outcome());
+      case KEPT ->
+          row.knownFlaws() != null ? FLAWED : isScaledDown(row) ? BOUNDED : amount(row.outcome());
       case NO_PROMISE -> isUnbounded(row) ? UNBOUNDED : amount(row.outcome());
       case NOT_JUDGED, SKIPPED ->
           throw new IllegalArgumentException("verdict=" + row.verdict() + ": " + row.reason());

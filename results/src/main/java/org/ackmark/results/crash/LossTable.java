@@ -116,7 +116,7 @@ public final class LossTable {
               + " down. Time is not simulated.");
     }
     if (CrashRow.knownFlawsOf(result.rows()).isPresent()) {
-      define(LossLabels.FLAWED, "The log broke its guarantee, but only by known flaws.");
+      define(LossLabels.FLAWED, "The log has known flaws, but no other showed.");
     }
     if (result.rows().stream().anyMatch(CrashRow::fails)) {
       define(LossLabels.BROKEN, "The log lost more than allowed, or did not recover correctly.");

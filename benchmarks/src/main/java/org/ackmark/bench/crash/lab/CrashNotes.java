@@ -111,7 +111,8 @@ public final class CrashNotes {
         (_, first) -> secondRound ? Objects.requireNonNull(first) : new CrashTally());
   }
 
-  public synchronized void add(CrashRow row) {
+  public synchronized void add(CrashRow found) {
+    CrashRow row = scope.withKnownFlaws(found);
     if (secondRound && rows.stream().anyMatch(row::isSameCase)) {
       rows.replaceAll(
           each -> row.isSameCase(each) ? row.lacking(Optional.ofNullable(each.gap())) : each);

@@ -13,6 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashOutcome;
+import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.crash.LossLabels;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,5 +70,24 @@ class FailureGroupsTest {
     assertEquals(Set.of("power:torn-tail"), FailureGroups.read(file));
     Files.writeString(file, "power:lost-commits/rol");
     assertThrows(UsageException.class, () -> FailureGroups.read(file));
+  }
+
+  @Test
+  void shouldNotSayNoneForAKnownFlawThatDidNotShow() {
+    CrashNotes notes =
+        new CrashNotes(
+            _ -> {}, _ -> {}, new CrashScope(CrashClass.POWER, false, Set.of("power:torn-tail")));
+    CrashTally tally = new CrashTally();
+    for (int state = 0; state < CrashOutcome.MIN_STATES; state++) {
+      tally.addRun();
+      tally.add(state, new StateVerdict(RecoveryFinding.valid(1, 0), 1));
+    }
+    CrashedLog ours = TestedLog.of(WalOptions.of(Variant.GROUP)).log();
+    notes.add(tally.row(ours, CrashClass.POWER, "ext4"));
+    notes.add(tally.row(ours.withVariant("mine"), CrashClass.KILL, "ext4"));
+    notes.add(tally.row(ours.withVariant("mine"), CrashClass.POWER, "ext4"));
+    assertEquals(
+        List.of("none", "none", "flawed"), notes.rows().stream().map(LossLabels::lost).toList());
+    assertTrue(notes.rows().getLast().judged().passed());
   }
 }
