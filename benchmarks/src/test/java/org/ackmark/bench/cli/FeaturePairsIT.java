@@ -56,8 +56,8 @@ class FeaturePairsIT {
       Invocation ended = execute(run.prepare(folder), folder.path());
 
       try {
-        // Nothing has crashed the user's log, so tune must not recommend it.
-        boolean untested = run.command().equals("tune") && run.has(Feature.OWN_LOG);
+        // Nothing can crash the user's store, so tune must not recommend it.
+        boolean untested = run.command().equals("tune") && hasOwnStore(run);
         assertEquals((untested ? ExitCode.INCONCLUSIVE : ExitCode.OK).code(), ended.code());
         assertFalse(ended.err().contains("Exception") || ended.err().contains("no effect"));
         JsonNode json = new JsonMapper().readTree(ended.out());
@@ -144,11 +144,15 @@ class FeaturePairsIT {
     }
   }
 
+  private static boolean hasOwnStore(ShortRun run) {
+    return run.has(Feature.OWN_LOG) && run.has(Feature.STORE);
+  }
+
   private static void assertTuned(ShortRun run, JsonNode json, RunDirectory stored)
       throws IOException {
     TuneResult result = TuneResult.read(stored).orElseThrow();
-    assertEquals(!run.has(Feature.OWN_LOG), json.has("tunedFile"));
-    if (run.has(Feature.OWN_LOG)) {
+    assertEquals(!hasOwnStore(run), json.has("tunedFile"));
+    if (hasOwnStore(run)) {
       assertTrue(result.settle().matches("The load tests passed, but .* too few crash tests.*"));
     } else {
       assertEquals(
