@@ -35,7 +35,7 @@ class BadInputIT {
         "run smoke --seed one             | one",
         "run smoke --log group            | is a built-in log variant; use --variant",
         "run smoke --log-path none        | there is no such jar or directory",
-        "quorum run --log plain-file      | support only commit and append, without replication",
+        "quorum run --log plain-file      | append, recovery and tradeoffs, without replication",
         "load --log plain-file --quorum 3/2/2 | --log can't be replicated",
         "load --log plain                 | did you mean 'plain-file'?",
         "crash --log plain                | did you mean 'plain-file'?",
