@@ -345,6 +345,8 @@ final class Leader implements Acknowledgements.Source {
           returning.leave();
         }
       }
+    } else {
+      askTheRest(lsn, level);
     }
     epoch.requireKept(lsn);
   }
@@ -355,8 +357,20 @@ final class Leader implements Acknowledgements.Source {
         && (!acknowledgements.noteIfListener(lsn, level)
             || leadership.unwantedBytes() >= EARLY_SEND_BYTES)) {
       want(level, lsn);
+    } else if (lsn <= lsnAt(level)) {
+      askTheRest(lsn, level);
     }
     acknowledgements.add(lsn, epoch, level, listener);
+  }
+
+  /**
+   * W replicas may have synced a record along with earlier ones. Nothing else would make the others
+   * sync it.
+   */
+  private void askTheRest(long lsn, Level level) {
+    if (level.compareTo(cluster.quorum().level()) > 0 && lsn > leadership.wanted.lsnAt(level)) {
+      pursue(lsn, level);
+    }
   }
 
   private void awaitReached(long lsn, Epoch epoch, Level level, long deadlineNs)

@@ -83,6 +83,26 @@ class QuorumWalTest {
     }
   }
 
+  @Test
+  void shouldAskTheLastReplicaForASyncThatTheOthersMadeUnasked() throws Exception {
+    try (SimLogs logs = new SimLogs(SimLogs.Setup.of(new Quorum(3, 2, 2, Level.WRITTEN)))) {
+      QuorumWal log = logs.lead(ATHENS);
+      logs.putAll(log, "a");
+      logs.settle();
+      logs.replica(ATHENS).sync();
+      logs.replica(SimLogs.BYZANTIUM).sync();
+      logs.putAll(log, "b");
+      logs.settle();
+      assertEquals(1, log.durableLsn());
+      assertEquals(0, logs.replica(CYRENE).log().durableLsn());
+
+      log.await(1, Level.SYNCED);
+      logs.settle();
+
+      assertTrue(logs.replica(CYRENE).log().durableLsn() >= 1);
+    }
+  }
+
   private static boolean awaitSynced(QuorumWal log, long lsn, CompletableFuture<Long> outcome) {
     try {
       SimLogs.await(log, lsn, Level.SYNCED, outcome);
