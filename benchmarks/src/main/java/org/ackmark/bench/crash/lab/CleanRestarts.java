@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.wal.Guarantee;
@@ -87,16 +88,18 @@ public final class CleanRestarts {
       RecordScript any = RecordScript.ofNumbered(shift, NumberedRecord.MIN_BYTES, MAX_RECORD_BYTES);
       RecordScript script =
           shift < 0 ? any.removing() : any.withEdgeBytes(EDGE_BYTES + shift * SHIFT_BYTES);
-      long records =
+      long wanted =
           shift == 0
               ? script.recordsIn(LONG_BYTES)
               : Math.max(script.edgeEnd(), 3L * script.keptRecords());
-      RecoveryFinding written = write(log, folder, script, records);
-      if (!written.valid()) { // it may have a limit on its size
+      AtomicLong acknowledged = new AtomicLong();
+      RecoveryFinding written = write(log, folder, script, wanted, acknowledged);
+      long records = acknowledged.get();
+      if (!written
+          .valid()) { // it may have a limit on its size, but must keep what it has acknowledged
         notes.warnOnce(
-            "a clean restart of " + log.label() + " was not tested, because it failed before",
+            log.label() + " was restarted with fewer records than planned, because it failed",
             written.detail());
-        continue;
       }
       RecoveryFinding read = watched(() -> log.bare(folder, script).inspect(script).within(folder));
       RecoveryFinding found =
@@ -109,7 +112,7 @@ public final class CleanRestarts {
       FailureGroups.Group group =
           notes.groups.add(log.label(), fileSystem, Symptom.of("restart", verdict, List::of));
       if (failures.putIfAbsent(group, new Failure(verdict, group)) == null) {
-        var _ = write(log, folder, script, records); // the recovery may have changed the files
+        var _ = write(log, folder, script, wanted, acknowledged); // a recovery changes the files
         SavedState state =
             new SavedState(log, script, records, "after a clean restart, " + found.detail());
         saved
@@ -128,7 +131,8 @@ public final class CleanRestarts {
   }
 
   private static RecoveryFinding write(
-      TestedLog log, Path folder, RecordScript script, long records) throws IOException {
+      TestedLog log, Path folder, RecordScript script, long records, AtomicLong acknowledged)
+      throws IOException {
     DirectoryTrees.delete(folder);
     BareRecovery empty = log.bare(Files.createDirectories(folder), script);
     return watched(() ->
@@ -142,6 +146,7 @@ public final class CleanRestarts {
                     number <= script.edgeEnd() || number % GROUP_RECORDS == 0 || number == records;
                 while (waits && awaited < number) {
                   BareRecovery.commit(wal, tokens.get(awaited++));
+                  acknowledged.set(awaited);
                 }
               }
               if (script.keptRecords() > 0) {

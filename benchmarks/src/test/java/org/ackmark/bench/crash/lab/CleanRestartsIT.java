@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,9 @@ class CleanRestartsIT {
 
   private List<String> groups(OwnLogSource source) throws IOException {
     Path classes =
-        source.with("attempt(() -> file.getFD().sync());", "").compile(folder.resolve("classes"));
+        source
+            .with("attempt(() -> file.getFD().sync());", "")
+            .compile(Files.createTempDirectory(folder, "classes"));
     ClassPath.add(List.of(new Plugin(List.of(classes), List.of())));
     CrashNotes notes = new CrashNotes(_ -> {}, _ -> {});
     CrashTally row = new CrashTally();
@@ -59,5 +62,17 @@ class CleanRestartsIT {
   @Test
   void shouldPassALogThatRemovesWhatItMay() throws IOException {
     assertEquals(List.of(), groups(OwnLogSource.removing(0)));
+  }
+
+  @Test
+  void shouldStillReadALogThatRefusesToGrow() throws IOException {
+    String copy = "record.get(bytes);";
+    OwnLogSource small =
+        OwnLogSource.template()
+            .with(copy, copy + "if (file.length() > 2 << 20) throw new IOException(\"full\");");
+    assertEquals(List.of(), groups(small));
+    assertEquals(
+        List.of("restart:missing-records"),
+        groups(small.with(HEADER, "if (end > 1 << 20) break;" + HEADER)));
   }
 }
