@@ -110,9 +110,9 @@ public record LoadPlan(
         && log.options().filter(it -> it.preallocation() != Preallocation.RECYCLED).isPresent();
   }
 
-  /** A log that is cleaned pays through its cleaner, but only for the leader's disk. */
+  /** A single log that is cleaned pays through its cleaner. */
   boolean paysWriteBack(LogSpec log) {
-    return log.syncsOnlyOnRequest() && log.replication().isEmpty() && grows(log);
+    return log.syncsOnlyOnRequest() && (log.replication().isPresent() || grows(log));
   }
 
   /**

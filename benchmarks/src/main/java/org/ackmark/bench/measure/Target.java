@@ -53,12 +53,7 @@ public final class Target implements CommitTarget, AutoCloseable {
         rules.cleans()
                 && cleaned != null
                 && (foreign ? !spec.grows() : spec.fileMethod().isPresent())
-            ? new Cleaner(
-                cleaned,
-                new WriteBack(cleaned, Optional.empty()),
-                spec,
-                assignment.log().recordBytes(),
-                group)
+            ? new Cleaner(cleaned, writeBack, spec, assignment.log().recordBytes(), group)
             : null;
   }
 
