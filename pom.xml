@@ -33,6 +33,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- The build's folder in each module; the profile build-only moves it. -->
     <ackmark.target>target</ackmark.target>
+    <ackmark.look-for-jdk>none</ackmark.look-for-jdk>
     <!-- The commit that is built; `ackmark package` names it, and git tells it in a checkout. -->
     <ackmark.commit/>
     <!-- The JUnit tags of the tests that run; the profile deep runs all. -->
@@ -466,6 +467,25 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- Without a JDK 25 the launcher says what to install. The next step fails, unless toolchains.xml names one. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>look-for-a-JDK-25</id>
+            <phase>${ackmark.look-for-jdk}</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>bash</executable>
+              <commandlineArgs>-c "./ackmark --java-home >/dev/null || true"</commandlineArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Maven may run on an older Java: it looks on this machine for a JDK 25 to compile and test with. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -498,6 +518,19 @@
       <properties>
         <ackmark.target>target/launcher</ackmark.target>
         <maven.test.skip>true</maven.test.skip>
+      </properties>
+    </profile>
+
+    <profile>
+      <id>older-java</id>
+      <activation>
+        <jdk>(,25)</jdk>
+        <os>
+          <family>unix</family>
+        </os>
+      </activation>
+      <properties>
+        <ackmark.look-for-jdk>validate</ackmark.look-for-jdk>
       </properties>
     </profile>
 

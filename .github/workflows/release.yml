@@ -24,6 +24,8 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
+      - name: Provide a disk with write barriers # the image mounts its root with nobarrier
+        run: sudo mount -o remount,barrier /
       - name: Run the checks # as root, which installs tools and cuts the power of loop devices
         run: |
           sudo git config --system --add safe.directory "$PWD"

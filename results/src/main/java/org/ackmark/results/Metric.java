@@ -102,6 +102,16 @@ public enum Metric {
       new Heading("", "snapshot", "The time to write a snapshot.")),
   REOPEN_NS("reopenNs", "ns", Use.EXPORTED),
 
+  // An open load, whose times begin when a record was due
+  RESPONSE_P50_NS("responseP50Ns", "ns", Use.GATED),
+  RESPONSE_P90_NS("responseP90Ns", "ns", Use.EXPORTED),
+  RESPONSE_P95_NS("responseP95Ns", "ns", Use.EXPORTED),
+  RESPONSE_P99_NS("responseP99Ns", "ns", Use.GATED),
+  RESPONSE_P999_NS("responseP999Ns", "ns", Use.GATED),
+  RESPONSE_MAX_NS("responseMaxNs", "ns", Use.EXPORTED),
+  OFFERED_PER_SECOND("offeredPerSecond", "commits/s", Use.EXPORTED),
+  ACHIEVED_PER_SECOND("achievedPerSecond", "commits/s", Use.EXPORTED),
+
   // Replicas
 
   PREDICTED_P50_NS(
@@ -196,6 +206,8 @@ public enum Metric {
   /** The factor that corrects JMH's score for the time in which the writers were idle. */
   SCORE_CORRECTION("scoreCorrection", "ratio", Use.RAW),
 
+  /** How far two scores may differ that JMH's CSV rounds to this one. */
+  ROUNDING_PERCENT("roundingPercent", "percent", Use.STORED),
   /** The score of a benchmark from JMH's own JSON, in the mode thrpt. */
   OPERATIONS_PER_SECOND("operationsPerSecond", "ops/s", Use.GATED),
   /** The score of a benchmark from JMH's own JSON, in the modes avgt, sample and ss. */
@@ -247,11 +259,9 @@ public enum Metric {
     return Stream.of(values()).filter(metric -> metric.is(use)).toList();
   }
 
-  /** Returns the gated metrics that Ackmark measures itself. */
+  /** Returns the gated metrics that a profile can choose. */
   public static List<Metric> ofLogs() {
-    return all(Use.GATED).stream()
-        .filter(it -> it != OPERATIONS_PER_SECOND && it != OPERATION_NS)
-        .toList();
+    return all(Use.GATED).stream().filter(it -> !it.further()).toList();
   }
 
   public String label() {

@@ -24,6 +24,9 @@ public record Point(
     int recordBytes,
     Parameters params) {
 
+  /** The benchmark that sends records at a given rate. */
+  public static final String LOAD = "load";
+
   private static final String JMH_MODE = "jmhMode";
 
   public Point {
@@ -77,6 +80,9 @@ public record Point(
     if (jmhMode().isPresent()) {
       return writers == 1 ? variant : variant + ", " + writers + " threads";
     }
+    if (benchmark.equals(LOAD)) {
+      return variant + Replication.labelOf(this) + " load" + offeredWords();
+    }
     return "%s %s, %s writers (%s)"
         .formatted(variant + Replication.labelOf(this), benchmark, writers, threadKind.label());
   }
@@ -96,5 +102,20 @@ public record Point(
     return threadKind == ThreadKind.PLATFORM
         ? Integer.toString(writers)
         : writers + " " + threadKind.label();
+  }
+
+  /**
+   * Returns what tells the loads of one log apart, such as {@code " at 1,000/s"}; empty for others.
+   */
+  public String offeredWords() {
+    BackgroundPlace place = BackgroundPlace.of(this);
+    return params
+        .value("ratePerSecond")
+        .map(it ->
+            " at "
+                + (it instanceof Number rate ? Quantities.rate(rate.doubleValue()) : it)
+                + "/s"
+                + (place == BackgroundPlace.ALONE ? "" : ", " + place.label()))
+        .orElse("");
   }
 }

@@ -30,8 +30,14 @@ public record Quartiles(double lower, double median, double upper) {
     return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
   }
 
+  /** Returns the mean of the middle half of the values. */
+  public static double midmean(double... values) {
+    int trimmed = (values.length + 1) / 4;
+    return Arrays.stream(sorted(values), trimmed, values.length - trimmed).average().orElseThrow();
+  }
+
   /** Interpolates between two ranks. */
-  private static double quantile(double[] sorted, double share) {
+  public static double quantile(double[] sorted, double share) {
     double rank = share * (sorted.length - 1);
     int below = (int) rank;
     int above = Math.min(below + 1, sorted.length - 1);

@@ -121,12 +121,14 @@ public record Run(
 
   /**
    * Returns the metric by which a point is judged: the one declared in the profile before anything
-   * ran. A benchmark without commits has its own rate or time in place of commits per second.
+   * ran. A benchmark without commits has its own rate or time in place of commits per second, and a
+   * load with a fixed rate its response time.
    */
   public Metric primaryMetric(Point point) {
     Metric declared = point.jmhMetric().orElseGet(() -> primaryMetric(point.variant()));
     boolean rate = declared == Metric.COMMITS_PER_SECOND;
     return switch (point.benchmark()) {
+      case Point.LOAD -> Metric.RESPONSE_P99_NS;
       case "recovery" -> Metric.RECOVERY_NS;
       case "snapshot" -> Metric.SNAPSHOT_NS;
       case "store-reopen" -> Metric.REOPEN_NS;

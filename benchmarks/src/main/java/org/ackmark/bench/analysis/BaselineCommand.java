@@ -2,10 +2,17 @@ package org.ackmark.bench.analysis;
 
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.ackmark.bench.command.AckmarkCommand;
 import org.ackmark.bench.command.CommandGroup;
 import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.input.NearestName;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
+import org.ackmark.results.Quantities;
 import org.ackmark.results.baseline.Baseline;
 import org.ackmark.results.baseline.BaselineGate;
 import org.ackmark.results.baseline.BaselineStore;
@@ -66,24 +73,73 @@ final class BaselineCommand extends CommandGroup {
     @Option(
         names = "--accept",
         description =
-            "Make this run the level that later runs are compared with, even if it is worse."
-                + " Without this option, a run never lowers an established level.")
+            "Make this run the new level of the benchmarks that fail in it. Without this option, a"
+                + " run never lowers a level.")
     private boolean accept;
+
+    @Option(
+        names = "--benchmark",
+        paramLabel = "NAME",
+        description = "Accept this benchmark or variant instead, or 'all'; repeatable.")
+    private List<String> named = new ArrayList<>();
+
+    @Option(
+        names = "--margin",
+        paramLabel = "PERCENT",
+        description = "The gate's margin, which decides what fails.")
+    private String margin;
 
     @Override
     protected ExitCode run() {
       StoredRun stored = StoredRun.read(run);
       BaselineStore store = new BaselineStore(folder);
       if (accept) {
-        terminal.out().println("Accepted as the new level: " + store.accept(stored, name));
+        accept(stored, store);
+      } else if (!named.isEmpty() || margin != null) {
+        throw new UsageException("--benchmark and --margin choose what is accepted; add --accept");
       } else {
         terminal.out().println("Saved in " + store.promote(stored, name));
-        new BaselineGate(folder, name).caveat(stored, Instant.now()).ifPresent(terminal::note);
+        new BaselineGate(store, name).caveat(stored, Instant.now()).ifPresent(terminal::note);
       }
       store
           .of(stored, name)
           .ifPresent(baseline -> terminal.out().println(baseline.sentence(Instant.now())));
       return ExitCode.OK;
+    }
+
+    private void accept(StoredRun stored, BaselineStore store) {
+      List<Point> points =
+          named.isEmpty()
+              ? new BaselineGate(store, name)
+                  .toAccept(stored, new Comparisons(margin, null).margins(stored))
+              : named.stream()
+                  .filter(_ -> !named.contains("all"))
+                  .flatMap(it -> points(it, stored))
+                  .distinct()
+                  .toList();
+      Path copy = store.accept(stored, name, points);
+      String count =
+          points.isEmpty() ? "all benchmarks" : Quantities.count(points.size(), "benchmark");
+      terminal.out().println("Accepted as the new level of " + count + ": " + copy);
+      points.forEach(it -> terminal.out().println("  " + Wrapping.oneLine(it.title())));
+    }
+
+    private static Stream<Point> points(String name, StoredRun run) {
+      List<Point> all = run.observations().stream().map(Observation::point).distinct().toList();
+      List<Point> found =
+          all.stream()
+              .filter(it ->
+                  List.of(it.title(), it.benchmark(), it.variant(), it.variant().split(" ", 2)[0])
+                      .contains(name))
+              .toList();
+      if (found.isEmpty()) {
+        throw new UsageException(
+            "the run has no benchmark '"
+                + name
+                + "'; "
+                + NearestName.hint(name, all.stream().map(Point::title).toList()));
+      }
+      return found.stream();
     }
   }
 

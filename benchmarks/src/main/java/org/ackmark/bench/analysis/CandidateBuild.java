@@ -20,6 +20,7 @@ import org.ackmark.results.crash.LogInRun;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.verdict.SyncDoubts;
 import org.ackmark.results.verdict.Verdict;
 
 /** Collects the evidence on whether the build that a gate checks keeps its guarantees. */
@@ -35,7 +36,15 @@ final class CandidateBuild {
                 : speed.comparisons().stream().map(it -> it.candidate().name()))
             .collect(Collectors.toSet());
     this.run = run;
-    this.speed = speed;
+    this.speed =
+        SyncDoubts.of(RunDirectory.open(run.path()))
+            .dropped()
+            .map(it ->
+                speed.withNote(
+                    "the speed lacks the cost of durable syncs, so a change that adds syncs may"
+                        + " pass: "
+                        + it.reason()))
+            .orElse(speed);
     this.observations =
         run.observations().stream()
             .filter(it -> it.arm() == null || arms.contains(it.arm()))

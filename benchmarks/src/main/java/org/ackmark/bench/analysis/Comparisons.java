@@ -89,11 +89,11 @@ record Comparisons(String margin, Path calibration) {
 
   Margins margins(StoredRun run) {
     if (margin != null) {
-      return Margins.all(new Margin(percent(margin), "--margin"));
+      return Margins.all(Margin.given(percent(margin)));
     }
     Double ofRun = GateQuestion.of(run.run()).marginPercent();
     if (ofRun != null && calibration == null) {
-      return Margins.all(new Margin(ofRun, "--margin"));
+      return Margins.all(Margin.given(ofRun));
     }
     return calibration == null
         ? new CalibrationFile(Checkout.calibrations())
@@ -111,7 +111,7 @@ record Comparisons(String margin, Path calibration) {
    */
   static double percent(String text) {
     try {
-      return new Margin(number("margin", text), "--margin").percent();
+      return Margin.given(number("margin", text)).percent();
     } catch (IllegalArgumentException e) {
       throw new UsageException(
           "margin '" + text + "' is not a percentage above 0 and below 1000, such as 5%");

@@ -44,7 +44,7 @@ record LoadMetrics(
     Instant startedAt,
     LoadResult load)
     implements ObservationFactory.Attempt {
-  static final String BENCHMARK = "load";
+  static final String BENCHMARK = Point.LOAD;
   static final String CAPACITY = "capacityPerSecond";
 
   /** The time that the device needed for the window's records, of a log that never syncs. */
@@ -204,15 +204,16 @@ record LoadMetrics(
   }
 
   private void addResponse(ObservationBuilder builder) {
-    add(builder, "responseP50Ns", load.response().p50Ns());
-    add(builder, "responseP90Ns", load.response().p90Ns());
-    add(builder, "responseP95Ns", load.response().p95Ns());
-    add(builder, "responseP99Ns", load.response().p99Ns());
-    add(builder, "responseP999Ns", load.response().p999Ns());
-    add(builder, "responseMaxNs", load.response().maxNs());
+    add(builder, Metric.RESPONSE_P50_NS.label(), load.response().p50Ns());
+    add(builder, Metric.RESPONSE_P90_NS.label(), load.response().p90Ns());
+    add(builder, Metric.RESPONSE_P95_NS.label(), load.response().p95Ns());
+    add(builder, Metric.RESPONSE_P99_NS.label(), load.response().p99Ns());
+    add(builder, Metric.RESPONSE_P999_NS.label(), load.response().p999Ns());
+    add(builder, Metric.RESPONSE_MAX_NS.label(), load.response().maxNs());
     add(builder, "recordsBehind", load.offered() - load.acknowledgedInTime());
-    builder.metric("offeredPerSecond", result().readings().perSecond(load.offered()));
-    builder.metric("achievedPerSecond", load.achievedPerSecond());
+    builder.metric(
+        Metric.OFFERED_PER_SECOND.label(), result().readings().perSecond(load.offered()));
+    builder.metric(Metric.ACHIEVED_PER_SECOND.label(), load.achievedPerSecond());
   }
 
   private static void add(ObservationBuilder builder, String name, Long value) {

@@ -37,14 +37,14 @@ public record RateTrial(Observation observation, boolean disturbed) {
 
   /** Returns the response times; none if the load failed. */
   public Latency response() {
-    Long p999Ns = metric("responseP999Ns");
+    Long p999Ns = metric(Metric.RESPONSE_P999_NS.label());
     return new Latency(
-        metric("responseP50Ns"),
-        metric("responseP90Ns"),
-        metric("responseP95Ns"),
-        metric("responseP99Ns"),
+        metric(Metric.RESPONSE_P50_NS.label()),
+        metric(Metric.RESPONSE_P90_NS.label()),
+        metric(Metric.RESPONSE_P95_NS.label()),
+        metric(Metric.RESPONSE_P99_NS.label()),
         p999Ns,
-        metric("responseMaxNs"),
+        metric(Metric.RESPONSE_MAX_NS.label()),
         p999Ns == null ? "too few values" : null);
   }
 
@@ -88,8 +88,8 @@ public record RateTrial(Observation observation, boolean disturbed) {
   private boolean beyondAnyCpu() {
     double leftShare = 1 - Metric.CPU_COMPETITION_PERCENT.of(observation).orElse(0) / 100;
     return CpuLoss.competition(observation).isPresent()
-        && LoadMetrics.OVERLOAD_FACTOR * count("achievedPerSecond")
-            < leftShare * count("offeredPerSecond");
+        && LoadMetrics.OVERLOAD_FACTOR * count(Metric.ACHIEVED_PER_SECOND.label())
+            < leftShare * count(Metric.OFFERED_PER_SECOND.label());
   }
 
   /** Returns whether the rate was kept, and the objective met if {@code slo} is not null. */

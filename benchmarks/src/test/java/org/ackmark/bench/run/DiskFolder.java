@@ -1,11 +1,16 @@
 package org.ackmark.bench.run;
 
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.SyncPath;
+import org.ackmark.results.verdict.Verdict;
 
 /** A folder on the disk that the build is on: the usual temporary folder may be in memory. */
 public final class DiskFolder implements AutoCloseable {
@@ -20,6 +25,12 @@ public final class DiskFolder implements AutoCloseable {
   /** Returns the path of the folder. */
   public Path path() {
     return path;
+  }
+
+  /** Skips the test on a disk that drops syncs, as hosted runners do. */
+  public void assumeDurableSyncs() {
+    Verdict syncs = SyncPath.of(path, KernelFiles.live()).verdict();
+    assumeFalse(syncs instanceof Verdict.Failed, () -> "SKIPPED: " + syncs.sentence());
   }
 
   /** Writes a profile of short observations in it and returns its path. */

@@ -21,6 +21,7 @@ class DiskCheckCommandIT {
   @Tag("quick")
   void shouldSayNoByItsExitCode() throws IOException {
     try (DiskFolder folder = new DiskFolder()) {
+      folder.assumeDurableSyncs();
       Invocation check =
           Invocation.of(
               "check",
@@ -46,6 +47,7 @@ class DiskCheckCommandIT {
             files.resolve("w.yaml"),
             "version: 1\nfiles: {name: a, sync: fsync, syncRate: 10M/s, bytesPerSync: 1KiB}");
     try (DiskFolder folder = new DiskFolder()) {
+      folder.assumeDurableSyncs();
       Invocation check =
           Invocation.of(
               "check",
@@ -65,6 +67,7 @@ class DiskCheckCommandIT {
   @Test
   void shouldNameALimitWithItsAnswer() throws IOException {
     try (DiskFolder folder = new DiskFolder()) {
+      folder.assumeDurableSyncs();
       Invocation check =
           Invocation.of("check", "--time", "1s", "--allow-busy", "--dir", folder.path().toString());
       assertTrue(

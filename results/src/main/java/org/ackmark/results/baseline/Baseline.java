@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.function.Predicate;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.compare.Acceptance;
 import org.ackmark.results.compare.SessionComparison;
 import org.ackmark.results.files.StoredRun;
 
@@ -16,15 +18,20 @@ import org.ackmark.results.files.StoredRun;
  * @param fingerprint the machine of its latest runs
  * @param profileHash hash of the profile of its latest runs
  * @param runs oldest first, beginning with those from before a change of machine or profile
- * @param accepted the start of the latest run whose level a person accepted; null if there is none
+ * @param accepted the levels that people accepted, oldest first
  */
 public record Baseline(
-    String name, String fingerprint, String profileHash, List<StoredRun> runs, Instant accepted) {
+    String name,
+    String fingerprint,
+    String profileHash,
+    List<StoredRun> runs,
+    List<Acceptance> accepted) {
   /** The lifetime of a baseline after its last run, since machines are patched, moved and worn. */
   public static final Duration EXPIRY = Duration.ofDays(90);
 
   public Baseline {
     runs = List.copyOf(runs);
+    accepted = List.copyOf(accepted);
   }
 
   public enum State {
@@ -63,21 +70,34 @@ public record Baseline(
 
   /** Returns the index of the first run since the last acceptance. */
   int first() {
-    return accepted == null
-        ? 0
-        : (int) runs.stream().filter(run -> run.run().startedAt().isBefore(accepted)).count();
+    return accepted.isEmpty() ? 0 : accepted.getLast().run();
+  }
+
+  /** Lets a run be accepted a second time, with the same result. */
+  Baseline withoutAcceptanceOf(StoredRun run) {
+    List<Acceptance> others =
+        accepted.stream()
+            .filter(it -> !identity(runs.get(it.run())).equals(identity(run)))
+            .toList();
+    return new Baseline(name, fingerprint, profileHash, runs, others);
   }
 
   /** Returns the baseline without the runs that a candidate can't be compared with. */
   Baseline forJudging(StoredRun candidate) {
     Object own = identity(candidate);
-    List<StoredRun> others =
-        runs.stream()
-            .filter(
-                run -> !identity(run).equals(own) && run.run().status() != RunStatus.INTERRUPTED)
-            .filter(run -> run.run().claimsFigures() || !candidate.run().claimsFigures())
+    Predicate<StoredRun> usable =
+        run ->
+            !identity(run).equals(own)
+                && run.run().status() != RunStatus.INTERRUPTED
+                && (run.run().claimsFigures() || !candidate.run().claimsFigures());
+    List<Acceptance> shifted =
+        accepted.stream()
+            .map(it ->
+                new Acceptance(
+                    (int) runs.stream().limit(it.run()).filter(usable).count(), it.benchmarks()))
             .toList();
-    return new Baseline(name, fingerprint, profileHash, others, accepted);
+    return new Baseline(
+        name, fingerprint, profileHash, runs.stream().filter(usable).toList(), shifted);
   }
 
   /**

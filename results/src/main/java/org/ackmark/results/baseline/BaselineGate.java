@@ -1,12 +1,16 @@
 package org.ackmark.results.baseline;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.ci.GateResult;
+import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Effect;
 import org.ackmark.results.compare.JmhComparison;
@@ -33,15 +37,26 @@ public final class BaselineGate {
   private final BaselineStore store;
 
   public BaselineGate(Path root, String name) {
-    this.root = root;
+    this(new BaselineStore(root), name);
+  }
+
+  public BaselineGate(BaselineStore store, String name) {
+    this.root = store.root;
     this.name = name;
-    this.store = new BaselineStore(root);
+    this.store = store;
   }
 
   /**
    * Returns the verdict. A run passes only against a valid baseline, but can fail an expired one.
    */
   public GateResult judge(StoredRun run, Margins margins, Instant now) {
+    JsonNode rates = run.run().profile().path("ratesPerSecond");
+    if (rates.isArray() && rates.isEmpty()) {
+      return GateResult.failed(
+          run.run().profileName(),
+          run.environment(),
+          "a search tries other rates in each run; repeat ackmark load with --rate");
+    }
     Baseline baseline = store.of(run, name).map(found -> found.forJudging(run)).orElse(null);
     if (baseline == null) {
       return unable(run, store.whyNewSeries(run, name).orElse(null), missing(run));
@@ -71,6 +86,28 @@ public final class BaselineGate {
         : unable(run, "the baseline " + baseline.sentence(now), change(baseline, run));
   }
 
+  /** Returns the benchmarks that fail in this run, or else those that are under suspicion. */
+  public List<Point> toAccept(StoredRun run, Margins margins) {
+    List<Effect> judged =
+        store
+            .of(run, name)
+            .map(it -> it.withoutAcceptanceOf(run).forJudging(run))
+            .filter(it -> SessionComparison.enough(it.runs()))
+            .map(it -> compared(it, run, margins).judged())
+            .orElse(List.of());
+    List<Point> failed =
+        judged.stream()
+            .filter(it -> it.outcome().compareTo(Outcome.INCONCLUSIVE) < 0)
+            .map(Effect::point)
+            .toList();
+    return !failed.isEmpty()
+        ? failed
+        : judged.stream()
+            .filter(it -> it.exceedsMargin() && it.verdict() != ChangeKind.SAME)
+            .map(Effect::point)
+            .toList();
+  }
+
   /** Returns a warning if a promoted run is worse than the level, by the default margin. */
   public Optional<String> caveat(StoredRun run, Instant now) {
     Margins margins = Margins.all(Margin.DEFAULT);
@@ -97,7 +134,8 @@ public final class BaselineGate {
   }
 
   private Comparison compared(Baseline baseline, StoredRun run, Margins margins) {
-    return SeriesComparison.of(baseline.runs(), baseline.first(), run, margins, acceptance(run));
+    return SeriesComparison.of(
+        baseline.runs(), baseline.accepted(), run, margins, acceptance(run) + option(margins, run));
   }
 
   /** Without a known noise there is no verdict, but the user must hear of a loss. */
@@ -110,7 +148,7 @@ public final class BaselineGate {
 
   private Optional<String> loss(Comparison comparison, StoredRun run) {
     return comparison.judged().stream()
-        .filter(BaselineGate::beyondMargin)
+        .filter(it -> it.exceedsMargin() && it.verdict() != ChangeKind.SAME)
         .findFirst()
         .map(effect ->
             "%s is worse than the baseline (%s %s), which keeps its level unless you accept this one: %s"
@@ -121,10 +159,14 @@ public final class BaselineGate {
                     acceptance(run)));
   }
 
-  private static boolean beyondMargin(Effect effect) {
-    return effect.worse()
-        && Math.abs(Math.log1p(effect.effectPercent() / 100))
-            > Math.log1p(effect.marginPercent() / 100);
+  /** The same benchmarks must fail when the run is accepted. */
+  private static String option(Margins margins, StoredRun run) {
+    return run.observations().stream()
+        .limit(1)
+        .map(it -> margins.of(it.point(), run.run().primaryMetric(it.point())))
+        .filter(Margin::isGiven)
+        .map(it -> " --margin " + it.percent() + "%")
+        .collect(Collectors.joining());
   }
 
   private static String change(Baseline baseline, StoredRun run) {

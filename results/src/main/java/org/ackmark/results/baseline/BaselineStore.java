@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
@@ -23,6 +25,10 @@ import org.ackmark.results.Point;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
+import org.ackmark.results.compare.Acceptance;
+import org.ackmark.results.compare.Margin;
+import org.ackmark.results.compare.Margins;
+import org.ackmark.results.export.PointName;
 import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
@@ -34,9 +40,9 @@ import org.ackmark.results.json.JsonReader;
  * reported as {@link ResultsException}. Not thread-safe, and two processes must not add runs
  * concurrently.
  *
- * <p>Two optional files in a run's copy record what happened at its promotion. {@code follows}
- * names the directory of the machine and profile whose series the run continues. {@code accepted}
- * says that a person accepted the run's level.
+ * <p>Optional files in a run's copy record what happened at its promotion. {@code follows} names
+ * the directory of the machine and profile whose series the run continues. {@code order} has one
+ * byte for each run of the same time that was promoted before it. See also {@link AcceptedFile}.
  */
 public final class BaselineStore {
   private static final List<String> COPIED =
@@ -46,10 +52,10 @@ public final class BaselineStore {
 
   private static final Pattern SETUP = Pattern.compile("[A-Za-z0-9-]+_[A-Za-z0-9]+");
   private static final String FOLLOWS = "follows";
-  private static final String ACCEPTED = "accepted";
+  private static final String ORDER = "order";
   private static final int MAX_ID_LENGTH = 100;
 
-  private final Path root;
+  final Path root;
   private final Map<Path, StoredRun> alreadyRead = new HashMap<>();
   private final Map<Point, Point> points = new HashMap<>();
   private final Map<Parameters, Parameters> knobs = new HashMap<>();
@@ -73,21 +79,27 @@ public final class BaselineStore {
     return copy(run, name);
   }
 
-  /** Makes a run the level of a baseline, and copies it there unless it is there already. */
+  /** Accepts a run for the benchmarks that fail by the default margin. */
   public Path accept(StoredRun run, String name) {
+    return accept(
+        run, name, new BaselineGate(this, name).toAccept(run, Margins.all(Margin.DEFAULT)));
+  }
+
+  /**
+   * Makes a run the level of some benchmarks, or of all if there are none. Copies it unless it is
+   * there already.
+   */
+  public Path accept(StoredRun run, String name, List<Point> benchmarks) {
     requireName(name);
     requireValid(run);
     Path copy = copyOf(run, name).orElseGet(() -> copy(run, name));
-    DurableFile.replace(copy.resolve(ACCEPTED), new byte[0]);
-    for (StoredRun other : stored(setup(run), name, run.run().methodVersion())) {
-      if (other.run().startedAt().isAfter(run.run().startedAt())) {
-        try {
-          Files.deleteIfExists(other.path().resolve(ACCEPTED)); // it would overrule this one
-        } catch (IOException e) {
-          throw ResultsException.unwritable(other.path(), e);
-        }
-      }
-    }
+    Set<String> names = benchmarks.stream().map(PointName::of).collect(Collectors.toSet());
+    AcceptedFile.add(copy, names);
+    // A later acceptance would overrule this one.
+    stored(setup(run), name, run.run().methodVersion()).stream()
+        .dropWhile(it -> !it.path().equals(copy))
+        .skip(1)
+        .forEach(later -> AcceptedFile.remove(later, names));
     return copy;
   }
 
@@ -179,13 +191,12 @@ public final class BaselineStore {
         follows(own).flatMap(other -> read(other, name, method, own.getFirst().run().startedAt()));
     List<StoredRun> runs = new ArrayList<>(before.map(Baseline::runs).orElse(List.of()));
     runs.addAll(own);
-    Instant accepted =
-        own.reversed().stream()
-            .filter(run -> Files.exists(run.path().resolve(ACCEPTED)))
-            .map(run -> run.run().startedAt())
-            .findFirst()
-            .or(() -> before.map(Baseline::accepted))
-            .orElse(null);
+    List<Acceptance> accepted =
+        IntStream.range(0, runs.size())
+            .boxed()
+            .flatMap(i ->
+                AcceptedFile.read(runs.get(i).path()).map(it -> new Acceptance(i, it)).stream())
+            .toList();
     String[] hashes = setup.split("_", 2);
     return Optional.of(new Baseline(name, hashes[0], hashes[1], runs, accepted));
   }
@@ -223,7 +234,9 @@ public final class BaselineStore {
         }
       }
     }
-    runs.sort(Comparator.comparing(run -> run.run().startedAt()));
+    runs.sort(
+        Comparator.comparing((StoredRun run) -> run.run().startedAt())
+            .thenComparingLong(run -> run.path().resolve(ORDER).toFile().length()));
     return runs;
   }
 
@@ -282,6 +295,14 @@ public final class BaselineStore {
       follows.ifPresent(other ->
           DurableFile.replace(
               next.resolve(FOLLOWS), (other + "\n").getBytes(StandardCharsets.UTF_8)));
+      long earlier =
+          stored(setup(run), name).stream()
+              .filter(it -> it.run().startedAt().equals(run.run().startedAt()))
+              .count();
+      if (earlier > 0) { // the name of a JMH file may give only the day
+        DurableFile.replace(
+            next.resolve(ORDER), "+".repeat((int) earlier).getBytes(StandardCharsets.UTF_8));
+      }
       Files.move(next, copy);
     } catch (IOException e) {
       throw ResultsException.unwritable(copy, e);

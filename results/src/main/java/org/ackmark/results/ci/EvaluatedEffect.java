@@ -58,6 +58,9 @@ record EvaluatedEffect(Comparison comparison, Effect effect) {
 
   String title() {
     Point point = effect.point();
+    if (point.jmhMode().isPresent()) {
+      return point.title();
+    }
     Stream<String> named =
         Stream.of(
             point.variant(),

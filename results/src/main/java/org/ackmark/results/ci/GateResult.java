@@ -68,6 +68,14 @@ public record GateResult(
         profileName, environment, judged, problem == null ? null : why, failed, kept);
   }
 
+  public GateResult withNote(String note) {
+    List<Comparison> noted =
+        comparisons.stream()
+            .map(it -> it.withNotes(Stream.concat(Stream.of(note), it.notes().stream()).toList()))
+            .toList();
+    return new GateResult(profileName, environment, noted, problem, failed, guarantee);
+  }
+
   public Outcome outcome() {
     if (guarantee instanceof Verdict.Failed) {
       return Outcome.BROKEN;

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.ackmark.results.compare.Comparison;
+import org.ackmark.results.compare.Design;
 import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.compare.Side;
 import org.ackmark.results.environment.MachineLines;
@@ -21,7 +22,7 @@ import org.ackmark.results.report.svg.Element;
  *
  * <p>A final test case holds the overall verdict. It is reported as an error if the check failed or
  * was inconclusive. Without this case, a suite in which every benchmark was skipped would appear to
- * pass.
+ * pass. A night that the next ones will decide is only skipped, since its job passes.
  *
  * <p>The XML satisfies the schemas of both Surefire and Jenkins' xUnit plugin. The {@code time}
  * attribute is always 0, and is written only because the schemas require it.
@@ -44,7 +45,13 @@ public final class JUnitReport {
     List<EvaluatedEffect> judged =
         result.comparisons().stream().flatMap(EvaluatedEffect::of).toList();
     Outcome outcome = result.outcome();
-    boolean error = Set.of(Outcome.BROKEN, Outcome.FAILED, Outcome.INCONCLUSIVE).contains(outcome);
+    boolean pending =
+        outcome == Outcome.INCONCLUSIVE
+            && count(judged, Outcome.INCONCLUSIVE) > 0
+            && result.comparisons().stream()
+                .allMatch(it -> it.design() == Design.SESSIONS && it.verdict() != null);
+    boolean error =
+        !pending && Set.of(Outcome.BROKEN, Outcome.FAILED, Outcome.INCONCLUSIVE).contains(outcome);
     Element properties = Element.of("properties");
     properties()
         .forEach((name, value) ->
@@ -55,7 +62,9 @@ public final class JUnitReport {
             .with("tests", Integer.toString(judged.size() + 1))
             .with("failures", Integer.toString(count(judged, Outcome.REGRESSED)))
             .with("errors", Integer.toString(count(judged, Outcome.FAILED) + (error ? 1 : 0)))
-            .with("skipped", Integer.toString(count(judged, Outcome.INCONCLUSIVE)))
+            .with(
+                "skipped",
+                Integer.toString(count(judged, Outcome.INCONCLUSIVE) + (pending ? 1 : 0)))
             .with("time", "0")
             .add(properties);
     for (EvaluatedEffect effect : judged) {
@@ -66,7 +75,8 @@ public final class JUnitReport {
         error
             ? problem(
                 "error", outcome.name().toLowerCase(Locale.ROOT), result.sentenceWithEvidence())
-            : Element.of("system-out").text(outcome + ": " + result.sentenceWithEvidence());
+            : Element.of(pending ? "skipped" : "system-out")
+                .text(outcome + ": " + result.sentenceWithEvidence());
     return suite.add(testCase(VERDICT, "gate", verdict));
   }
 

@@ -1,6 +1,7 @@
 package org.ackmark.results.compare;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -131,8 +132,12 @@ public final class ComparisonTable {
     List<String> parts =
         judged.stream()
             .filter(e -> e.detectablePercent() != null)
+            .sorted(Comparator.comparing(Effect::detectablePercent).reversed())
             .map(e -> EffectCells.title(e) + " " + Quantities.percent(e.detectablePercent()))
             .toList();
+    if (comparison.design() == Design.SESSIONS) {
+      return "the smallest loss that this noise shows: " + String.join(", ", parts);
+    }
     return String.format(
         Locale.ROOT,
         "with this noise, %.0f of 100 comparisons would detect a change of: %s",
@@ -169,7 +174,10 @@ public final class ComparisonTable {
     return switch (comparison.verdict()) {
       case REGRESSED -> "REGRESSED: " + named(ChangeKind.REGRESSED);
       case IMPROVED -> "IMPROVED: " + named(ChangeKind.IMPROVED);
-      case SAME -> "SAME: no primary metric is worse by more than its margin";
+      case SAME ->
+          judged.stream().anyMatch(Effect::mayExceedMargin)
+              ? "SAME: no lasting loss beyond the margins that the noise allows"
+              : "SAME: no primary metric is worse by more than its margin";
       case INCONCLUSIVE -> {
         String named = named(ChangeKind.INCONCLUSIVE);
         yield "INCONCLUSIVE: " + (named.isEmpty() ? "see the notes" : named);

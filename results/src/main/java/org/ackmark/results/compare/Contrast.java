@@ -58,7 +58,7 @@ record Contrast(Run run, Coverage one, Coverage other) {
   /** Estimates the primary metrics, or else the secondary metrics that both sides have. */
   List<LogEffect> effects(boolean primaries, Estimator estimator) {
     List<LogEffect> effects = new ArrayList<>();
-    List<Metric> shown = JmhRun.isProfile(run.profile()) ? List.of() : Metric.ofLogs();
+    List<Metric> shown = JmhRun.isProfile(run.profile()) ? List.of() : Metric.all(Metric.Use.GATED);
     for (Point point : points()) {
       Metric primary = run.primaryMetric(point);
       if (primaries) {

@@ -71,7 +71,8 @@ final class Coverage {
       }
     }
     int absent = whole - present.getOrDefault(point, 0);
-    if (absent > 0 && point.jmhMode().isEmpty()) { // each benchmark of JMH has its own fork count
+    // Each benchmark of JMH has its own fork count, and each rate of a load its own block.
+    if (absent > 0 && point.jmhMode().isEmpty() && !point.benchmark().equals(Point.LOAD)) {
       parts.add("did not run in %s of %s blocks".formatted(absent, whole));
     }
     return parts.isEmpty() ? null : side + " " + String.join(", ", parts);

@@ -22,7 +22,8 @@ import org.ackmark.results.Point;
  * @param marginPercent the largest change that counts as irrelevant
  * @param marginSource where the margin comes from
  * @param noisePercent the standard deviation between paired measurements, or between runs
- * @param detectablePercent the smallest change that could be detected at this noise
+ * @param detectablePercent the smallest change that could be detected at this noise; against a
+ *     baseline, the loss that three runs must exceed
  * @param verdict the verdict; absent if the metric is not primary or nothing can be concluded
  * @param moreSamples the estimated number of further rounds or runs needed for a verdict; absent if
  *     more would not help or are not needed
@@ -61,5 +62,20 @@ public record Effect(
   /** Returns whether the metric changed for the worse. */
   public boolean worse() {
     return effectPercent != null && effectPercent != 0 && (effectPercent > 0) != higherIsBetter;
+  }
+
+  /** Returns whether the interval leaves room for a loss beyond the margin. */
+  boolean mayExceedMargin() {
+    return exceedsMargin(higherIsBetter ? lowPercent : highPercent);
+  }
+
+  /** Returns whether the estimate is a loss beyond the margin. */
+  public boolean exceedsMargin() {
+    return exceedsMargin(effectPercent);
+  }
+
+  private boolean exceedsMargin(Double percent) {
+    return percent != null
+        && (higherIsBetter ? -1 : 1) * Math.log1p(percent / 100) > Math.log1p(marginPercent / 100);
   }
 }

@@ -39,16 +39,19 @@ public final class EffectCells {
 
   private static String log(Point point) {
     return new RowNames(List.of(point)).of(point)
-        + (Zoning.of(point).filter(Zoning::emulated).isPresent() ? " (emulated)" : "");
+        + (Zoning.of(point).filter(Zoning::emulated).isPresent() ? " (emulated)" : "")
+        + point.offeredWords();
   }
 
   static String title(Effect effect) {
     Point point = effect.point();
     return point.jmhMode().isPresent()
         ? point.title()
-        : log(point)
-            + (point.benchmark().equals("commit") ? " " : " " + point.benchmark() + " ")
-            + point.writersLabel();
+        : point.benchmark().equals(Point.LOAD)
+            ? log(point)
+            : log(point)
+                + (point.benchmark().equals("commit") ? " " : " " + point.benchmark() + " ")
+                + point.writersLabel();
   }
 
   /**

@@ -52,7 +52,7 @@ final class Family {
     }
     boolean chance = beyond(e);
     Integer more = hidden ? null : chance ? moreAgainstChance(e, family) : more(e);
-    String why = hidden ? blind(e) : chance ? chance(pAdjusted, family) : reaches(e);
+    String why = hidden ? e.margin().whyBlind() : chance ? chance(pAdjusted, family) : reaches(e);
     return effect(e, true, pAdjusted, verdict, more, why);
   }
 
@@ -124,11 +124,6 @@ final class Family {
     return e.interval().low() > margin || e.interval().high() < -margin;
   }
 
-  private static String blind(LogEffect e) {
-    return "a margin of %s is too wide to detect a 20 %% slowdown: calibrate again, with more blocks or a quieter machine, or set --margin"
-        .formatted(Margin.range(e.margin().percent()));
-  }
-
   private String chance(double pAdjusted, int family) {
     return String.format(
         Locale.ROOT,
@@ -144,9 +139,7 @@ final class Family {
           Quantities.count(e.samples(), blocksPerSample > 1 ? "JVM set" : paired ? "block" : "run");
       return samples + (e.samples() == 1 ? " is" : " are") + " too few for a confidence interval";
     }
-    if (!paired) { // SupportedMargin advises one margin for the whole suite
-      return "the confidence interval lies partly beyond the margin";
-    }
+
     double worst = Math.max(loss(e, e.interval().low()), loss(e, e.interval().high()));
     return String.format(
         Locale.ROOT,

@@ -40,7 +40,7 @@ public final class JmhComparison {
   private JmhComparison(List<StoredRun> base, List<StoredRun> candidate, Margins margins) {
     this.base = new JmhForks("base", base);
     this.candidate = new JmhForks("candidate", candidate);
-    this.margins = margins;
+    this.margins = margins.forRounding(List.of(base.getLast(), candidate.getLast()));
     this.byFile = base.size() >= SessionComparison.MIN_RUNS;
   }
 
@@ -99,7 +99,7 @@ public final class JmhComparison {
     double[] before = base.forks(point);
     double[] after = candidate.forks(point);
     return few(Math.min(before.length, after.length))
-        ? Reference.mean(after) - Reference.mean(before)
+        ? Spread.mean(after) - Spread.mean(before)
         : 0;
   }
 
@@ -114,12 +114,12 @@ public final class JmhComparison {
     }
     int samples = Math.min(before.length, after.length);
     boolean enough = byFile ? before.length >= SessionComparison.MIN_RUNS : samples >= MIN_FORKS;
-    double change = Reference.mean(after) - Reference.mean(before);
+    double change = Spread.mean(after) - Spread.mean(before);
     return new LogEffect(
         named,
         metric,
-        Math.exp(Reference.mean(before)),
-        Math.exp(Reference.mean(after)),
+        Math.exp(Spread.mean(before)),
+        Math.exp(Spread.mean(after)),
         samples,
         change,
         enough
@@ -165,7 +165,7 @@ public final class JmhComparison {
     JmhSettings.note(changes).ifPresent(notes::add);
     String machine = byFile ? "one machine" : "one quiet machine, and n counts forks";
     notes.add(JmhRun.CAVEAT + "; the verdict assumes " + machine);
-    SupportedMargin.note(effects).ifPresent(notes::add);
+
     List<Effect> open =
         effects.stream()
             .filter(e -> e.verdict() == ChangeKind.INCONCLUSIVE && e.samples() > 0)

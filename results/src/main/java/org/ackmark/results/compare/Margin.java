@@ -17,6 +17,9 @@ public record Margin(double percent, String source, boolean blind) {
   /** The margin used if there is no calibration and the user sets none. */
   public static final Margin DEFAULT = new Margin(10, "default");
 
+  private static final String GIVEN = "--margin";
+  private static final String ROUNDED = "widened for rounding";
+
   public Margin {
     if (!(percent > 0 && percent < 1000)) {
       throw new IllegalArgumentException("percent=" + percent + ", must be above 0 and below 1000");
@@ -37,5 +40,31 @@ public record Margin(double percent, String source, boolean blind) {
   public static String range(double percent) {
     return String.format(
         Locale.ROOT, "%+.1f to %+.1f %%", -100 * percent / (100 + percent), percent);
+  }
+
+  /** Returns the user's own margin, which no noise widens. */
+  public static Margin given(double percent) {
+    return new Margin(percent, GIVEN);
+  }
+
+  public boolean isGiven() {
+    return source.equals(GIVEN);
+  }
+
+  /**
+   * Returns a margin that also covers rounded scores, and passes none, if their error nears this
+   * one.
+   */
+  Margin forRounding(double errorPercent) {
+    double both = percent + errorPercent + percent * errorPercent / 100;
+    return errorPercent < percent / 4 ? this : new Margin(Math.min(999, both), ROUNDED, true);
+  }
+
+  String whyBlind() {
+    return source.equals(ROUNDED)
+        ? "the CSV's six decimals are too few for a verdict: run JMH with -tu ns, a larger unit for"
+            + " a rate, or -rf json"
+        : "a margin of %s is too wide to detect a 20 %% slowdown: calibrate again, with more blocks or a quieter machine, or set --margin"
+            .formatted(range(percent));
   }
 }

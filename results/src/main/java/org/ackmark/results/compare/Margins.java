@@ -1,7 +1,11 @@
 package org.ackmark.results.compare;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Point;
+import org.ackmark.results.files.StoredRun;
 
 /**
  * Supplies the largest change that a regression check tolerates for each benchmark and metric. The
@@ -13,5 +17,17 @@ public interface Margins {
 
   static Margins all(Margin margin) {
     return (point, metric) -> margin;
+  }
+
+  /** Returns margins with which the rounding of these runs' scores decides no verdict. */
+  default Margins forRounding(List<StoredRun> runs) {
+    Map<Point, Double> errors = new HashMap<>();
+    runs.stream()
+        .flatMap(run -> run.observations().stream())
+        .forEach(it ->
+            Metric.ROUNDING_PERCENT
+                .of(it)
+                .ifPresent(error -> errors.merge(it.point(), error, Math::max)));
+    return (point, metric) -> of(point, metric).forRounding(errors.getOrDefault(point, 0.0));
   }
 }

@@ -177,7 +177,7 @@ public final class SessionComparison {
     if (overall.advice() != null) {
       notes.add(overall.advice());
     }
-    SupportedMargin.note(primaries).ifPresent(notes::add);
+
     notes.addAll(lastNotes);
     return Comparison.of(run, design, side("base", base), side("candidate", candidate))
         .blocks(candidate.size())
@@ -249,7 +249,11 @@ public final class SessionComparison {
   record Estimate(double center, Interval interval, double p, double deviation) {}
 
   private LogEffect bySession(Point point, Metric metric) {
-    double[] before = baseValues.sessions(point, metric);
+    return bySession(point, metric, baseValues);
+  }
+
+  LogEffect bySession(Point point, Metric metric, RunValues reference) {
+    double[] before = reference.sessions(point, metric);
     double[] after = candidateValues.sessions(point, metric);
     return before.length < MIN_RUNS || after.length == 0
         ? none(point, metric, before, after)
@@ -299,13 +303,25 @@ public final class SessionComparison {
     return LogEffect.none(point, metric, before, after, margins.of(point, metric), why, gaps);
   }
 
-  LogEffect effect(Point point, Metric metric, double[] before, double[] after, Estimate estimate) {
+  private LogEffect effect(
+      Point point, Metric metric, double[] before, double[] after, Estimate estimate) {
+    return effect(
+        point,
+        metric,
+        Spread.median(before),
+        Spread.median(after),
+        Math.min(before.length, after.length),
+        estimate);
+  }
+
+  LogEffect effect(
+      Point point, Metric metric, double before, double after, int samples, Estimate estimate) {
     return new LogEffect(
         point,
         metric,
-        Math.exp(Spread.median(before)),
-        Math.exp(Spread.median(after)),
-        Math.min(before.length, after.length),
+        Math.exp(before),
+        Math.exp(after),
+        samples,
         estimate.center,
         estimate.interval,
         estimate.p,

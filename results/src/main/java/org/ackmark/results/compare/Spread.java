@@ -3,7 +3,7 @@ package org.ackmark.results.compare;
 import java.util.Arrays;
 import org.ackmark.results.Quartiles;
 
-/** Computes the median and the standard deviation of a sample. */
+/** Computes the mean, the median and the standard deviation of a sample. */
 final class Spread {
   private Spread() {}
 
@@ -14,8 +14,12 @@ final class Spread {
 
   /** Returns the sample standard deviation; 0 for a single value. */
   static double standardDeviation(double[] values) {
-    double mean = Arrays.stream(values).average().orElse(0);
+    double mean = mean(values);
     double squares = Arrays.stream(values).map(v -> (v - mean) * (v - mean)).sum();
     return values.length < 2 ? 0 : Math.sqrt(squares / (values.length - 1));
+  }
+
+  static double mean(double[] values) {
+    return Arrays.stream(values).average().orElse(0);
   }
 }

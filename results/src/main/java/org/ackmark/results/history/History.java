@@ -3,6 +3,8 @@ package org.ackmark.results.history;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.stream.IntStream;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.ResultsException;
@@ -41,7 +43,11 @@ public record History(List<Series> series, List<LeftOut> leftOut) {
   public History searched(double minMagnitude) {
     // Each value of each series is a chance of a false change (Bonferroni).
     double maxPValue = Math.min(ChangePoints.MAX_P_VALUE, FALSE_CHANGES / values());
-    return with(series.stream().map(one -> one.searched(maxPValue, minMagnitude)).toList());
+    List<NavigableSet<Integer>> gated = GatedLosses.of(series);
+    return with(
+        IntStream.range(0, series.size())
+            .mapToObj(i -> series.get(i).searched(maxPValue, minMagnitude, gated.get(i)))
+            .toList());
   }
 
   int values() {

@@ -5,7 +5,9 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import org.ackmark.results.Point;
 import org.ackmark.results.stats.ChangePoint;
 import org.ackmark.results.stats.ChangePoints;
@@ -62,18 +64,30 @@ public record Series(
     return validSessions().size() >= MIN_RUNS;
   }
 
-  /** Returns a copy with the change points above a relative size: 0.05 is 5 %. */
-  Series searched(double maxPValue, double minMagnitude) {
+  /**
+   * Returns a copy with the change points above a relative size: 0.05 is 5 %.
+   *
+   * @param gated where the gate's losses began; each replaces a loss that is found next to it
+   */
+  Series searched(double maxPValue, double minMagnitude, NavigableSet<Integer> gated) {
     if (!enough()) {
       return this;
     }
     List<Session> valid = validSessions();
     double[] values = valid.stream().mapToDouble(Session::value).toArray();
-    List<Change> found =
-        ChangePoints.of(values, ChangePoints.WINDOW, maxPValue, minMagnitude).stream()
-            .map(point -> change(valid, point))
-            .toList();
-    return withChanges(found);
+    List<ChangePoint> found = ChangePoints.of(values, ChangePoints.WINDOW, maxPValue, minMagnitude);
+    NavigableSet<Integer> indexes = new TreeSet<>(gated);
+    found.stream()
+        .filter(it ->
+            !change(valid, it).worse() || gated.subSet(it.index() - 2, it.index() + 3).isEmpty())
+        .forEach(it -> indexes.add(it.index()));
+    boolean agree = found.stream().map(ChangePoint::index).toList().containsAll(gated);
+    return withChanges(
+        (agree ? found : ChangePoints.at(values, indexes))
+            .stream()
+                .filter(it -> agree || it.magnitude() > minMagnitude)
+                .map(it -> change(valid, it))
+                .toList());
   }
 
   /** Returns a copy with each annotation attached to the first run that started at or after it. */

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +28,7 @@ public final class JmhResults {
       List.of("forks", "jvm", "jvmArgs", "primaryMetric", "secondaryMetrics");
 
   /** It also fits JMH's text table, which is then refused without a parser's message. */
-  private static final String CSV = "(?s)\\W*Benchmark.*";
+  private static final String CSV = "(?s)([^\\[{\r\n]*[,;])?\\W*Benchmark.*";
 
   private JmhResults() {}
 
@@ -71,7 +70,7 @@ public final class JmhResults {
 
   private static String start(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(4096), StandardCharsets.UTF_8);
+      return JmhCsv.text(in.readNBytes(4096));
     } catch (IOException _) {
       return ""; // reading it will report the error
     }

@@ -7,8 +7,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,10 +14,13 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Parameters;
@@ -55,7 +56,10 @@ public record JmhRun(Run run, List<Observation> observations) {
   private static final String UNKNOWN = "unknown";
   private static final int METHOD_VERSION = 1;
   private static final int ID_DIGITS = 6;
-  private static final Pattern DATE = Pattern.compile("\\d{4}-\\d{2}-\\d{2}");
+  private static final Pattern DATE =
+      Pattern.compile(
+          "(\\d{4}-\\d{2}-\\d{2})(?:[T_"
+              + " -]([01]\\d|2[0-3])[-:._]([0-5]\\d)(?:[-:._]([0-5]\\d))?(?!\\d))?");
 
   public JmhRun {
     observations = List.copyOf(observations);
@@ -83,8 +87,13 @@ public record JmhRun(Run run, List<Observation> observations) {
           for (JmhFork fork : JmhFork.of(result)) {
             int block = forks.merge(point, 1, Integer::sum) - 1;
             metrics.put(point.variant(), fork.metric().label());
-            observations.add(
-                observation(Observation.of(point, block, i).knobs(settings), fork, date));
+            ObservationBuilder builder = Observation.of(point, block, i).knobs(settings);
+            String rounding = Metric.ROUNDING_PERCENT.label();
+            result
+                .path("primaryMetric")
+                .optional(rounding)
+                .ifPresent(it -> builder.metric(rounding, it.asDouble()));
+            observations.add(observation(builder, fork, date));
           }
         }
       } catch (IllegalArgumentException e) {
@@ -213,12 +222,16 @@ public record JmhRun(Run run, List<Observation> observations) {
         .ended(RunStatus.COMPLETE, null, date);
   }
 
-  /** Returns the date in the name of a file or directory. */
+  /** Returns the date in the name of a file or directory, with any time that follows it. */
   public static Optional<Instant> dateIn(Path path) {
     Matcher named = DATE.matcher(String.valueOf(path.getFileName()));
     while (named.find()) {
       try {
-        return Optional.of(LocalDate.parse(named.group()).atStartOfDay(ZoneOffset.UTC).toInstant());
+        String time =
+            IntStream.of(2, 3, 4)
+                .mapToObj(it -> Objects.requireNonNullElse(named.group(it), "00"))
+                .collect(Collectors.joining(":"));
+        return Optional.of(Instant.parse(named.group(1) + "T" + time + "Z"));
       } catch (DateTimeParseException _) {
         // some other number
       }

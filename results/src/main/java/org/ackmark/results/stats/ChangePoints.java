@@ -80,6 +80,11 @@ public final class ChangePoints {
       }
       start = Math.max(last, start + window / 2);
     }
+    return at(series, indexes);
+  }
+
+  /** Tests the changes at these indexes, each between its neighbours. */
+  public static List<ChangePoint> at(double[] series, NavigableSet<Integer> indexes) {
     List<ChangePoint> points = new ArrayList<>();
     for (int index : indexes) {
       int from = before(indexes, index);

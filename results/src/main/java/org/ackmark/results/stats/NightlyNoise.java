@@ -1,127 +1,96 @@
 package org.ackmark.results.stats;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.ackmark.results.Checks;
+import java.util.stream.DoubleStream;
+import org.ackmark.results.Quartiles;
 
 /**
- * The noise between the runs of a series, estimated so that a step or a drift in the series does
- * not pass for noise and hide itself. Immutable.
+ * The noise between the runs of one benchmark. Immutable.
  *
- * <p>The series is cut at its steps. The estimate is the standard deviation within the pieces or,
- * if that gives a narrower interval, the one from successive differences, which a drift hardly
- * changes. Choosing makes intervals slightly too narrow.
- *
- * @param deviation the standard deviation of one run
- * @param degrees its degrees of freedom, which need not be whole
+ * @param deviation the standard deviation of one run, which rare outliers hardly raise
+ * @param degrees its degrees of freedom; 0 if nothing is known
+ * @param worst how far the slowest run lay from its level
  */
-public record NightlyNoise(double deviation, double degrees) {
+public record NightlyNoise(double deviation, int degrees, double worst) {
   /** Older runs say little about today's machine. */
-  private static final int MAX_RUNS = 30;
+  static final int MAX_RUNS = 30;
 
-  /** Normal noise exceeds five times its median difference less than once in 1,000 runs. */
-  private static final double STEP_IN_MEDIANS = 5;
+  /** A speed is usual if one run in five has it, or is slower. */
+  static final double USUAL = 0.8;
 
-  /** With so many degrees of freedom, a benchmark needs no help from the rest of its suite. */
-  private static final int ENOUGH_DEGREES = 20;
+  /** An outlier counts as at most so many times the usual distance from the level. */
+  private static final double MAX_OUTLIER = 2.5;
 
-  /** One or two runs may be outliers, so they are tested against heavy tails: t with 3 or 6. */
-  private static final int DEGREES_PER_LONE_RUN = 3;
+  /** A benchmark with fewer degrees of freedom gets the rest from its suite. */
+  private static final int ENOUGH_DEGREES = 40;
 
-  /** After so many runs a lone reference is believed, or a loss just after it would never fail. */
-  private static final int LASTING_RUNS = 5;
-
-  /** No outlier is believed beyond so many deviations, however large the suite. */
-  private static final double MAX_OUTLIER = 25;
-
-  private static final double CONFIDENCE = 0.95;
+  /** A deviation with one degree of freedom is hardly ever too low by more than this factor. */
+  private static final double MAX_UNDERESTIMATE = 24;
 
   /** Quantiles by degrees of freedom, of which there are few. Each costs a numerical search. */
-  private static final Map<Double, Double> QUANTILES = new ConcurrentHashMap<>();
+  private static final Map<Integer, Double> QUANTILES = new ConcurrentHashMap<>();
 
   /**
-   * Estimates the noise from the latest values of a series, which is given oldest first.
+   * Estimates the noise within levels, so that a step does not hide itself.
    *
-   * @param judged the number of latest values that may have a level of their own
-   * @param minStep the largest difference that is never a step
-   * @throws IllegalArgumentException if there are fewer than 3 other values, or one is not finite
+   * @param costs oldest first; higher is worse
+   * @param ends the index at which each level ends, ascending
    */
-  public static NightlyNoise of(double[] series, int judged, double minStep) {
-    Checks.values("series", series, 3 + judged);
-    double[] values =
-        Arrays.copyOfRange(series, Math.max(0, series.length - MAX_RUNS), series.length);
-    double step = Math.max(minStep, STEP_IN_MEDIANS * medianDifference(values));
-    double withinPieces = 0;
-    double successive = 0;
-    int pairs = 0;
-    int start = 0;
-    for (int i = 1; i <= values.length; i++) {
-      boolean cut = i == values.length || i == values.length - judged;
-      if (!cut && Math.abs(values[i] - values[i - 1]) <= step) {
-        successive += Math.pow(values[i] - values[i - 1], 2);
-        pairs++;
-      } else {
-        withinPieces += squares(Arrays.copyOfRange(values, start, i));
-        start = i;
+  static NightlyNoise of(double[] costs, List<Integer> ends) {
+    DoubleStream.Builder found = DoubleStream.builder();
+    int degrees = 0;
+    int from = Math.max(0, ends.getLast() - MAX_RUNS);
+    for (int end : ends) {
+      if (end - from > 1) {
+        double level = Quartiles.midmean(Arrays.copyOfRange(costs, from, end));
+        Arrays.stream(costs, from, end).forEach(it -> found.add(it - level));
+        degrees += end - from - 1;
       }
+      from = Math.max(from, end);
     }
-    NightlyNoise plain = new NightlyNoise(Math.sqrt(withinPieces / pairs), pairs);
-    // Neighbouring differences share a value, so they are worth fewer degrees (Satterthwaite).
-    NightlyNoise local =
-        new NightlyNoise(Math.sqrt(successive / pairs / 2), 2.0 * pairs * pairs / (3 * pairs - 1));
-    return local.reach() < plain.reach() ? local : plain;
+    if (degrees == 0) {
+      return new NightlyNoise(0, 0, 0);
+    }
+    double[] offsets = found.build().sorted().toArray();
+    double[] distances = Arrays.stream(offsets).map(Math::abs).sorted().toArray();
+    // A fast run raises no alarm, so a second speed must be more frequent to count on that side.
+    double usual =
+        Math.max(Quartiles.quantile(offsets, USUAL), Quartiles.quantile(distances, 2.0 / 3));
+    double squares =
+        Arrays.stream(distances).map(it -> Math.pow(Math.min(it, MAX_OUTLIER * usual), 2)).sum();
+    return new NightlyNoise(Math.sqrt(squares / degrees), degrees, offsets[offsets.length - 1]);
   }
 
   /**
-   * Fills up the degrees of freedom of a short series with the noise of its suite, at most one for
-   * each other benchmark. The deviation never falls, since this benchmark may be the noisiest.
-   * After G. K. Smyth, "Linear Models and Empirical Bayes Methods" (2004).
+   * Raises the noise of a short series towards that of its suite, since a few runs may agree by
+   * chance. It never falls. After G. K. Smyth, "Linear Models and Empirical Bayes Methods" (2004).
    */
-  public NightlyNoise among(int others, double theirDeviation) {
-    double lent = Math.clamp(ENOUGH_DEGREES - degrees, 0, others);
-    double squares = degrees * deviation * deviation + lent * theirDeviation * theirDeviation;
-    double pooled = Math.sqrt(squares / (degrees + lent));
-    return new NightlyNoise(Math.max(deviation, pooled), degrees + lent);
+  NightlyNoise among(int others, double theirDeviation) {
+    if (degrees == 0) {
+      return this;
+    }
+    int lent = Math.clamp(ENOUGH_DEGREES - degrees, 0, others);
+    double believed =
+        Math.clamp(theirDeviation, deviation, deviation * (1 + MAX_UNDERESTIMATE / degrees));
+    double squares = degrees * deviation * deviation + lent * believed * believed;
+    return new NightlyNoise(Math.sqrt(squares / (degrees + lent)), degrees + lent, worst);
   }
 
-  /** Returns the 95 % confidence interval of a difference between the means of so many runs. */
-  public Interval interval(double difference, int before, int after) {
-    double reach = reach() * weight(before, after);
+  /** Returns the 95 % interval of a difference, whose standard error is so many deviations. */
+  public Interval interval(double difference, double weight) {
+    if (degrees == 0) {
+      return Interval.unbounded();
+    }
+    double reach =
+        deviation * weight * QUANTILES.computeIfAbsent(degrees, it -> Student.critical(it, 0.95));
     return new Interval(difference - reach, difference + reach);
   }
 
-  /** Returns the two-sided p value of a difference between the means of so many runs. */
-  public double pValue(double difference, int before, int after) {
-    int runs = Math.min(before, after);
-    boolean lone =
-        runs <= 2 && after < LASTING_RUNS && Math.abs(difference) < MAX_OUTLIER * deviation;
-    double error = deviation * weight(before, after);
-    double tails = DEGREES_PER_LONE_RUN * runs;
-    // Such tails have widened the estimated deviation, so their own scale is somewhat smaller.
-    double outlier = lone ? Student.pValue(difference, error * tails / (tails + 1), tails) : 0;
-    return Math.max(outlier, Student.pValue(difference, error, degrees));
-  }
-
-  private double reach() {
-    return deviation
-        * QUANTILES.computeIfAbsent(degrees, _ -> Student.critical(degrees, CONFIDENCE));
-  }
-
-  private static double weight(int before, int after) {
-    return Math.sqrt(1.0 / before + 1.0 / after);
-  }
-
-  /** Returns the lower median, so that one step among three runs is still seen. */
-  private static double medianDifference(double[] values) {
-    double[] differences = new double[values.length - 1];
-    Arrays.setAll(differences, i -> Math.abs(values[i + 1] - values[i]));
-    Arrays.sort(differences);
-    return differences[(differences.length - 1) / 2];
-  }
-
-  private static double squares(double[] values) {
-    double mean = Arrays.stream(values).average().orElseThrow();
-    return Arrays.stream(values).map(value -> (value - mean) * (value - mean)).sum();
+  /** Returns the two-sided p value of such a difference, as if the noise were normal. */
+  public double pValue(double difference, double weight) {
+    return degrees == 0 ? 1 : Student.pValue(difference, deviation * weight, degrees);
   }
 }

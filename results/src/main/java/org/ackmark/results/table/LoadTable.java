@@ -130,10 +130,10 @@ public record LoadTable(List<Observation> trials) {
             .marked(it -> it.status().sign())
             .number("offered/s", it -> Quantities.number(rate(it)))
             .number("achieved/s", it -> Quantities.rate(it.cost().commitsPerSecond()))
-            .number("response", "p50", time("responseP50Ns"))
-            .number("p99", time("responseP99Ns"))
-            .number("p99.9", time("responseP999Ns"))
-            .number("max", time("responseMaxNs"))
+            .number("response", "p50", time(Metric.RESPONSE_P50_NS.label()))
+            .number("p99", time(Metric.RESPONSE_P99_NS.label()))
+            .number("p99.9", time(Metric.RESPONSE_P999_NS.label()))
+            .number("max", time(Metric.RESPONSE_MAX_NS.label()))
             .number("service", "p99", it -> Quantities.time(it.latency().p99Ns()))
             .number("syncs/", "commit", it -> Quantities.ratio(it.cost().syncsPerCommit()))
             .leastNeeded("syncs/commit", "service p99", "max", "p99.9"));
@@ -192,7 +192,7 @@ public record LoadTable(List<Observation> trials) {
     }
     long blocked = count(trial, "blockedSends");
     long lateNs = count(trial, "lateSendP99Ns");
-    long responseNs = count(trial, "responseP99Ns");
+    long responseNs = count(trial, Metric.RESPONSE_P99_NS.label());
     if (blocked > 0) {
       found.add(
           "the sender waited %s times because %s records were in flight; the delayed records"

@@ -2,6 +2,7 @@ package org.ackmark.results.table;
 
 import java.util.Comparator;
 import java.util.List;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
@@ -12,8 +13,8 @@ import org.ackmark.results.text.Document;
 
 /** Renders the response times of several logs under the same open-loop load, lowest p99 first. */
 public final class OpenLoadTable {
-  private static final String P50 = "responseP50Ns";
-  private static final String P99 = "responseP99Ns";
+  private static final String P50 = Metric.RESPONSE_P50_NS.label();
+  private static final String P99 = Metric.RESPONSE_P99_NS.label();
 
   private OpenLoadTable() {}
 

@@ -10,11 +10,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.IntToDoubleFunction;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.ci.GateResult;
@@ -23,6 +27,7 @@ import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Margins;
 import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.history.History;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +43,9 @@ class NightsTest {
   private final Random random = new Random(Long.getLong("seed", 1));
   private final Night night = new Night();
   private StoredRun last;
+  private int runs;
   private String said;
+  private Margin margin = Margin.DEFAULT;
   private BaselineGate gate;
   private BaselineStore store;
 
@@ -147,9 +154,10 @@ class NightsTest {
     night.jdk = "25.0.2";
     assertEquals(0, firstFailure(4, _ -> 0.92), said);
     night.jdk = "25.0.3";
-    assertEquals(Outcome.REGRESSED, job(0.92 * 0.92), said);
-    assertSaid("jdk.version from 25.0.1 to 25.0.3");
+    job(0.92 * 0.92);
     assertSaid("jdk.version from 25.0.2 to 25.0.3");
+    assertTrue(firstFailure(2, _ -> 0.92 * 0.92) > 0, said);
+    assertSaid("jdk.version from 25.0.1 to 25.0.3");
   }
 
   @Test
@@ -158,7 +166,7 @@ class NightsTest {
     assertEquals(Outcome.IMPROVED, job(1.4), said);
     assertEquals(Outcome.SAME, job(1), "one lucky night sets no level");
     assertEquals(0, firstFailure(3, _ -> 1.4), said);
-    assertEquals(Outcome.REGRESSED, job(1), said);
+    assertEquals(3, firstFailure(3, _ -> 1), said);
   }
 
   @Test
@@ -218,12 +226,14 @@ class NightsTest {
   }
 
   @Test
-  void shouldNeitherPassNorFailALevelAtTheMargin() {
+  void shouldNeitherPassNorFailALevelAtAGivenMargin() {
+    margin = Margin.given(10);
     steady();
     for (int i = 0; i < 12; i++) {
-      assertEquals(Outcome.INCONCLUSIVE, job(0.915), said);
+      assertEquals(Outcome.INCONCLUSIVE, job(0.912 + i % 2 * 0.006), said);
     }
-    assertEquals(Outcome.REGRESSED, job(0.8), said);
+    assertEquals(3, firstFailure(3, _ -> 0.8), said);
+    assertSaid("--accept --margin 10.0%");
     assertEquals(Outcome.SAME, job(1), said);
   }
 
@@ -329,6 +339,96 @@ class NightsTest {
     assertThrows(ResultsException.class, () -> job(1));
   }
 
+  @Test
+  void shouldTakeASecondSpeedForNoise() {
+    for (int i = 0; i < 25; i++) {
+      assertFalse(fails(job(i % 5 == 3 ? 0.77 : 1 + i % 2 / 100.0)), said);
+    }
+    assertEquals(0, firstFailure(3, _ -> 0.77), said);
+    assertTrue(firstFailure(3, _ -> 0.45) > 0, said);
+  }
+
+  @Test
+  void shouldOutvoteALuckyFirstNightAndSaySo() {
+    job(1.4);
+    StoredRun first = last;
+    steady();
+    assertEquals(0, firstFailure(3, n -> 1 + n / 100.0), said);
+    assertSaid("counts as luck");
+    store.accept(first, "main", List.of());
+    assertEquals(Outcome.REGRESSED, job(1), said);
+  }
+
+  @Test
+  void shouldKeepASuspicionWhenAnotherLossIsAccepted() throws IOException {
+    for (double speed : FIVE_NIGHTS) {
+      job(speed, speed);
+    }
+    assertEquals(Outcome.REGRESSED, job(0.4, 0.8), said);
+    Path copy = store.accept(last, "main");
+    store.accept(last, "main");
+    assertEquals(Outcome.INCONCLUSIVE, job(0.4, 0.8), said);
+    assertEquals(Outcome.REGRESSED, job(0.4, 0.8), said);
+
+    Files.writeString(copy.resolve("accepted"), ""); // as version 1.0.0 wrote it
+    assertEquals(Outcome.SAME, job(0.4, 0.8), said);
+  }
+
+  @Test
+  void shouldKeepTheOrderOfRunsWithOneDate() {
+    steady();
+    for (int i = 0; i < 6; i++) {
+      night.day--;
+      job(1 + i / 1000.0);
+    }
+    night.day--;
+    assertEquals(Outcome.REGRESSED, job(0.5), said);
+    store.accept(last, "main");
+    assertEquals(Outcome.SAME, job(0.5), said);
+  }
+
+  @Test
+  void shouldSayInOneLineThatASuiteHasMovedAndNameTheRunAsHistoryDoes() {
+    for (int i = 0; i < 15; i++) {
+      double speed = i < 12 ? 1 : 0.8;
+      assertFalse(String.valueOf(said).contains("together") && i <= 12, said);
+      job(noisy(speed), noisy(speed), noisy(speed), noisy(speed), noisy(1));
+    }
+    String day = night.now().minus(Duration.ofDays(2)).toString().substring(0, 10);
+    assertSaid("4 of 5 benchmarks became slower together on " + day);
+    assertSaid("the first bad run is out of " + day);
+    assertEquals(
+        Collections.nCopies(4, "13"),
+        History.read(folder.resolve("runs"), null).searched(0).series().stream()
+            .flatMap(it -> it.changes().stream())
+            .map(it -> it.runAfter())
+            .toList());
+  }
+
+  @Test
+  void shouldJudgeTheResponseTimeAtEachRate() {
+    night.observation =
+        (log, ns) -> {
+          int block = log.variant().equals("log0") ? 0 : 1;
+          Parameters rate = Parameters.of(Map.of("ratePerSecond", 100L << block));
+          return Observation.of(
+                  new Point(Point.LOAD, "group", log.guarantee(), 1, log.threadKind(), 0, rate),
+                  block,
+                  0)
+              .time(night.now(), 1)
+              .metric("responseP99Ns", ns)
+              .ok();
+        };
+    for (double time : FIVE_NIGHTS) {
+      job(time, time);
+    }
+    assertEquals(Outcome.SAME, job(1, 1), said);
+    assertEquals(Outcome.REGRESSED, job(1, 100), said);
+    assertEquals(
+        List.of("group load at 200/s"),
+        gate.toAccept(last, Margins.all(margin)).stream().map(Point::title).toList());
+  }
+
   private void steady() {
     for (double speed : FIVE_NIGHTS) {
       assertFalse(fails(job(speed)), said);
@@ -347,7 +447,7 @@ class NightsTest {
 
   private Outcome job(double... speeds) {
     StoredRun run = night.next(speeds);
-    last = Night.written(run, folder.resolve(night.day + "/out"));
+    last = Night.written(run, folder.resolve("runs/" + ++runs));
     Outcome outcome = judged(last);
     if (!fails(outcome)) {
       store.promote(last, "main");
@@ -356,7 +456,7 @@ class NightsTest {
   }
 
   private Outcome judged(StoredRun run) {
-    GateResult result = gate.judge(run, Margins.all(Margin.DEFAULT), night.now());
+    GateResult result = gate.judge(run, Margins.all(margin), night.now());
     said = result.problem();
     for (Comparison comparison : result.comparisons()) {
       said = comparison.notes() + " " + comparison.judged();

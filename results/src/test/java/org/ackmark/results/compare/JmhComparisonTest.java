@@ -205,7 +205,8 @@ class JmhComparisonTest {
     assertTrue(lines.size() <= 30, String.join("\n", lines));
     String text = text(many);
     assertEquals(text.indexOf("Maps.case"), text.indexOf("Maps.case199"), text);
-    assertTrue(text.contains("INCONCLUSIVE: Maps.case199") && text.contains("--margin "), text);
+    assertTrue(
+        text.contains("INCONCLUSIVE: Maps.case199") && text.contains("run JMH with -f"), text);
     assertTrue(ComparisonTable.document(many, true).lines(TableStyle.plain()).size() > 200);
   }
 

@@ -14,11 +14,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.baseline.BaselineStore;
+import org.ackmark.results.compare.JmhComparison;
+import org.ackmark.results.compare.Margin;
+import org.ackmark.results.compare.Margins;
+import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.history.History;
@@ -30,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JmhRunTest {
   @TempDir Path folder;
@@ -176,6 +182,43 @@ class JmhRunTest {
     Files.writeString(file, csv.replace("SCORE", "\"2,500\""));
     assertEquals(
         2, assertThrows(ResultsException.class, () -> StoredRun.inPlace(file)).line().orElse(0));
+  }
+
+  private StoredRun csv(String charset, String rows) throws IOException {
+    Path file = Files.createTempFile(folder, "2026-01-31T15-30-05 ", ".csv");
+    return StoredRun.inPlace(
+        Files.write(
+            file, ("Mode,Benchmark,Threads,Score,Unit,Param: k\r\n" + rows).getBytes(charset)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "windows-1252"})
+  void shouldKeepQuotedTextAsItIs(String charset) throws IOException {
+    StoredRun run =
+        csv(
+            charset,
+            "avgt,a.B.m,1,1,ns/op,é\n"
+                + "avgt,a.B.m,1,2,ns/op,\" é \"\n"
+                + "avgt,a.B.m,1,3,ns/op,\"\"\"\n"
+                + "é\"");
+    assertEquals(
+        List.of("B.m avgt k=é [1.0]", "B.m avgt k= é  [2.0]", "B.m avgt k=\"\né [3.0]"),
+        scores(run));
+    assertEquals(Instant.parse("2026-01-31T15:30:05Z"), run.run().startedAt());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0.000001, 0.000002, INCONCLUSIVE",
+    "0.000001, 0.000050, REGRESSED",
+    "0.001000, 0.002000, REGRESSED"
+  })
+  void shouldNotLetRoundingDecide(String before, String after, Outcome expected)
+      throws IOException {
+    List<StoredRun> base = List.of(csv("UTF-8", "avgt,a.B.m,1," + before + ",s/op,"));
+    List<StoredRun> candidate = List.of(csv("UTF-8", "avgt,a.B.m,1," + after + ",s/op,"));
+    assertEquals(
+        expected, JmhComparison.of(base, candidate, Margins.all(Margin.DEFAULT)).outcome());
   }
 
   private static List<String> scores(StoredRun run) {

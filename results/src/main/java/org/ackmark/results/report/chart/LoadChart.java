@@ -5,6 +5,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
@@ -36,12 +37,12 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
     }
   }
 
-  private static final Line P99 = new Line("p99", "responseP99Ns", "");
+  private static final Line P99 = new Line("p99", Metric.RESPONSE_P99_NS.label(), "");
   private static final List<Line> LINES =
       List.of(
-          new Line("p99.9", "responseP999Ns", " dotted"),
+          new Line("p99.9", Metric.RESPONSE_P999_NS.label(), " dotted"),
           P99,
-          new Line("p50", "responseP50Ns", " dashed"));
+          new Line("p50", Metric.RESPONSE_P50_NS.label(), " dashed"));
 
   /** The points of one variant, by rising rate. */
   record Sweep(String title, List<PointResult> steps) {
@@ -159,10 +160,14 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
             .number("offered/s", step -> Quantities.rate(step.offeredPerSecond()))
             .number(
                 "achieved/s",
-                step -> Quantities.rate(step.summary().metrics().get("achievedPerSecond")));
+                step ->
+                    Quantities.rate(
+                        step.summary().metrics().get(Metric.ACHIEVED_PER_SECOND.label())));
     LINES.reversed().forEach(line -> columns.number(line.name, s -> Quantities.time(line.ns(s))));
     return columns
-        .number("longest", s -> Quantities.time(s.summary().metrics().get("responseMaxNs")))
+        .number(
+            "longest",
+            s -> Quantities.time(s.summary().metrics().get(Metric.RESPONSE_MAX_NS.label())))
         .text("status", step -> Words.status(status(step)));
   }
 

@@ -29,7 +29,7 @@ public record PointResult(
     Map<Timing, Distribution> distributions,
     List<LatencySeries> courses) {
   /** The name of the open-loop benchmark, which offers a rate regardless of acknowledgements. */
-  public static final String OFFERED_LOAD = "load";
+  public static final String OFFERED_LOAD = Point.LOAD;
 
   /** The parameter that holds the offered rate. */
   public static final String OFFERED_RATE = "ratePerSecond";

@@ -1,0 +1,75 @@
+package org.ackmark.results.baseline;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ackmark.results.ResultsException;
+import org.ackmark.results.export.PointName;
+import org.ackmark.results.files.DurableFile;
+import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.json.JsonReader;
+
+/**
+ * The file in a stored run which says that a person accepted its level. Each line is the {@link
+ * PointName} of a benchmark. An empty file, as version 1.0.0 wrote it, stands for all.
+ */
+final class AcceptedFile {
+  private static final String NAME = "accepted";
+
+  private AcceptedFile() {}
+
+  static Optional<Set<String>> read(Path run) {
+    Path file = run.resolve(NAME);
+    if (!Files.exists(file)) {
+      return Optional.empty();
+    }
+    List<String> lines =
+        new String(JsonReader.textOf(file), StandardCharsets.UTF_8)
+            .lines()
+            .map(String::strip)
+            .toList();
+    // Version 1.0.0 never read the file, so it may hold a person's remark.
+    return Optional.of(
+        lines.stream().filter(it -> it.contains("/variant=")).collect(Collectors.toSet()));
+  }
+
+  /** Adds benchmarks, or all if there are none. Durable on return. */
+  static void add(Path run, Set<String> benchmarks) {
+    Set<String> before = read(run).orElse(benchmarks);
+    boolean all = benchmarks.isEmpty() || before.isEmpty();
+    write(run, Stream.concat(before.stream(), benchmarks.stream()).filter(_ -> !all).toList());
+  }
+
+  /** Takes back the acceptance of benchmarks, or of all if there are none. */
+  static void remove(StoredRun run, Set<String> benchmarks) {
+    List<String> left =
+        read(run.path()).stream()
+            .flatMap(own ->
+                own.isEmpty()
+                    ? run.observations().stream().map(it -> PointName.of(it.point()))
+                    : own.stream())
+            .filter(it -> !benchmarks.isEmpty() && !benchmarks.contains(it))
+            .toList();
+    try {
+      if (left.isEmpty()) {
+        Files.deleteIfExists(run.path().resolve(NAME));
+      } else {
+        write(run.path(), left);
+      }
+    } catch (IOException e) {
+      throw ResultsException.unwritable(run.path(), e);
+    }
+  }
+
+  private static void write(Path run, List<String> benchmarks) {
+    String lines =
+        benchmarks.stream().distinct().sorted().map(it -> it + "\n").collect(Collectors.joining());
+    DurableFile.replace(run.resolve(NAME), lines.getBytes(StandardCharsets.UTF_8));
+  }
+}
