@@ -89,17 +89,21 @@ final class BaselineCommand extends CommandGroup {
         description = "The gate's margin, which decides what fails.")
     private String margin;
 
+    @Option(names = "--calibration", description = "The gate's calibration file.")
+    private Path calibration;
+
     @Override
     protected ExitCode run() {
       StoredRun stored = StoredRun.read(run);
       BaselineStore store = new BaselineStore(folder);
       if (accept) {
         accept(stored, store);
-      } else if (!named.isEmpty() || margin != null) {
-        throw new UsageException("--benchmark and --margin choose what is accepted; add --accept");
+      } else if (!named.isEmpty() || margin != null || calibration != null) {
+        throw new UsageException(
+            "--benchmark, --margin and --calibration choose what is accepted; add --accept");
       } else {
         terminal.out().println("Saved in " + store.promote(stored, name));
-        new BaselineGate(store, name).caveat(stored, Instant.now()).ifPresent(terminal::note);
+        new BaselineGate(store, name, "").caveat(stored).ifPresent(terminal::note);
       }
       store
           .of(stored, name)
@@ -110,8 +114,8 @@ final class BaselineCommand extends CommandGroup {
     private void accept(StoredRun stored, BaselineStore store) {
       List<Point> points =
           named.isEmpty()
-              ? new BaselineGate(store, name)
-                  .toAccept(stored, new Comparisons(margin, null).margins(stored))
+              ? new BaselineGate(store, name, "")
+                  .toAccept(stored, new Comparisons(margin, calibration).margins(stored))
               : named.stream()
                   .filter(_ -> !named.contains("all"))
                   .flatMap(it -> points(it, stored))

@@ -49,7 +49,7 @@ final class BaselineOptions {
       Comparison files = comparisons.runs(StoredRun.oneOrAllUnder(baselines), List.of(candidate));
       return GateResult.of(candidate.run().profileName(), candidate.environment(), List.of(files));
     }
-    return new BaselineGate(baselines, name)
+    return new BaselineGate(new BaselineStore(baselines), name, comparisons.options())
         .judge(candidate, comparisons.margins(candidate), Instant.now());
   }
 

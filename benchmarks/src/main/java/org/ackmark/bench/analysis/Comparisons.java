@@ -19,6 +19,7 @@ import org.ackmark.results.compare.PairedComparison;
 import org.ackmark.results.compare.SessionComparison;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.text.Numeral;
+import org.ackmark.results.text.Shell;
 
 /**
  * Compares the stored runs given on the command line, using the chosen tolerance margin.
@@ -85,6 +86,13 @@ record Comparisons(String margin, Path calibration) {
           "JMH's JSON can't be compared with a run of Ackmark; specify two of the same kind");
     }
     return jmh;
+  }
+
+  /** Returns the option that chose the margins, after a space; empty for none. */
+  String options() {
+    return margin != null
+        ? " --margin " + Shell.word(margin)
+        : calibration == null ? "" : " --calibration " + Shell.word(calibration);
   }
 
   Margins margins(StoredRun run) {

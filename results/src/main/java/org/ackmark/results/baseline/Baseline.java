@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.compare.Acceptance;
 import org.ackmark.results.compare.SessionComparison;
@@ -68,9 +70,29 @@ public record Baseline(
     return runs.getLast().run().methodVersion();
   }
 
-  /** Returns the index of the first run since the last acceptance. */
+  /** Returns the index of the first run since all benchmarks were last accepted. */
   int first() {
-    return accepted.isEmpty() ? 0 : accepted.getLast().run();
+    return accepted.stream()
+        .filter(it -> it.benchmarks().isEmpty())
+        .mapToInt(Acceptance::run)
+        .max()
+        .orElse(0);
+  }
+
+  /**
+   * Returns each benchmark's first or accepted results as one run, so that no later ones lower the
+   * level.
+   */
+  StoredRun firstResults() {
+    StoredRun first = runs.get(first());
+    List<Observation> each =
+        IntStream.range(0, runs.size())
+            .boxed()
+            .flatMap(i ->
+                runs.get(i).observations().stream()
+                    .filter(it -> Acceptance.firstRun(accepted, it.point()) == i))
+            .toList();
+    return new StoredRun(first.path(), first.run(), first.environment(), each, false);
   }
 
   /** Lets a run be accepted a second time, with the same result. */

@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.ci.GateResult;
@@ -34,13 +33,19 @@ public final class BaselineGate {
 
   private final Path root;
   private final String name;
+  private final String options;
   private final BaselineStore store;
 
   public BaselineGate(Path root, String name) {
-    this(new BaselineStore(root), name);
+    this(new BaselineStore(root), name, "");
   }
 
-  public BaselineGate(BaselineStore store, String name) {
+  /**
+   * The command that accepts a run gets the {@code options}, so that the same benchmarks fail
+   * there.
+   */
+  public BaselineGate(BaselineStore store, String name, String options) {
+    this.options = options;
     this.root = store.root;
     this.name = name;
     this.store = store;
@@ -63,8 +68,7 @@ public final class BaselineGate {
     }
     List<StoredRun> level = baseline.runs().subList(baseline.first(), baseline.runs().size());
     if (baseline.state(now) == Baseline.State.FORMING && run.fromJmh() && !level.isEmpty()) {
-      // Only the first file, so that no later one lowers the level. Its forks are the samples.
-      Comparison forks = JmhComparison.of(level.subList(0, 1), List.of(run), margins);
+      Comparison forks = compared(baseline, run, margins);
       return GateResult.of(
           run.run().profileName(), run.environment(), List.of(withRemedy(forks, run)));
     }
@@ -74,7 +78,7 @@ public final class BaselineGate {
           store.whyNewSeries(run, name).orElse(null),
           "the baseline " + baseline.sentence(now),
           change(baseline, run),
-          earlyLoss(baseline, run, margins).orElse(null));
+          level.isEmpty() ? null : loss(compared(baseline, run, margins), run).orElse(null));
     }
     if (level.isEmpty()) {
       return unable(run, "this run is the accepted level, so there is nothing to compare it with");
@@ -92,7 +96,7 @@ public final class BaselineGate {
         store
             .of(run, name)
             .map(it -> it.withoutAcceptanceOf(run).forJudging(run))
-            .filter(it -> SessionComparison.enough(it.runs()))
+            .filter(it -> it.first() < it.runs().size())
             .map(it -> compared(it, run, margins).judged())
             .orElse(List.of());
     List<Point> failed =
@@ -109,16 +113,13 @@ public final class BaselineGate {
   }
 
   /** Returns a warning if a promoted run is worse than the level, by the default margin. */
-  public Optional<String> caveat(StoredRun run, Instant now) {
+  public Optional<String> caveat(StoredRun run) {
     Margins margins = Margins.all(Margin.DEFAULT);
     return store
         .of(run, name)
         .map(baseline -> baseline.forJudging(run))
         .filter(baseline -> baseline.first() < baseline.runs().size())
-        .flatMap(baseline ->
-            baseline.state(now) == Baseline.State.FORMING
-                ? earlyLoss(baseline, run, margins)
-                : loss(compared(baseline, run, margins), run));
+        .flatMap(baseline -> loss(compared(baseline, run, margins), run));
   }
 
   /** A failed run is not promoted, so only a person can replace a lucky first one. */
@@ -134,16 +135,15 @@ public final class BaselineGate {
   }
 
   private Comparison compared(Baseline baseline, StoredRun run, Margins margins) {
-    return SeriesComparison.of(
-        baseline.runs(), baseline.accepted(), run, margins, acceptance(run) + option(margins, run));
-  }
-
-  /** Without a known noise there is no verdict, but the user must hear of a loss. */
-  private Optional<String> earlyLoss(Baseline baseline, StoredRun run, Margins margins) {
-    return baseline.runs().stream()
-        .skip(baseline.first())
-        .findFirst()
-        .flatMap(first -> loss(SessionComparison.of(List.of(first), List.of(run), margins), run));
+    if (SessionComparison.enough(baseline.runs())) {
+      return SeriesComparison.of(
+          baseline.runs(), baseline.accepted(), run, margins, acceptance(run));
+    }
+    // Without a known noise only JMH's forks give a verdict, but the user must hear of a loss.
+    List<StoredRun> first = List.of(baseline.firstResults());
+    return run.fromJmh()
+        ? JmhComparison.of(first, List.of(run), margins)
+        : SessionComparison.of(first, List.of(run), margins);
   }
 
   private Optional<String> loss(Comparison comparison, StoredRun run) {
@@ -157,16 +157,6 @@ public final class BaselineGate {
                     effect.metric(),
                     Quantities.change(effect.effectPercent()),
                     acceptance(run)));
-  }
-
-  /** The same benchmarks must fail when the run is accepted. */
-  private static String option(Margins margins, StoredRun run) {
-    return run.observations().stream()
-        .limit(1)
-        .map(it -> margins.of(it.point(), run.run().primaryMetric(it.point())))
-        .filter(Margin::isGiven)
-        .map(it -> " --margin " + it.percent() + "%")
-        .collect(Collectors.joining());
   }
 
   private static String change(Baseline baseline, StoredRun run) {
@@ -197,6 +187,8 @@ public final class BaselineGate {
   private String acceptance(StoredRun run) {
     return "ackmark baseline promote %s --to %s%s --accept"
         .formatted(
-            Shell.word(run.source()), Shell.word(root), name.equals(MAIN) ? "" : " --name " + name);
+            Shell.word(run.source()),
+            Shell.word(root),
+            (name.equals(MAIN) ? "" : " --name " + name) + options);
   }
 }

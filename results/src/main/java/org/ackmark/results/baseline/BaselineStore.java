@@ -82,7 +82,7 @@ public final class BaselineStore {
   /** Accepts a run for the benchmarks that fail by the default margin. */
   public Path accept(StoredRun run, String name) {
     return accept(
-        run, name, new BaselineGate(this, name).toAccept(run, Margins.all(Margin.DEFAULT)));
+        run, name, new BaselineGate(this, name, "").toAccept(run, Margins.all(Margin.DEFAULT)));
   }
 
   /**

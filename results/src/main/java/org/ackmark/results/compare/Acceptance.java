@@ -1,5 +1,6 @@
 package org.ackmark.results.compare;
 
+import java.util.List;
 import java.util.Set;
 import org.ackmark.results.Point;
 import org.ackmark.results.export.PointName;
@@ -16,6 +17,14 @@ public record Acceptance(int run, Set<String> benchmarks) {
   }
 
   public boolean covers(Point point) {
-    return benchmarks.isEmpty() || benchmarks.contains(PointName.of(point));
+    return benchmarks.isEmpty()
+        || benchmarks.contains(PointName.of(point))
+        || (point.jmhMode().isPresent()
+            && benchmarks.contains(PointName.of(point.withJmhPackage())));
+  }
+
+  /** Returns the index of the run with which a benchmark was last accepted, or 0. */
+  public static int firstRun(List<Acceptance> all, Point point) {
+    return all.stream().filter(it -> it.covers(point)).mapToInt(Acceptance::run).max().orElse(0);
   }
 }

@@ -46,7 +46,7 @@ record BenchmarkSeries(List<StoredRun> runs, double[] costs, Nights nights) {
     int run = 0;
     for (Acceptance each : accepted) {
       run = (int) IntStream.of(measured).filter(it -> it < each.run()).count();
-      restarts.add(each.benchmarks().isEmpty() ? run : Nights.beginning(costs, run));
+      restarts.add(each.benchmarks().isEmpty() ? run : Nights.beginning(costs, run, margin.log()));
     }
     return run >= costs.length - 1
         ? Optional.empty()
@@ -69,9 +69,9 @@ record BenchmarkSeries(List<StoredRun> runs, double[] costs, Nights nights) {
   }
 
   /** Says where a loss began. */
-  String firstBadRun() {
-    Run good = runs.get(nights.firstBad() - 1).run();
-    Run bad = runs.get(nights.firstBad()).run();
+  String firstBadRun(int badRuns) {
+    Run good = runs.get(runs.size() - badRuns - 1).run();
+    Run bad = runs.get(runs.size() - badRuns).run();
     String commits =
         good.measuredGit() == null || bad.measuredGit() == null
             ? ""
@@ -82,7 +82,13 @@ record BenchmarkSeries(List<StoredRun> runs, double[] costs, Nights nights) {
             ? ""
             : "; the reference is only the run of %s: measure its commit again to see whether it was lucky"
                 .formatted(day(reference().getFirst().run()));
-    return "the first bad run is " + name(bad) + ", after " + name(good) + commits + doubt;
+    return "the first bad run is "
+        + name(bad)
+        + (badRuns == 1 ? " or an unpromoted one" : "")
+        + ", after "
+        + name(good)
+        + commits
+        + doubt;
   }
 
   /**

@@ -42,7 +42,7 @@ public record Margin(double percent, String source, boolean blind) {
         Locale.ROOT, "%+.1f to %+.1f %%", -100 * percent / (100 + percent), percent);
   }
 
-  /** Returns the user's own margin, which no noise widens. */
+  /** Returns the user's own margin, by which a loss must be ruled out. */
   public static Margin given(double percent) {
     return new Margin(percent, GIVEN);
   }
@@ -62,8 +62,8 @@ public record Margin(double percent, String source, boolean blind) {
 
   String whyBlind() {
     return source.equals(ROUNDED)
-        ? "the CSV's six decimals are too few for a verdict: run JMH with -tu ns, a larger unit for"
-            + " a rate, or -rf json"
+        ? "the CSV's six decimals are too few for a verdict: run JMH with -tu ns or -rf json, and"
+            + " give a baseline a new --name"
         : "a margin of %s is too wide to detect a 20 %% slowdown: calibrate again, with more blocks or a quieter machine, or set --margin"
             .formatted(range(percent));
   }

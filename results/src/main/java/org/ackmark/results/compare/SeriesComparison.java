@@ -77,8 +77,15 @@ public final class SeriesComparison {
       StoredRun candidate,
       Margins margins,
       String acceptance) {
-    return new SeriesComparison(
-            series, accepted, candidate, margins.forRounding(List.of(series.getLast(), candidate)))
+    int first =
+        accepted.stream()
+            .filter(it -> it.benchmarks().isEmpty())
+            .mapToInt(Acceptance::run)
+            .max()
+            .orElse(0);
+    List<StoredRun> counted =
+        Stream.concat(series.stream().skip(first), Stream.of(candidate)).toList();
+    return new SeriesComparison(series, accepted, candidate, margins.forRounding(counted))
         .compared(acceptance);
   }
 
@@ -125,7 +132,7 @@ public final class SeriesComparison {
     Metric metric = primary(point);
     BenchmarkSeries own = benchmarks.get(point);
     if (own == null) {
-      int first = acceptances(point).stream().mapToInt(Acceptance::run).max().orElse(0);
+      int first = Acceptance.firstRun(accepted, point);
       return shown(
               sessions.none(
                   point, metric, since(first, point), candidateValues.sessions(point, metric)))
@@ -140,14 +147,14 @@ public final class SeriesComparison {
         .with()
         .pAdjusted(Math.min(1, e.p() * benchmarks.size()))
         .noisePercent(100 * Math.expm1(found.noise().deviation()))
-        .detectablePercent(100 * Math.expm1(found.limit()))
+        .detectablePercent(e.margin().blind() ? null : 100 * Math.expm1(found.limit()))
         .verdict(
             fails
                 ? ChangeKind.REGRESSED
                 : e.gaps().allowed(doubt == null ? passed : ChangeKind.INCONCLUSIVE))
         .note(
             fails
-                ? e.gaps().with(own.firstBadRun())
+                ? e.gaps().with(own.firstBadRun(found.badRuns()))
                 : e.gaps().with(doubt, own.luck(found.limit())))
         .build();
   }
@@ -197,10 +204,16 @@ public final class SeriesComparison {
    * Jobs tolerate an inconclusive night, so nobody would notice that nothing is judged any more.
    */
   private Effect failedIfLongUnmeasured(Effect e) {
-    if (!e.primary() || e.base() == null || e.candidate() != null || e.failure() != null) {
+    if (!e.primary() || e.candidate() != null || e.failure() != null) {
       return e;
     }
-    boolean lacking = since(Math.max(0, series.size() - Nights.LONG + 1), e.point()).length == 0;
+    List<StoredRun> latest =
+        series.subList(Math.max(0, series.size() - Nights.LONG + 1), series.size());
+    boolean lacking =
+        latest.size() == Nights.LONG - 1
+            && since(series.size() - latest.size(), e.point()).length == 0
+            && latest.getFirst().observations().stream()
+                .anyMatch(it -> it.point().equals(e.point()));
     return lacking ? e.withFailure("no valid value in the last " + Nights.LONG + " runs") : e;
   }
 
@@ -226,8 +239,7 @@ public final class SeriesComparison {
         run.observations().stream()
             .filter(it ->
                 kept.contains(it.point())
-                    || (sameProfile
-                        && acceptances(it.point()).stream().allMatch(each -> each.run() <= index)))
+                    || (sameProfile && Acceptance.firstRun(accepted, it.point()) <= index))
             .toList();
     return new StoredRun(run.path(), run.run(), run.environment(), shared, run.torn());
   }

@@ -48,19 +48,19 @@ final class GatedLosses {
         }
       }
       NightlyRule rule = new NightlyRule(night.values());
-      night.entrySet().stream()
-          .filter(it -> rule.judge(it.getValue()).failingRuns() > 0)
-          .forEach(it -> it.getKey().failed(it.getValue()));
+      night.forEach((each, nights) -> each.note(nights, rule.judge(nights)));
     }
     return all.stream().map(it -> it.firstBad).toList();
   }
 
-  private void failed(Nights nights) {
+  private void note(Nights nights, NightlyRule.Judgement found) {
     int run = nights.size - 1;
     double[] next = Arrays.copyOfRange(costs, run, Math.min(costs.length, run + Nights.LASTING));
-    if (Quartiles.midmean(next) > nights.reference().level() + nights.margin) {
-      firstBad.add(nights.firstBad());
-      restarts.add(Math.max(nights.firstBad(), Nights.beginning(costs, run)));
+    if (found.failingRuns() > 0
+        && Quartiles.midmean(next) > nights.reference().level() + nights.margin) {
+      firstBad.add(nights.size - found.badRuns());
+      restarts.add(
+          Math.max(nights.size - found.badRuns(), Nights.beginning(costs, run, nights.margin)));
     }
   }
 }

@@ -3,6 +3,7 @@ package org.ackmark.results.stats;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import org.ackmark.results.Quartiles;
 
@@ -29,6 +30,9 @@ public final class NightlyRule {
   /** The suite's noise is this quantile: cautious, but not raised by a few wild benchmarks. */
   private static final double NOISY = 0.8;
 
+  /** A slow speed that stays for so long is no second speed any more. */
+  private static final int UNBROKEN_RUNS = 20;
+
   // A loss fails in its first run if it exceeds both.
   private static final double AT_ONCE_DEVIATIONS = 10;
   private static final double AT_ONCE_RANGES = 2.5;
@@ -42,23 +46,37 @@ public final class NightlyRule {
    * @param limit the loss that three runs must exceed: the margin, or more because of the noise
    * @param failingRuns the number of latest runs that show a loss; 0 if none is shown
    * @param suspect whether the next runs must decide
+   * @param badRuns the number of runs since the last good one
    */
   public record Judgement(
-      NightlyNoise noise, double limit, int failingRuns, boolean suspect, boolean improved) {}
+      NightlyNoise noise,
+      double limit,
+      int failingRuns,
+      boolean suspect,
+      boolean improved,
+      int badRuns) {}
 
   private final int benchmarks;
   private final double suiteDeviation;
   private final boolean hasOutliers;
+  private final Map<Nights, Nights> relative;
+  private final NightlyRule relativeRule;
   private final Set<Integer> agesOfLosses = new HashSet<>();
 
   public NightlyRule(Collection<Nights> suite) {
+    this(suite, CommonShift.removed(suite));
+  }
+
+  private NightlyRule(Collection<Nights> suite, Map<Nights, Nights> relative) {
+    this.relative = relative;
+    this.relativeRule = relative.isEmpty() ? null : new NightlyRule(relative.values(), Map.of());
     double[] deviations = suite.stream().mapToDouble(it -> it.noise.deviation()).sorted().toArray();
     this.benchmarks = deviations.length;
     this.suiteDeviation = benchmarks == 0 ? 0 : Quartiles.quantile(deviations, NOISY);
     this.hasOutliers = suite.stream().anyMatch(this::hasOutlier);
     agesOfLosses.addAll(
         suite.stream()
-            .filter(it -> judge(it).failingRuns > 0)
+            .filter(it -> alone(it).failingRuns > 0)
             .map(it -> it.size - it.firstBad())
             .toList());
   }
@@ -70,9 +88,21 @@ public final class NightlyRule {
 
   /** Judges the last run of a benchmark of the suite. */
   public Judgement judge(Nights nights) {
+    Judgement alone = alone(nights);
+    if (alone.failingRuns > 0
+        || !relative.containsKey(nights)
+        || nights.loss(Nights.LASTING, 0.5) <= nights.margin) {
+      return alone;
+    }
+    // One run may have met a new type of machine.
+    Judgement among = relativeRule.alone(relative.get(nights));
+    return among.failingRuns >= Nights.LASTING ? among : alone;
+  }
+
+  private Judgement alone(Nights nights) {
     NightlyNoise noise = nights.noise.among(benchmarks - 1, suiteDeviation);
     if (noise.degrees() == 0) {
-      return new Judgement(noise, nights.margin, 0, true, false);
+      return new Judgement(noise, nights.margin, 0, true, false, 1);
     }
     int runs = nights.reference().to() - nights.reference().from();
     double deviations =
@@ -88,7 +118,8 @@ public final class NightlyRule {
         limit,
         loss > nights.margin ? failingRuns(nights, noise, limit) : 0,
         repeated || loss > Math.max(limit, noise.worst()),
-        -loss > Math.max(limit, nights.range()));
+        -loss > Math.max(limit, nights.range()),
+        nights.size - nights.firstBad());
   }
 
   private static double unusual(Nights nights, int judgedRuns) {
@@ -108,6 +139,10 @@ public final class NightlyRule {
     if (nights.size - nights.reference().to() >= Nights.LONG
         && nights.loss(Nights.LONG, 0.25) > Math.max(unusual(nights, Nights.LONG), limit / 2)) {
       return Nights.LONG;
+    }
+    if (nights.size > UNBROKEN_RUNS
+        && nights.loss(UNBROKEN_RUNS, 0) > nights.worstOfReference() + nights.margin) {
+      return UNBROKEN_RUNS;
     }
     if (nights.noise.degrees() < 2) {
       return 0; // two runs may agree by chance

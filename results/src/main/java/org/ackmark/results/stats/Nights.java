@@ -103,8 +103,9 @@ public final class Nights {
 
   /** Runs that scatter widely must be further off, or a few lucky ones would stay the reference. */
   private boolean beginsLoss(Reference now, int run) {
-    double scatter = Math.clamp(2 * range(run, run + MEDIUM), margin, 2 * margin);
-    return quantile(run, run + LONG, 0) > now.level + scatter;
+    double scatter = Math.min(2 * range(run, run + LASTING), 3 * margin);
+    return Math.min(costs[run], quantile(run, run + LONG, 0.2)) > now.level + margin
+        && quantile(run, run + LONG, 0.5) > now.level + scatter;
   }
 
   /** More runs would absorb a drift that begins early, so only a noisy benchmark gets them. */
@@ -121,22 +122,29 @@ public final class Nights {
   }
 
   /** Returns the index from which on the runs are nearer to the latest ones than to the level. */
-  public int firstBad() {
+  int firstBad() {
     return firstBad;
   }
 
   /** Returns where a level begins that is accepted with this run: it alone may have been lucky. */
-  public static int beginning(double[] costs, int run) {
+  public static int beginning(double[] costs, int run, double margin) {
     if (run < LASTING || run >= costs.length) {
       return run;
     }
     double before = Quartiles.midmean(Arrays.copyOfRange(costs, Math.max(0, run - LONG), run - 2));
     int first = run;
     while (run - first + 1 < LASTING
-        && Math.abs(costs[first - 1] - costs[run]) < (costs[run] - before) / 2) {
+        && Math.abs(costs[first - 1] - costs[run]) < (costs[run] - before) / 2
+        && costs[run] - costs[first - 1] < margin) {
       first--;
     }
     return first;
+  }
+
+  /** Returns how far each of so many latest runs lies from their usual cost. */
+  double[] offsets(int runs) {
+    double usual = reference(size - runs, size).level;
+    return Arrays.stream(costs, size - runs, size).map(it -> it - usual).toArray();
   }
 
   /** Returns how far the last run is above the level. */
@@ -169,6 +177,10 @@ public final class Nights {
   /** Returns the distance from the best to the worst run, shortly before the bad ones. */
   double range() {
     return range(Math.max(accepted, firstBad - LONG - MEDIUM), firstBad);
+  }
+
+  double worstOfReference() {
+    return quantile(reference.from, reference.to, 1) - reference.level;
   }
 
   private double range(int from, int to) {

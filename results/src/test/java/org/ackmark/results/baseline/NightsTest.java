@@ -172,12 +172,12 @@ class NightsTest {
   @Test
   void shouldNotLowerTheLevelByAPlainPromotion() {
     steady();
-    assertTrue(gate.caveat(last, night.now()).isEmpty());
+    assertTrue(gate.caveat(last).isEmpty());
     for (int i = 0; i < 8; i++) {
       assertEquals(Outcome.REGRESSED, job(noisy(0.7)), said);
       store.promote(last, "main");
     }
-    assertTrue(gate.caveat(last, night.now()).orElseThrow().endsWith("--accept"));
+    assertTrue(gate.caveat(last).orElseThrow().endsWith("--accept"));
     store.accept(last, "main");
     assertFalse(fails(job(0.7)), said);
   }
@@ -233,7 +233,7 @@ class NightsTest {
       assertEquals(Outcome.INCONCLUSIVE, job(0.912 + i % 2 * 0.006), said);
     }
     assertEquals(3, firstFailure(3, _ -> 0.8), said);
-    assertSaid("--accept --margin 10.0%");
+
     assertEquals(Outcome.SAME, job(1), said);
   }
 

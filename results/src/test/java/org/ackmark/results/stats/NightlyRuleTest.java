@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -50,5 +51,25 @@ class NightlyRuleTest {
   void shouldPassAMendedLossAndFailItsReturn() {
     assertEquals(0, failingRuns(nights(15, 0.01, 0.2, 0.2, 0)));
     assertEquals(3, failingRuns(nights(15, 0.01, 0.2, 0.2, 0, 0, 0.2, 0.2, 0.2)));
+  }
+
+  @Test
+  void shouldNotTakeALossIntoAYoungReference() {
+    assertNotEquals(
+        0,
+        failingRuns(nights(3, 0.002, 0.14, 0.22, 0.14, 0.22, 0.14, 0.22, 0.14, 0.22, 0.14, 0.22)));
+    double[] interrupted = IntStream.range(0, 23).mapToDouble(i -> i == 2 ? 0 : 0.2).toArray();
+    assertNotEquals(0, failingRuns(nights(3, 0.005, interrupted)));
+  }
+
+  @Test
+  void shouldSeeALossThatChangingMachinesHide() {
+    double[] machines = IntStream.range(0, 25).mapToDouble(i -> i % 3 == 1 ? 0.3 : 0).toArray();
+    Nights[] suite =
+        Stream.generate(() -> nights(0, 0.01, machines)).limit(9).toArray(Nights[]::new);
+    assertEquals(0, failingRuns(nights(0, 0.01, machines), suite));
+    Arrays.setAll(machines, i -> machines[i] + (i < 22 ? 0 : 0.25));
+    assertEquals(0, failingRuns(nights(0, 0.01, machines)));
+    assertEquals(3, failingRuns(nights(0, 0.01, machines), suite));
   }
 }

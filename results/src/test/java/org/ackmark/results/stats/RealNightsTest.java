@@ -40,8 +40,8 @@ class RealNightsTest {
     for (Path file : RunDirectory.entries(Path.of(folder), it -> it.toString().endsWith(".csv"))) {
       List<double[]> suite = costs(file);
       replay(suite);
-      plant(suite, 6, "planted in every sixth, found");
-      plant(suite, suite.size(), "planted alone, found");
+      plant(suite, 6, "found if planted in every sixth");
+      plant(suite, suite.size(), "found if planted alone");
       System.out.println("up to " + file.getFileName() + ": " + counts);
     }
     assertTrue(counts.get("red without a lasting loss") <= 0.016 * counts.get("nights"));
@@ -73,7 +73,7 @@ class RealNightsTest {
           int run = each.getValue().size - 1;
           red = true;
           lasting |= at(0.5, all, run + 1, run + 6) - at(0.5, all, run - 20, run) > MARGIN;
-          restarts.get(each.getKey()).add(Nights.beginning(all, run));
+          restarts.get(each.getKey()).add(Nights.beginning(all, run, MARGIN));
           alarms.add(List.of(each.getKey(), run));
         }
       }
@@ -93,6 +93,7 @@ class RealNightsTest {
           && at(0, costs, run, run + 5) > at(1, costs, run - 5, run)) {
         count("steps", true);
         count("steps found", IntStream.range(run, run + 5).anyMatch(failed));
+        run += 4;
       }
     }
   }
