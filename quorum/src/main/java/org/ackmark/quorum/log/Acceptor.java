@@ -20,6 +20,7 @@ import org.ackmark.quorum.net.Service.Replier;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalFailedException;
+import org.ackmark.wal.io.Uninterrupted;
 
 /**
  * Carries out leaders' requests on one replica: promises, adoptions, appends and snapshots.
@@ -45,6 +46,7 @@ final class Acceptor {
   private final AtomicReference<String> failure = new AtomicReference<>("");
   private final AtomicInteger inBackground = new AtomicInteger();
 
+  private boolean publishing; // guarded by this
   private Term agreed = Term.NONE; // the log is a prefix of its leader's; guarded by this
 
   /**
@@ -90,6 +92,7 @@ final class Acceptor {
 
   /** Waits for a request in progress, and fails later ones. Returns whether it had not failed. */
   synchronized boolean close() {
+    awaitPublished();
     return failure.compareAndSet("", "the replica is closed");
   }
 
@@ -121,6 +124,7 @@ final class Acceptor {
   }
 
   synchronized LogReply promiseAbove(Term highest, NodeId leader) {
+    awaitPublished();
     Term promised = promised();
     Term term = rules.next(highest.isAbove(promised) ? highest : promised, leader);
     return answer(new LogRequest.Prepare(term), 0, reply -> {}, log()::await);
@@ -129,6 +133,9 @@ final class Acceptor {
   /** Returns the reply; null when it is sent later. */
   synchronized LogReply answer(
       LogRequest request, long committedLsn, Replier replier, Replica.Waiting waiting) {
+    if (publishing && !request.term().equals(promised())) {
+      awaitPublished();
+    }
     LogReply refusal = refusal(request.term());
     if (refusal != null) {
       return refusal;
@@ -392,14 +399,39 @@ final class Acceptor {
     return refusal != null ? refusal : stands();
   }
 
-  private synchronized void publish(LogRequest.Install request) throws IOException {
-    if (failure().isEmpty() && needs(request)) {
-      if (holds(request)) {
-        installer.publish(request.part().lsn());
-      } else {
+  /**
+   * Appends go on while a copy of records that the log holds gets its name, and older ones are
+   * deleted.
+   */
+  private void publish(LogRequest.Install request) throws IOException {
+    synchronized (this) {
+      awaitPublished();
+      if (!failure().isEmpty() || !needs(request)) {
+        return;
+      }
+      if (!holds(request)) {
         copy.skipTo(request.part().lsn(), request.term(), request.history(), installer);
         agreed = request.term();
+        return;
+      }
+      publishing = true;
+    }
+    try {
+      installer.publish(request.part().lsn());
+    } finally {
+      synchronized (this) {
+        publishing = false;
+        notifyAll();
       }
     }
+  }
+
+  /** A new leader, or the next owner of the directory, must not find the snapshots changing. */
+  private synchronized void awaitPublished() {
+    Uninterrupted.run(() -> {
+      while (publishing) {
+        wait();
+      }
+    });
   }
 }

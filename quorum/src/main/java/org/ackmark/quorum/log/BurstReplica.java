@@ -59,7 +59,12 @@ final class BurstReplica implements Service {
     for (Awaited each : all) {
       lastLsn = each.level == level ? Math.max(lastLsn, each.lsn) : lastLsn;
     }
-    if (replica.syncs().needsSeveral(lastLsn, level)) {
+    // A log that seldom syncs has much to write back, and later records need not wait for that.
+    boolean seldom =
+        level == Level.SYNCED
+            && replica.log().level() != level
+            && replica.log().writtenLsn() > replica.log().durableLsn();
+    if (seldom || replica.syncs().needsSeveral(lastLsn, level)) {
       all.stream().filter(each -> each.level == level).forEach(this::handOver);
       return;
     }
@@ -84,9 +89,7 @@ final class BurstReplica implements Service {
     }
   }
 
-  /**
-   * Leaves a series of syncs to the log's thread, so that this one goes on answering the leader.
-   */
+  /** Leaves long syncs to the log's thread, so that this one goes on answering the leader. */
   private void handOver(Awaited request) {
     try {
       replica.syncs().await(request.lsn, request.level, request.reached);

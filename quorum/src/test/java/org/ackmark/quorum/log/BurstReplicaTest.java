@@ -1,14 +1,17 @@
 package org.ackmark.quorum.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.ackmark.quorum.log.LogReply.Failed;
 import org.ackmark.quorum.log.LogReply.Promise;
 import org.ackmark.quorum.net.Message;
@@ -28,7 +31,7 @@ class BurstReplicaTest {
   private static final History HISTORY =
       new History(List.of(new TermRun(ReplicaCrashTest.FIRST, 1)), 100);
 
-  private final SimDisk disk = new SimDisk("follower");
+  private SimDisk disk = new SimDisk("follower");
   private final List<Message> replies = new ArrayList<>(); // by this thread, or a test fails
   private Replica replica;
   private Service bursts;
@@ -96,6 +99,71 @@ class BurstReplicaTest {
     assertEquals(4, ReplicaCrashTest.standing((LogReply) replies.getFirst()).durableLsn());
     assertInstanceOf(Promise.class, replies.getLast());
     assertEquals(2, replies.size());
+  }
+
+  /**
+   * Holds the chosen operation until the result is completed; {@code begun} completes when it
+   * waits.
+   */
+  private CompletableFuture<Void> hold(Predicate<Operation> chosen, CompletableFuture<Void> begun) {
+    CompletableFuture<Void> released =
+        new CompletableFuture<Void>().completeOnTimeout(null, 20, TimeUnit.SECONDS);
+    disk.hook(it -> {
+      if (chosen.test(it)) {
+        begun.complete(null);
+        released.join();
+      }
+    });
+    return released;
+  }
+
+  @Test
+  void shouldAcknowledgeWritesWhileItWritesBackEarlierOnes() throws Exception {
+    replica.close();
+    follow(Variant.BUFFERED);
+    append(1, 2, Level.WRITTEN);
+    bursts.caughtUp();
+    CompletableFuture<Void> released =
+        hold(it -> it.kind() == Operation.Kind.SYNC, new CompletableFuture<>());
+    append(2, 2, Level.SYNCED);
+    bursts.caughtUp();
+    append(3, 3, Level.WRITTEN);
+    bursts.caughtUp();
+    assertEquals(2, replies.size());
+    assertTrue(released.complete(null), "it waited for the sync");
+  }
+
+  @Test
+  void shouldTakeRecordsButNoNewLeaderWhileItPublishesASnapshot() throws Exception {
+
+    replica.close();
+    disk = new SimDisk("store");
+    replica =
+        Replica.open(
+            disk,
+            LogOpener.of(WalOptions.of(Variant.GROUP).withSegmentBytes(64 << 10)),
+            true,
+            Workers.threads("test"));
+    bursts = replica.inBursts();
+    send(new LogRequest.Adopt(ReplicaCrashTest.FIRST, History.EMPTY));
+    append(1, 20, Level.SYNCED);
+    CompletableFuture<Void> begun = new CompletableFuture<>();
+    CompletableFuture<Void> released =
+        hold(it -> it.kind() == Operation.Kind.RENAME && it.name().startsWith("snapshot"), begun);
+    send(
+        new LogRequest.Install(
+            ReplicaCrashTest.FIRST,
+            History.EMPTY,
+            new LogRequest.Part(20, 0, ReplicaCrashTest.snapshotOf20(), true)));
+    begun.get(1, TimeUnit.MINUTES);
+    append(21, 21, Level.SYNCED);
+    bursts.caughtUp();
+    assertEquals(21, replica.log().durableLsn());
+    Thread leader =
+        Thread.ofPlatform().start(() -> replica.promiseAbove(Term.NONE, SimLogs.CYRENE));
+    assertFalse(leader.join(Duration.ofMillis(50)));
+    assertTrue(released.complete(null), "the records waited for the snapshot");
+    leader.join();
   }
 
   @Test

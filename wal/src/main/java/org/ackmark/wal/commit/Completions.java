@@ -5,6 +5,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.BatchListener;
@@ -46,7 +47,7 @@ final class Completions {
   private volatile Thread thread;
   private volatile Thread briefCaller; // calls brief listeners now; null: no thread does
   private volatile boolean closed;
-  private volatile boolean awaitsEarly; // some listener did not wait for a sync
+  private final AtomicInteger levels = new AtomicInteger(); // a bit for each that was awaited
   private volatile boolean batched;
   private Runnable whenDone = () -> {};
 
@@ -63,8 +64,8 @@ final class Completions {
 
   /** Adds the listener unless it throws. The caller must then call {@link #added}. */
   void add(long lsn, Epoch epoch, Level level, AckListener listener) throws IOException {
-    if (level != Level.SYNCED && !awaitsEarly) {
-      awaitsEarly = true;
+    if ((levels.get() & bit(level)) == 0) {
+      levels.accumulateAndGet(bit(level), (old, bit) -> old | bit);
     }
     if (batched != listener instanceof BatchListener) {
       batched = listener instanceof BatchListener;
@@ -116,9 +117,14 @@ final class Completions {
     }
   }
 
-  /** Whether every listener of this log so far has waited for a sync. */
-  boolean awaitsSyncsOnly() {
-    return !awaitsEarly;
+  /** Whether every listener of this log so far has waited for this level. */
+  boolean awaitsOnly(Level level) {
+    return (levels.get() & ~bit(level)) == 0;
+  }
+
+  @SuppressWarnings("EnumOrdinal") // never stored
+  private static int bit(Level level) {
+    return 1 << level.ordinal();
   }
 
   int awaited(Level level) {

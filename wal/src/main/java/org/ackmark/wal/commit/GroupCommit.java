@@ -130,7 +130,7 @@ final class GroupCommit implements CommitPolicy {
 
   /** Runs on the completion thread, which is running and has no more listeners to call. */
   private void leadAfterListeners() {
-    boolean may = inline && reunion.isOpen() && progress.completions().awaitsSyncsOnly();
+    boolean may = inline && reunion.isOpen() && progress.completions().awaitsOnly(Level.SYNCED);
     if (!may || !isWanted() || !leading.compareAndSet(false, true)) {
       alertCommitter(); // it leads instead
       return;

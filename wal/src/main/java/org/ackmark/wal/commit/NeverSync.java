@@ -7,7 +7,8 @@ import org.ackmark.wal.Level;
 /**
  * The commit policy that acknowledges records as soon as they are written to the operating system.
  * A blocking caller writes its own record and all earlier records; a background thread writes for
- * callers that use listeners. Syncs only when a caller requests {@link Level#SYNCED}.
+ * callers that use listeners, unless they are listeners themselves. Syncs only when a caller
+ * requests {@link Level#SYNCED}.
  *
  * <p>Virtual threads take turns: while one writes, the others park. Otherwise as many as there are
  * carriers would write single records without ever unmounting, and the rest would not run.
@@ -20,7 +21,10 @@ class NeverSync implements CommitPolicy {
 
   private final LogCore core;
   private final Progress progress;
-  private final Committer committer;
+  private final DeferredWrite deferral = new DeferredWrite();
+  private final Committer writer;
+  private final Committer syncer; // of its own, because a sync of a whole segment takes long
+
   private final AtomicReference<Thread> turn = new AtomicReference<>(); // null when it is free
   private final Waiters.Settled mayGoOn = this::mayGoOn;
   private volatile boolean crowded; // whether the last turn wrote for several threads
@@ -28,7 +32,17 @@ class NeverSync implements CommitPolicy {
   NeverSync(LogCore core) {
     this.core = core;
     this.progress = core.progress();
-    this.committer = new Committer(progress, "ackmark-writer", this::hasWork, this::round, SPIN_NS);
+    this.writer =
+        new Committer(
+            progress,
+            "ackmark-writer",
+            this::hasWrites,
+            this::makeRoom,
+            () -> progress.completions().isBatched() ? 0 : SPIN_NS,
+            deferral::pollIntervalNs);
+    this.syncer =
+        new Committer(progress, "ackmark-committer", this::hasSyncs, this::writeAndSync, SPIN_NS);
+    progress.completions().afterListeners(this::writeAfterListeners);
   }
 
   LogCore core() {
@@ -53,9 +67,7 @@ class NeverSync implements CommitPolicy {
     }
   }
 
-  /**
-   * Leaves the sync to the committer while another one runs, so that an interrupt ends the wait.
-   */
+  /** Leaves the sync to the syncer while another one runs, so that an interrupt ends the wait. */
   private void syncUpTo(long lsn) throws IOException, InterruptedException {
     Epoch epoch = progress.epochOf(lsn);
     core.writeTo(lsn);
@@ -64,7 +76,7 @@ class NeverSync implements CommitPolicy {
       progress.requireWorking();
       epoch.requireKept(lsn);
       if (core.isSyncing()) {
-        progress.waiters().await(lsn, epoch, progress.settledCondition(), committer::signal);
+        progress.waiters().await(lsn, epoch, progress.settledCondition(), syncer::signal);
       } else {
         core.sync();
         progress.announce();
@@ -119,34 +131,55 @@ class NeverSync implements CommitPolicy {
     return turn.get() == null || lsn <= progress.acknowledgedLsn() || !progress.isWorking();
   }
 
-  private boolean hasWork() {
-    return progress.isWorking()
-        && (progress.completions().awaits(Level.WRITTEN) && isBehind(Level.WRITTEN)
-            || isSyncWanted() && isBehind(Level.SYNCED));
+  private boolean hasWrites() {
+    return !deferral.holdsBack()
+        && progress.completions().awaits(Level.WRITTEN)
+        && isBehind(Level.WRITTEN);
   }
 
-  private boolean isSyncWanted() {
-    return progress.completions().awaits(Level.SYNCED) || !progress.waiters().isEmpty();
+  /** One write serves all records that the listeners have appended, and no thread is woken. */
+  private void writeAfterListeners() {
+    if (deferral.isOpen()) {
+      try {
+        makeRoom();
+      } catch (IOException e) {
+        // the log has ended, and every waiting thread knows
+      }
+      deferral.end();
+      if (hasWrites()) {
+        writer.signal();
+      }
+    }
+  }
+
+  private boolean hasSyncs() {
+    return (progress.completions().awaits(Level.SYNCED) || !progress.waiters().isEmpty())
+        && isBehind(Level.SYNCED);
   }
 
   private boolean isBehind(Level level) {
-    return progress.lsnAt(level) < progress.appendedLsn();
+    return progress.isWorking() && progress.lsnAt(level) < progress.appendedLsn();
   }
 
-  private void round() throws IOException {
+  private void writeAndSync() throws IOException {
     if (writeUninterruptibly() == 0) {
       Parking.rest(); // a thread is still copying the next record
     }
-    if (isSyncWanted()) {
-      progress.announceWritten();
-      core.sync();
-    }
+    progress.announceWritten();
+    core.sync();
     progress.announce();
   }
 
   @Override
   public void listenerAdded(Level level) {
-    committer.signal();
+    if (level == Level.SYNCED) {
+      syncer.signal();
+    } else if (!progress.completions().isCurrent() || !progress.completions().awaitsOnly(level)) {
+      deferral.end();
+      writer.signal();
+    } else if (deferral.begin()) {
+      writer.signal();
+    }
   }
 
   @Override
@@ -164,6 +197,7 @@ class NeverSync implements CommitPolicy {
 
   @Override
   public void close() {
-    committer.close();
+    writer.close();
+    syncer.close();
   }
 }

@@ -169,6 +169,11 @@ final class MappedLogFile implements LogFile {
         dirtyTo = 0;
       }
       if (to > from) {
+        if (to - from >= MAX_FOLIO_BYTES) {
+          // The kernel would write-protect each mapped page, and interrupt all other cores for
+          // each. The data stays in the page cache.
+          var _ = MemoryCalls.madvise(address + from, to - from, MemoryCalls.MADV_DONTNEED);
+        }
         MemoryCalls.msync(address + from, to - from, file.toString());
         splitFoliosAfter(to, to - from);
       }

@@ -17,6 +17,7 @@ import java.lang.invoke.MethodHandle;
 /** The Linux system calls for memory-mapped files: msync(2), madvise(2) and the page size. */
 final class MemoryCalls {
   static final int MS_SYNC = 4;
+  static final int MADV_DONTNEED = 4;
 
   /** Since Linux 5.4. */
   static final int MADV_COLD = 20;

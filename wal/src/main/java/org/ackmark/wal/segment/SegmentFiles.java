@@ -42,6 +42,7 @@ final class SegmentFiles {
   private final long maxSpares;
   private final boolean commitsSync;
   final boolean copiesOnWrite; // asked once, because the answer takes a scan of all mounts
+  final SurplusSpares surplus;
   final SpareMaker spareMaker = new SpareMaker(this);
   volatile Lineage lineage = Lineage.UNKNOWN; // of the epoch whose segments are being made
   private final Deque<String> spares = new ArrayDeque<>(); // guarded by this, as are the next
@@ -52,6 +53,7 @@ final class SegmentFiles {
   /** Each write, the first entry and the end are at multiples of {@code runAlignmentBytes}. */
   SegmentFiles(Disk disk, WalOptions options, int runAlignmentBytes) {
     this.disk = disk;
+    this.surplus = new SurplusSpares(disk);
     this.segmentBytes = aligned(options.segmentBytes(), runAlignmentBytes);
     this.runAlignmentBytes = runAlignmentBytes;
     this.method = options.variant().fileMethod();
@@ -109,7 +111,7 @@ final class SegmentFiles {
   }
 
   private synchronized boolean deleteSpares() throws IOException {
-    released |= makesSpares() || !spares.isEmpty();
+    released |= surplus.deleteAll() || makesSpares() || !spares.isEmpty();
     while (!spares.isEmpty()) {
       disk.delete(spares.remove());
     }
@@ -303,16 +305,26 @@ final class SegmentFiles {
   }
 
   /** Keeps the segment's file for recycling if the options ask for that; otherwise deletes it. */
-  synchronized void retire(Segment segment) throws IOException {
+  void retire(Segment segment) throws IOException {
+    retire(segment, false);
+  }
+
+  /** If {@code gently}, a large file that is not kept is left to {@link #surplus}. */
+  synchronized void retire(Segment segment, boolean gently) throws IOException {
     released = false;
-    if (!wanted(segment.name())) {
+    boolean kept = wanted(segment.name());
+    if (!kept && !(gently && maxSpares > 0 && segmentBytes > 2 * SurplusSpares.STEP_BYTES)) {
       disk.delete(segment.name());
       return;
     }
     String spare = SegmentName.spare(segment.number());
     disk.rename(segment.name(), spare);
     disk.sync(); // its old name must be gone before its header changes
-    spares.add(spare);
+    if (kept) {
+      spares.add(spare);
+    } else {
+      surplus.add(spare);
+    }
   }
 
   /**

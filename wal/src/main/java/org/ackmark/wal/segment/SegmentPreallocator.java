@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -61,6 +63,7 @@ final class SegmentPreallocator implements Closeable {
   private volatile Throwable failure; // the first one; written in the background
   private volatile boolean busy; // the log has written since the background last checked
   private boolean replenishing; // used in the background
+  private Future<?> shrinking = CompletableFuture.completedFuture(null); // likewise
 
   SegmentPreallocator(SegmentFiles files) {
     this.files = files;
@@ -186,7 +189,21 @@ final class SegmentPreallocator implements Closeable {
 
   /** Removes segments from the log in the background. Recovery must not need them any more. */
   void retire(List<Segment> segments) {
-    segments.forEach(old -> background.execute(() -> attempt(() -> files.retire(old))));
+    if (!segments.isEmpty()) {
+      background.execute(() -> attempt(files.surplus::deleteAll)); // the steps did not keep up
+      segments.forEach(old -> background.execute(() -> attempt(() -> files.retire(old, true))));
+      background.execute(() -> attempt(this::shrinkSurplus));
+    }
+  }
+
+  private void shrinkSurplus() throws IOException {
+    shrinking.cancel(false); // one series of steps is enough
+    long startNs = System.nanoTime();
+    if (files.surplus.shrink()) {
+      long restNs = PAUSE_PER_STEP * (System.nanoTime() - startNs);
+      shrinking =
+          background.schedule(() -> attempt(this::shrinkSurplus), restNs, TimeUnit.NANOSECONDS);
+    }
   }
 
   private interface Step {
@@ -272,5 +289,6 @@ final class SegmentPreallocator implements Closeable {
     cancel();
     background.shutdown();
     Uninterrupted.run(() -> background.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS));
+    attempt(files.surplus::deleteAll);
   }
 }

@@ -77,7 +77,8 @@ public final class SegmentWriter implements Closeable {
     place = new Place(segment.header());
     position = EntryCursor.alignUp(segment.headBytes(), segment.header().runAlignmentBytes());
     sizeBytes = Math.max(file.sizeBytes(), files.segmentBytes());
-    hurriesAt = sizeBytes - sizeBytes / LAST_PART;
+    // A mapped file can't be merely reserved, so the rest of its zeros need more time.
+    hurriesAt = sizeBytes - sizeBytes / (files.isMapped() ? 2 : LAST_PART);
     supply.prepare(segment.header().next(lowWaterLsn));
   }
 

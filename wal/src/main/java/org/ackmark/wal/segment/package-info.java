@@ -48,6 +48,8 @@
  *       any file with that name. The file is then synced and renamed to {@code prepared-n}, and the
  *       directory is synced before the spare is used. If a crash restores the name {@code
  *       prepared-n} after the log has taken the spare, the file can't contain any records yet.
+ *   <li><b>Shrink a surplus spare.</b> Its name is durable first. Recovery deletes a spare that is
+ *       not whole.
  *   <li><b>Release the spares.</b> They hold nothing that recovery needs. A spare that reappears
  *       after a crash is taken over like any other.
  *   <li><b>Name a segment.</b> The header is synced before the rename, and the directory is synced

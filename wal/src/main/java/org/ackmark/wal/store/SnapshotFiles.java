@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
@@ -69,13 +70,13 @@ record SnapshotFiles(Disk disk) {
   }
 
   /** The snapshot is durable on return. If this fails, older snapshots are unchanged. */
-  void write(StoreState state) throws IOException {
+  void write(StoreState state, LongSupplier loggedBytes) throws IOException {
     deleteTemporaries();
     WholeFile.write(
         disk,
         SnapshotName.temporary(state.lsn()),
         SnapshotName.of(state.lsn()),
-        file -> SnapshotWriter.write(state, file));
+        file -> SnapshotWriter.write(state, file, loggedBytes));
   }
 
   /** Deletes the snapshots older than {@code lsn}. A crash may restore them, which is harmless. */

@@ -5,6 +5,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 import org.ackmark.wal.io.LogFile;
 
@@ -21,25 +22,38 @@ final class SnapshotWriter implements AutoCloseable {
   /** A device of 100 MB/s writes this in 40 ms; a sync for each slice costs little more. */
   static final int SLICE_BYTES = 4 << 20;
 
+  /** The slice beside a log that commits: a few of its groups. */
+  private static final int MIN_SLICE_BYTES = 256 << 10;
+
   private static final int CHUNK_OVERHEAD_BYTES =
       SnapshotFormat.LENGTH_BYTES + SnapshotFormat.CRC_BYTES;
 
   private final Arena arena = Arena.ofConfined();
   private final CRC32C crc = new CRC32C();
   private final LogFile file;
+  private final LongSupplier loggedBytes;
+  private long loggedAtSync;
+  private boolean busy;
   private long fileOffset;
   private long syncedBytes;
   private MemorySegment memory;
   private ByteBuffer chunk; // over memory
 
-  private SnapshotWriter(LogFile file) {
+  private SnapshotWriter(LogFile file, LongSupplier loggedBytes) {
+    this.loggedBytes = loggedBytes;
+    this.loggedAtSync = loggedBytes.getAsLong();
     this.file = file;
     allocate(SnapshotFormat.CHUNK_BYTES);
   }
 
   /** The file is complete on return, but its end is not durable yet. */
   static void write(StoreState state, LogFile file) throws IOException {
-    try (SnapshotWriter writer = new SnapshotWriter(file)) {
+    write(state, file, () -> 0);
+  }
+
+  /** Like {@link #write(StoreState, LogFile)}, beside a log that counts its bytes. */
+  static void write(StoreState state, LogFile file, LongSupplier loggedBytes) throws IOException {
+    try (SnapshotWriter writer = new SnapshotWriter(file, loggedBytes)) {
       writer.header(state);
       state.table().forEach(writer::entry);
       writer.endChunk();
@@ -88,11 +102,23 @@ final class SnapshotWriter implements AutoCloseable {
 
   /** Writes the buffer up to its position, and syncs the file when a slice is full. */
   private void flush() throws IOException {
-    file.write(memory, 0, chunk.position(), fileOffset);
-    fileOffset += chunk.position();
-    if (fileOffset - syncedBytes >= SLICE_BYTES) {
-      file.sync();
-      syncedBytes = fileOffset;
+    for (int done = 0; done < chunk.position(); ) {
+      long logged = loggedBytes.getAsLong() - loggedAtSync;
+      // The snapshot must outrun the log, or that would grow without a bound.
+      long slice =
+          busy || logged > 0 ? Math.clamp(2 * logged, MIN_SLICE_BYTES, SLICE_BYTES) : SLICE_BYTES;
+      int bytes =
+          Math.min(
+              chunk.position() - done, slice < SLICE_BYTES ? MIN_SLICE_BYTES : Integer.MAX_VALUE);
+      file.write(memory, done, bytes, fileOffset);
+      done += bytes;
+      fileOffset += bytes;
+      if (fileOffset - syncedBytes >= slice) {
+        file.sync();
+        syncedBytes = fileOffset;
+        loggedAtSync += logged;
+        busy = logged > 0;
+      }
     }
     chunk.clear();
   }

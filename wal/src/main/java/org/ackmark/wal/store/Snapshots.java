@@ -74,12 +74,12 @@ final class Snapshots {
 
   private void write(StoreState state) throws IOException {
     try {
-      files.write(state);
+      files.write(state, () -> queue.visible().logBytes());
     } catch (NoSpaceException e) {
       if (!log.releaseSpares()) {
         throw e;
       }
-      files.write(state);
+      files.write(state, () -> queue.visible().logBytes());
     }
   }
 

@@ -1,0 +1,128 @@
+package org.ackmark.wal.store;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Preallocation;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.Wal;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.format.SegmentName;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.FileMethod;
+import org.ackmark.wal.io.LogFile;
+import org.ackmark.wal.sim.CrashClass;
+import org.ackmark.wal.sim.Operation;
+import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A write must not wait for work that its level does not need. */
+@Timeout(60)
+class HousekeepingStallTest {
+  private final SimDisk disk = new SimDisk("log");
+
+  private Wal open(long segmentBytes) throws IOException {
+    return Wal.open(disk, WalOptions.of(Variant.BUFFERED).withSegmentBytes(segmentBytes));
+  }
+
+  private static CompletableFuture<IOException> write(Wal log, Level level) throws IOException {
+    CompletableFuture<IOException> outcome = new CompletableFuture<>();
+    log.await(log.append(ByteBuffer.allocate(8)), level, (_, failure) -> outcome.complete(failure));
+    return outcome;
+  }
+
+  @Test
+  void shouldAcknowledgeWritesWhileAnotherListenerWaitsForASync() throws Exception {
+    try (Wal log = open(64 << 10);
+        HeldSyncs syncs = new HeldSyncs()) {
+      disk.hook(it -> {
+        if (!Thread.currentThread().getName().equals("ackmark-segments")) {
+          syncs.before(it);
+        }
+      });
+      syncs.hold();
+      CompletableFuture<IOException> synced = write(log, Level.SYNCED);
+      syncs.awaitHeld();
+      assertNull(write(log, Level.WRITTEN).get());
+      assertFalse(synced.isDone());
+    }
+  }
+
+  @Test
+  void shouldWriteTheRecordOfAListenerThatBlocks() throws Exception {
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    try (Wal log = open(64 << 10);
+        Closeable _ = () -> released.complete(null)) {
+      log.commit(
+          log.append(ByteBuffer.allocate(8)),
+          (_, _) -> {
+            var _ = assertDoesNotThrow(() -> write(log, Level.WRITTEN));
+            released.join();
+          });
+      while (log.writtenLsn() < 2) {
+        Thread.sleep(1);
+      }
+      assertFalse(released.isDone());
+    }
+  }
+
+  @Test
+  void shouldFreeSegmentsInStepsAndSurviveACrashBetweenThem() throws Exception {
+    WalOptions options =
+        WalOptions.of(Variant.GROUP)
+            .withSegmentBytes(5 << 20)
+            .withPreallocation(Preallocation.RECYCLED, 1);
+    CompletableFuture<SimDisk> crashed = new CompletableFuture<>();
+    try (Wal log = Wal.open(disk, options)) {
+      for (int i = 0; i < 5; i++) {
+        log.commit(log.append(ByteBuffer.allocate(3 << 20)));
+      }
+      disk.hook(it -> {
+        if (it.kind() == Operation.Kind.RESIZE && it.lengthBytes() == 1 << 20) {
+          crashed.complete(disk.crashLosingAll(CrashClass.POWER));
+        }
+      });
+      log.truncateBefore(5);
+      crashed.get();
+    }
+    assertTrue(spares(disk) <= 1);
+    try (Wal log = Wal.open(crashed.get(), options)) {
+      assertEquals(5, log.replay(5, (_, record) -> assertEquals(3 << 20, record.remaining())));
+      assertTrue(spares(crashed.get()) <= 1);
+    }
+  }
+
+  private static long spares(Disk disk) throws IOException {
+    return disk.list().stream().filter(it -> SegmentName.spareNumber(it).isPresent()).count();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0", "1000, 10"})
+  void shouldSyncASnapshotInSmallSlicesOnlyBesideABusyLog(long loggedBytes, int minSyncs)
+      throws Exception {
+    TableEditor editor = new TableEditor(StoreState.EMPTY.table());
+    editor.apply(StoreRecord.cells(Batch.put(Bytes.utf8("k"), Bytes.of(new byte[3 << 20]))));
+    AtomicLong logged = new AtomicLong();
+    AtomicInteger syncs = new AtomicInteger();
+    disk.hook(it -> syncs.addAndGet(it.kind() == Operation.Kind.SYNC ? 1 : 0));
+    try (LogFile file = disk.create("copy", FileMethod.FDATASYNC)) {
+      SnapshotWriter.write(
+          new StoreState(1, 0, editor.table()), file, () -> logged.addAndGet(loggedBytes));
+      assertEquals(1, SnapshotReader.read("copy", 1, file).table().size());
+    }
+    assertTrue(syncs.get() >= minSyncs && syncs.get() <= 2 * minSyncs, syncs::toString);
+  }
+}
