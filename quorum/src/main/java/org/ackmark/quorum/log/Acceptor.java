@@ -133,7 +133,7 @@ final class Acceptor {
   /** Returns the reply; null when it is sent later. */
   synchronized LogReply answer(
       LogRequest request, long committedLsn, Replier replier, Replica.Waiting waiting) {
-    if (publishing && !request.term().equals(promised())) {
+    if (publishing && request.term().isAbove(promised())) {
       awaitPublished();
     }
     LogReply refusal = refusal(request.term());

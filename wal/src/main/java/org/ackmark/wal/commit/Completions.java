@@ -159,7 +159,8 @@ final class Completions {
     return true;
   }
 
-  private boolean isReady() {
+  /** Whether the completion thread has work. */
+  boolean isReady() {
     return closed || !cutListeners.isEmpty() || listeners.isReached() || brief.isReached();
   }
 

@@ -9,15 +9,15 @@ final class DeferredWrite {
 
   private volatile boolean open;
   private volatile boolean polled;
+  private boolean heldBack;
   private volatile long begunNs = System.nanoTime();
 
   /** Returns whether the writer must be woken, so that it polls. */
   boolean begin() {
-    if (open) {
-      return false;
+    if (!open) {
+      begunNs = System.nanoTime();
+      open = true;
     }
-    begunNs = System.nanoTime();
-    open = true;
     return !polled;
   }
 
@@ -31,14 +31,18 @@ final class DeferredWrite {
     return open;
   }
 
+  /** Only the writer may ask. */
   boolean holdsBack() {
-    return open && System.nanoTime() - begunNs < PATIENCE_NS;
+    heldBack = open && System.nanoTime() - begunNs < PATIENCE_NS;
+    return heldBack;
   }
 
   /** Returns how long the writer may sleep; 0 until it is woken. */
   long pollIntervalNs() {
     polled = false; // first, so that a caller of begin either sees this or is seen below
-    polled = open || System.nanoTime() - begunNs < PATIENCE_NS;
-    return polled ? PATIENCE_NS : 0;
+    long leftNs = begunNs + PATIENCE_NS - System.nanoTime();
+    // Once more after the end, which may have come since the writer looked for work.
+    polled = leftNs > 0 || heldBack;
+    return polled ? Math.max(1, leftNs) : 0;
   }
 }

@@ -36,7 +36,7 @@ class NeverSync implements CommitPolicy {
         new Committer(
             progress,
             "ackmark-writer",
-            this::hasWrites,
+            () -> !deferral.holdsBack() && hasWrites(),
             this::makeRoom,
             () -> progress.completions().isBatched() ? 0 : SPIN_NS,
             deferral::pollIntervalNs);
@@ -132,16 +132,16 @@ class NeverSync implements CommitPolicy {
   }
 
   private boolean hasWrites() {
-    return !deferral.holdsBack()
-        && progress.completions().awaits(Level.WRITTEN)
-        && isBehind(Level.WRITTEN);
+    return progress.completions().awaits(Level.WRITTEN) && isBehind(Level.WRITTEN);
   }
 
   /** One write serves all records that the listeners have appended, and no thread is woken. */
   private void writeAfterListeners() {
     if (deferral.isOpen()) {
       try {
-        makeRoom();
+        if (!progress.completions().isReady()) { // or they might wait for the disk
+          makeRoom();
+        }
       } catch (IOException e) {
         // the log has ended, and every waiting thread knows
       }

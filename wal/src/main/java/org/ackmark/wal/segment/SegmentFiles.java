@@ -40,7 +40,7 @@ final class SegmentFiles {
   private final Preallocation preallocation;
   private final int minSpares;
   private final long maxSpares;
-  private final boolean commitsSync;
+  final boolean commitsSync;
   final boolean copiesOnWrite; // asked once, because the answer takes a scan of all mounts
   final SurplusSpares surplus;
   final SpareMaker spareMaker = new SpareMaker(this);
@@ -312,19 +312,18 @@ final class SegmentFiles {
   /** If {@code gently}, a large file that is not kept is left to {@link #surplus}. */
   synchronized void retire(Segment segment, boolean gently) throws IOException {
     released = false;
-    boolean kept = wanted(segment.name());
-    if (!kept && !(gently && maxSpares > 0 && segmentBytes > 2 * SurplusSpares.STEP_BYTES)) {
-      disk.delete(segment.name());
+    if (!wanted(segment.name())) {
+      if (gently && maxSpares > 0 && segmentBytes > 2 * SurplusSpares.STEP_BYTES) {
+        surplus.add(segment);
+      } else {
+        disk.delete(segment.name());
+      }
       return;
     }
     String spare = SegmentName.spare(segment.number());
     disk.rename(segment.name(), spare);
     disk.sync(); // its old name must be gone before its header changes
-    if (kept) {
-      spares.add(spare);
-    } else {
-      surplus.add(spare);
-    }
+    spares.add(spare);
   }
 
   /**

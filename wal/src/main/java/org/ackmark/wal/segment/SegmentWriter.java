@@ -78,7 +78,7 @@ public final class SegmentWriter implements Closeable {
     position = EntryCursor.alignUp(segment.headBytes(), segment.header().runAlignmentBytes());
     sizeBytes = Math.max(file.sizeBytes(), files.segmentBytes());
     // A mapped file can't be merely reserved, so the rest of its zeros need more time.
-    hurriesAt = sizeBytes - sizeBytes / (files.isMapped() ? 2 : LAST_PART);
+    hurriesAt = sizeBytes - sizeBytes / (files.isMapped() && !files.commitsSync ? 2 : LAST_PART);
     supply.prepare(segment.header().next(lowWaterLsn));
   }
 

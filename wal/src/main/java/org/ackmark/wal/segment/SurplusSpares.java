@@ -3,10 +3,11 @@ package org.ackmark.wal.segment;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.ackmark.wal.format.SegmentName;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
-import org.ackmark.wal.io.NoSpaceException;
+import org.ackmark.wal.io.WholeFile;
 
 /**
  * Deletes retired segments in small steps. Freeing many blocks at once delays the syncs of commits,
@@ -25,8 +26,22 @@ final class SurplusSpares {
     this.disk = disk;
   }
 
-  synchronized void add(String name) {
-    names.add(name);
+  /** Takes a retired segment, or deletes it at once if the disk has no room for its new name. */
+  synchronized void add(Segment segment) throws IOException {
+    String spare = SegmentName.spare(segment.number());
+    try {
+      disk.rename(segment.name(), spare);
+    } catch (IOException e) {
+      disk.delete(segment.name());
+      return;
+    }
+    try {
+      disk.sync(); // its old name must be gone before it shrinks
+    } catch (IOException e) {
+      WholeFile.deleteAfter(e, disk, spare);
+      throw e;
+    }
+    names.add(spare);
   }
 
   /** Frees some blocks; returns false if there were none. */
@@ -40,8 +55,8 @@ final class SurplusSpares {
         file.sync(); // or the file system would free many steps together
         return true;
       }
-    } catch (NoSpaceException e) {
-      // a full copy-on-write file system may still delete it
+    } catch (IOException e) {
+      // Nobody needs these bytes, and deleting takes neither space nor a descriptor.
     }
     disk.delete(names.remove());
     return true;
