@@ -12,7 +12,9 @@ import java.io.IOException;
  *
  * <p>In the group commit variants, the completion thread may perform the next sync itself. It first
  * calls all pending listeners, so that the sync covers any records that they append. If calling the
- * listeners takes longer than a sync, another thread performs the sync instead.
+ * listeners takes longer than a sync, another thread performs the sync instead. In the variants
+ * that acknowledge before a sync, it likewise writes those records, unless the listeners take over
+ * 2 ms.
  *
  * <p>A listener may call every method of the log. It should not block, because every later listener
  * waits for it. An exception thrown by a listener goes to the completion thread's

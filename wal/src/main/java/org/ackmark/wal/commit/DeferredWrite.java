@@ -39,10 +39,11 @@ final class DeferredWrite {
 
   /** Returns how long the writer may sleep; 0 until it is woken. */
   long pollIntervalNs() {
+    // One more look, because a record or the end of the patience may have come since the last one.
+    boolean again = polled || heldBack;
     polled = false; // first, so that a caller of begin either sees this or is seen below
     long leftNs = begunNs + PATIENCE_NS - System.nanoTime();
-    // Once more after the end, which may have come since the writer looked for work.
-    polled = leftNs > 0 || heldBack;
-    return polled ? Math.max(1, leftNs) : 0;
+    polled = leftNs > 0;
+    return polled || again ? Math.max(1, leftNs) : 0;
   }
 }
