@@ -167,6 +167,7 @@
             </manifest>
             <manifestEntries>
               <Ackmark-Commit>${ackmark.commit}</Ackmark-Commit>
+              <Ackmark-Protocol>4</Ackmark-Protocol>
             </manifestEntries>
           </archive>
         </configuration>

@@ -2,8 +2,7 @@ package org.ackmark.results;
 
 /**
  * A durability guarantee: the most severe failure that an acknowledged write survives. The
- * constants are ordered from weakest to strongest. Benchmark results are ranked against each other
- * only if they have the same guarantee.
+ * constants are ordered from weakest to strongest.
  */
 public enum Guarantee {
   NOTHING("nothing", "An acknowledged write is lost when the process ends."),

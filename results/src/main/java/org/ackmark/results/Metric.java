@@ -167,6 +167,8 @@ public enum Metric {
   COMPILER_CORES("compilerCores", "cores", Use.STORED),
   /** CPU time of the one thread that starts all asynchronous puts. */
   GENERATOR_CPU_NS("generatorCpuNs", "ns", Use.STORED),
+  /** Start of the measuring JVM, in milliseconds since 1970. It tells which values shared one. */
+  JVM_STARTED_AT_MS("jvmStartedAtMs", "ms", Use.STORED),
   WARM_UP_NS("warmUpNs", "ns", Use.EXPORTED),
   /** Operations of this kind that the JVM had completed before. */
   WARM_UP_COMMITS("warmUpCommits", "commits", Use.STORED),

@@ -67,7 +67,9 @@ public record Observation(
   public enum DisturbedBy {
     /** Only the JIT compiler, which had not finished. */
     COMPILER,
-    CONDITIONS
+    CONDITIONS,
+    /** The run was stopped during its block. Since 1.7. */
+    STOP
   }
 
   public Observation {

@@ -11,6 +11,7 @@
  *   text          terminal styles, wrapping, columns, footnotes
  *   stats         estimates, intervals and tests over plain numbers
  *   environment   the machine, and the fingerprint of its stable facts
+ *   verdict       the evidence that a pass needs
  * Storage
  *   json          strict reading, deterministic writing, redaction
  *   latency       histograms and their files
@@ -23,6 +24,7 @@
  *   tune          the result of a tuning run
  *   watch         how a running program wrote and synced its files
  *   answer        which log to use for each guarantee
+ *   tradeoff      cost beside loss, and the advice
  * Results of several runs or builds
  *   baseline      sets of reference runs
  *   compare       comparison of two builds, with a verdict

@@ -1,6 +1,9 @@
 package org.ackmark.wal;
 
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.opentest4j.TestAbortedException;
 
 /**
  * The seeds of random tests. Each build begins with the same one, so that it fails for what was
@@ -12,11 +15,22 @@ public final class Seeds {
 
   private Seeds() {}
 
+  /** Adds the seed to the failure of any test. JUnit finds it as a service. */
+  public static final class OnFailure implements TestExecutionExceptionHandler {
+    @Override
+    public void handleTestExecutionException(ExtensionContext context, Throwable failure)
+        throws Throwable {
+      if (!(failure instanceof TestAbortedException)) {
+        String seed = System.getProperty("seed") == null ? "its default seed" : "-Dseed=" + SEED;
+        System.out.println(context.getDisplayName() + " failed with " + seed);
+      }
+      throw failure;
+    }
+  }
+
   /** The seed of a test's random choices. */
   public static long of(Class<?> test) {
-    long seed = mix(SEED, test.getSimpleName().hashCode());
-    System.out.println(test.getSimpleName() + " -Dseed=" + SEED);
-    return seed;
+    return mix(SEED, test.getSimpleName().hashCode());
   }
 
   /** The {@code nth} of the seeds that {@code seed} stands for. */

@@ -25,7 +25,6 @@ import org.ackmark.bench.quorum.QuorumCommand;
 import org.ackmark.bench.run.CalibrateCommand;
 import org.ackmark.bench.run.DoctorCommand;
 import org.ackmark.bench.run.JmhCommand;
-import org.ackmark.bench.run.RunCommand;
 import org.ackmark.bench.systems.SystemsCommands;
 import org.ackmark.bench.tune.TuneCommand;
 import org.ackmark.bench.watch.WatchCommand;
@@ -39,7 +38,7 @@ import picocli.CommandLine.Option;
     name = "ackmark",
     description = "Measure the cost and the durability of acknowledged writes on this machine.",
     subcommands = {
-      RunCommand.class,
+      RunWithListedLosses.class,
       LoadCommand.class,
       TuneCommand.class,
       CrashCommand.class,

@@ -1,7 +1,7 @@
 package org.ackmark.bench.jmh;
 
 import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.measure.Writer;
+import org.ackmark.bench.measure.WriterOperation;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -9,9 +9,7 @@ import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.Control;
@@ -31,28 +29,29 @@ import org.openjdk.jmh.infra.ThreadParams;
 @Warmup(iterations = 1, time = 1)
 @Measurement(iterations = 3, time = 2)
 public class LogBenchmark {
-  public static class Log extends WritersState {
+
+  public static class Commits extends WritersState {
+    WriterOperation commit;
 
     @Setup(Level.Trial)
     public void open(BenchmarkParams params) throws Exception {
-      openTrial(params, "", 0, 0);
-    }
-  }
-
-  @State(Scope.Thread)
-  public static class Caller {
-    private Writer writer;
-
-    @Setup(Level.Trial)
-    public void join(Log log, ThreadParams thread) {
-      writer = log.writer(thread);
+      commit = WriterOperation.commit(openTrial(params, "commit", 0, 0));
     }
   }
 
   /** Appends a record and waits until it is acknowledged. */
   @Benchmark
-  public void commit(Log log, Caller caller, Control control) throws Exception {
-    log.once(caller.writer, control);
+  public void commit(Commits log, ThreadParams thread, Control control) throws Exception {
+    log.once(log.commit, thread, control);
+  }
+
+  public static class Appends extends WritersState {
+    WriterOperation append;
+
+    @Setup(Level.Trial)
+    public void open(BenchmarkParams params) throws Exception {
+      append = WriterOperation.append(openTrial(params, "append", 0, 0));
+    }
   }
 
   /**
@@ -60,7 +59,7 @@ public class LogBenchmark {
    * records.
    */
   @Benchmark
-  public void append(Log log, Caller caller, Control control) throws Exception {
-    log.once(caller.writer, control);
+  public void append(Appends log, ThreadParams thread, Control control) throws Exception {
+    log.once(log.append, thread, control);
   }
 }

@@ -49,6 +49,7 @@ public class SnapshotBenchmark {
 
     @Setup(Level.Trial)
     public void open(BenchmarkParams params) throws Exception {
+      requireOneThreadIn(Mode.SingleShotTime, params);
       openTrial(
           params,
           directory ->

@@ -1,7 +1,7 @@
 package org.ackmark.bench.jmh;
 
 import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.measure.Writer;
+import org.ackmark.bench.measure.WriterOperation;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -10,9 +10,7 @@ import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.Control;
@@ -33,7 +31,7 @@ import org.openjdk.jmh.infra.ThreadParams;
 @Measurement(iterations = 3, time = 2)
 public class StoreBenchmark {
   /** A store with a value under each key. */
-  public static class Store extends WritersState {
+  public abstract static class Store extends WritersState {
     @Param("10000")
     public int keys;
 
@@ -43,42 +41,65 @@ public class StoreBenchmark {
     /** 1 if the store takes snapshots by itself. */
     @Param("0")
     public int snapshots;
+  }
+
+  public static class Puts extends Store {
+    WriterOperation put;
 
     @Setup(Level.Trial)
     public void open(BenchmarkParams params) throws Exception {
-      openTrial(params, "store-", keys, getPercent);
+      put = WriterOperation.put(openTrial(params, "store-put", keys, getPercent));
     }
   }
 
-  @State(Scope.Thread)
-  public static class Caller {
-    private Writer writer;
+  /** Puts a value under a random key, and waits until it is acknowledged. */
+  @Benchmark
+  public void put(Puts store, ThreadParams thread, Control control) throws Exception {
+    store.once(store.put, thread, control);
+  }
+
+  public static class Gets extends Store {
+    WriterOperation get;
 
     @Setup(Level.Trial)
-    public void join(Store store, ThreadParams thread) {
-      writer = store.writer(thread);
+    public void open(BenchmarkParams params) throws Exception {
+      get = WriterOperation.get(openTrial(params, "store-get", keys, getPercent));
     }
   }
 
+  /** Reads the value of a random key. */
   @Benchmark
-  public void put(Store store, Caller caller, Control control) throws Exception {
-    store.once(caller.writer, control);
+  public void get(Gets store, ThreadParams thread, Control control) throws Exception {
+    store.once(store.get, thread, control);
   }
 
-  @Benchmark
-  public void get(Store store, Caller caller, Control control) throws Exception {
-    store.once(caller.writer, control);
+  public static class Scans extends Store {
+    WriterOperation scan;
+
+    @Setup(Level.Trial)
+    public void open(BenchmarkParams params) throws Exception {
+      scan = WriterOperation.scan(openTrial(params, "store-scan", keys, getPercent));
+    }
   }
 
   /** Reads 100 entries from a random key on. */
   @Benchmark
-  public void scan(Store store, Caller caller, Control control) throws Exception {
-    store.once(caller.writer, control);
+  public void scan(Scans store, ThreadParams thread, Control control) throws Exception {
+    store.once(store.scan, thread, control);
+  }
+
+  public static class GetsAndPuts extends Store {
+    WriterOperation mix;
+
+    @Setup(Level.Trial)
+    public void open(BenchmarkParams params) throws Exception {
+      mix = WriterOperation.mix(openTrial(params, "store-mix", keys, getPercent));
+    }
   }
 
   /** Gets and puts in a fixed proportion. */
   @Benchmark
-  public void mix(Store store, Caller caller, Control control) throws Exception {
-    store.once(caller.writer, control);
+  public void mix(GetsAndPuts store, ThreadParams thread, Control control) throws Exception {
+    store.once(store.mix, thread, control);
   }
 }

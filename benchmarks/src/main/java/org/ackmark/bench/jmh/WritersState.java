@@ -5,6 +5,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.ClosedLoop;
 import org.ackmark.bench.measure.Load;
+import org.ackmark.bench.measure.Target;
 import org.ackmark.bench.measure.Writer;
 import org.ackmark.bench.measure.WriterGroup;
 import org.ackmark.bench.measure.WriterOperation;
@@ -41,13 +42,11 @@ public abstract class WritersState extends HarnessState {
 
   private IdleThreads rest;
   private WriterGroup group;
-  private WriterOperation work;
+  private Writer[] writers;
 
-  /** Opens the trial for the benchmark method's operation, whose name follows the prefix. */
-  final void openTrial(BenchmarkParams params, String prefix, int keys, int getPercent)
+  /** Opens the trial, and warms it up with the {@link WriterOperation} of that name. */
+  final Target openTrial(BenchmarkParams params, String name, int keys, int getPercent)
       throws Exception {
-    String name =
-        prefix + params.getBenchmark().substring(params.getBenchmark().lastIndexOf('.') + 1);
     openTrial(
         params,
         directory ->
@@ -62,13 +61,9 @@ public abstract class WritersState extends HarnessState {
                 0),
         new ClosedLoop(ThreadKind.PLATFORM, params.getThreads(), name));
     group = trial().group();
-    work = WriterOperation.named(name, trial().target());
+    writers = group.writers().toArray(Writer[]::new);
     rest = new IdleThreads(group, params.getThreads());
-  }
-
-  /** Returns the writer of one of JMH's threads, which take the place of the warm-up's threads. */
-  final Writer writer(ThreadParams thread) {
-    return group.writers().get(thread.getThreadIndex());
+    return trial().target();
   }
 
   @Setup(Level.Iteration)
@@ -77,9 +72,9 @@ public abstract class WritersState extends HarnessState {
   }
 
   /** Performs the operation once, or rests if the group is closed. */
-  final void once(Writer writer, Control control) throws Exception {
+  final void once(WriterOperation work, ThreadParams thread, Control control) throws Exception {
     if (group.isOpen()) {
-      writer.perform(work);
+      writers[thread.getThreadIndex()].perform(work);
     } else {
       rest.take(control);
     }

@@ -6,6 +6,7 @@
  *   StoreBenchmark  likewise, for a key-value store  ─┼─ HarnessState ── Trial
  *   LoopBenchmark   all other kinds of writers       ─┘
  *   RecoveryBenchmark, SnapshotBenchmark (single shot)
+ *   TradeoffBenchmark  the rows of tradeoffs in plain JMH, without a Trial
  * </pre>
  *
  * <p>A benchmark JVM receives its parameters as an {@link org.ackmark.bench.measure.Assignment}. It

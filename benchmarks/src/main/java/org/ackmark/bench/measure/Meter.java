@@ -166,6 +166,7 @@ final class Meter {
     long agoMs = (System.nanoTime() - work.startNs()) / 1_000_000;
     readings
         .put(Metric.STARTED_AT_MS, System.currentTimeMillis() - agoMs)
+        .put(Metric.JVM_STARTED_AT_MS, ManagementFactory.getRuntimeMXBean().getStartTime())
         .put(Metric.ACTIVE_NS, work.activeNs())
         .put(Metric.COMMITS, work.commits())
         .put(Metric.OPERATIONS, work.operations())

@@ -15,15 +15,14 @@ public interface WriterOperation {
 
   /** Returns the operation commit, append, store-put, store-get, store-scan or store-mix. */
   static WriterOperation named(String work, Target target) {
-    KeyValue store = target.opened().store();
-    StoreKeys keys = new StoreKeys(target.assignment().keys());
+
     return switch (work) {
       case ClosedLoop.COMMIT -> commit(target);
       case "append" -> append(target);
-      case "store-put" -> put(target, keys);
-      case "store-get" -> get(store, keys);
-      case "store-scan" -> scan(store, keys);
-      case "store-mix" -> mix(store, put(target, keys), keys, target.assignment().getPercent());
+      case "store-put" -> put(target);
+      case "store-get" -> get(target);
+      case "store-scan" -> scan(target);
+      case "store-mix" -> mix(target);
       default -> throw new IllegalArgumentException("work=" + work);
     };
   }
@@ -38,7 +37,7 @@ public interface WriterOperation {
   }
 
   /** Appends a record without waiting for its acknowledgement. */
-  private static WriterOperation append(Target target) {
+  static WriterOperation append(Target target) {
     return writer -> {
       long start = System.nanoTime();
       target.append(writer.record());
@@ -46,8 +45,9 @@ public interface WriterOperation {
     };
   }
 
-  private static WriterOperation put(Target target, StoreKeys keys) {
+  static WriterOperation put(Target target) {
     KeyValue store = target.opened().store();
+    StoreKeys keys = new StoreKeys(target.assignment().keys());
     return writer -> {
       Bytes key = keys.key(writer.choose(keys.count()));
       Bytes value = writer.value();
@@ -60,7 +60,9 @@ public interface WriterOperation {
     };
   }
 
-  private static WriterOperation get(KeyValue store, StoreKeys keys) {
+  static WriterOperation get(Target target) {
+    KeyValue store = target.opened().store();
+    StoreKeys keys = new StoreKeys(target.assignment().keys());
     return writer -> {
       Bytes key = keys.key(writer.choose(keys.count()));
       long start = System.nanoTime();
@@ -69,7 +71,9 @@ public interface WriterOperation {
     };
   }
 
-  private static WriterOperation scan(KeyValue store, StoreKeys keys) {
+  static WriterOperation scan(Target target) {
+    KeyValue store = target.opened().store();
+    StoreKeys keys = new StoreKeys(target.assignment().keys());
     return writer -> {
       int first = writer.choose(keys.count());
       long start = System.nanoTime();
@@ -79,8 +83,11 @@ public interface WriterOperation {
   }
 
   /** Gets in {@code getPercent} of 100 operations, puts otherwise. Only puts are timed. */
-  private static WriterOperation mix(
-      KeyValue store, WriterOperation put, StoreKeys keys, int getPercent) {
+  static WriterOperation mix(Target target) {
+    KeyValue store = target.opened().store();
+    StoreKeys keys = new StoreKeys(target.assignment().keys());
+    WriterOperation put = put(target);
+    int getPercent = target.assignment().getPercent();
 
     return writer -> {
       if (writer.choose(100) >= getPercent) {

@@ -1,6 +1,7 @@
 package org.ackmark.bench.quorum;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
@@ -104,6 +105,9 @@ final class NodeCommand extends AckmarkCommand {
       lease.awaitEnd(Lease.TERM);
       // A session may be busy with a long probe, whose result nobody waits for any more.
       Thread.ofPlatform().daemon().start(() -> close(server)).join(CLOSE_TIMEOUT);
+    } catch (BindException e) {
+      terminal.out().println(NodeProcess.PORT_TAKEN);
+      throw e;
     }
   }
 

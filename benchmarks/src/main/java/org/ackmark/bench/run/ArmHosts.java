@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.zip.ZipFile;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.measure.TrialRules;
@@ -17,7 +19,6 @@ import org.ackmark.bench.measure.Worker;
 import org.ackmark.bench.process.BuildStep;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.ClassPath;
-import org.ackmark.bench.process.PluginLoader;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.replicas.spec.Placement;
@@ -74,7 +75,8 @@ final class ArmHosts implements AutoCloseable {
         builds.put(against, against == null ? ArmBuild.own() : ArmBuild.of(against, console));
       }
       ArmBuild build = builds.get(against);
-      if (!build.hasTradeoffs() && profile.points().stream().anyMatch(ArmHosts::needsTradeoffs)) {
+      if (!build.can.contains(BuildProtocol.TRADEOFFS)
+          && profile.points().stream().anyMatch(ArmHosts::needsTradeoffs)) {
         throw new UsageException(
             "the build '%s' has neither puts by callback nor the placement 'loopback'; compare with a newer build, or use the profile gate"
                 .formatted(against));
@@ -90,8 +92,8 @@ final class ArmHosts implements AutoCloseable {
           new ArmHost(new Worker(build.classPath(), HostMain.class), jvmArguments, true));
       all.kept.put(
           arm.name(), WarmWorkers.ofBuild(build.classPath(), HostMain.class, jvmArguments));
-      all.compatible |= !build.hasEngine();
-      all.warmInTurns &= build.warmsInTurns();
+      all.compatible |= !build.can.contains(BuildProtocol.RULES);
+      all.warmInTurns &= build.can.contains(BuildProtocol.WARM_UP_IN_TURNS);
       String handicap = arm.handicap().map(Handicap::text).orElse(null);
       all.arms.add(
           logs.map(both -> base ? both.base() : both.candidate())
@@ -202,16 +204,8 @@ final class ArmHosts implements AutoCloseable {
    *
    * @param title name of the build, for people
    * @param git its commit; null if that is not known
-   * @param hasEngine whether it follows {@link TrialRules}
-   * @param hasTradeoffs whether it has the loads and the placement of that profile
    */
-  private record ArmBuild(
-      String title,
-      Run.Git git,
-      String classPath,
-      boolean hasEngine,
-      boolean hasTradeoffs,
-      boolean warmsInTurns) {
+  private record ArmBuild(String title, Run.Git git, String classPath, Set<BuildProtocol> can) {
     private static final Path ARMS = Path.of("benchmarks", "target", "arms");
     private static final Path JAR = Path.of("benchmarks", "target", "launcher", "ackmark.jar");
     private static final int SHORT_HASH = 12;
@@ -222,9 +216,7 @@ final class ArmHosts implements AutoCloseable {
           git == null ? Checkout.version() : ArmHosts.title(git),
           git,
           System.getProperty("java.class.path"),
-          true,
-          true,
-          true);
+          EnumSet.allOf(BuildProtocol.class));
     }
 
     /**
@@ -282,15 +274,10 @@ final class ArmHosts implements AutoCloseable {
     }
 
     private static ArmBuild of(String title, Run.Git git, Path jar) {
+      Set<BuildProtocol> can = BuildProtocol.of(jar);
       String classPath =
-          contains(jar, PluginLoader.class) ? jar.toString() : ClassPath.with(jar.toString());
-      return new ArmBuild(
-          title,
-          git,
-          classPath,
-          contains(jar, TrialRules.class),
-          contains(jar, Rehearsal.class),
-          contains(jar, StoppingRule.class));
+          can.contains(BuildProtocol.PLUGINS) ? jar.toString() : ClassPath.with(jar.toString());
+      return new ArmBuild(title, git, classPath, can);
     }
 
     private static void unpack(Path checkout, String commit, Path folder)

@@ -20,7 +20,7 @@ import org.ackmark.results.answer.Finalists;
  * @param blocks the measurements still to be taken, grouped by round and in execution order
  */
 record RemainingBlocks(List<Observation> past, List<List<PlannedObservation>> blocks) {
-  static final String STOPPED = "the run was stopped during this block";
+  private static final String STOPPED = "the run was stopped during this block";
 
   /**
    * Returns the blocks that an earlier attempt has left. The device was probed before the blocks
@@ -64,7 +64,10 @@ record RemainingBlocks(List<Observation> past, List<List<PlannedObservation>> bl
     }
     return new RemainingBlocks(
         observed.stream()
-            .map(o -> stopped.contains(o.block()) && o.comparable() ? o.disturbed(STOPPED) : o)
+            .map(o ->
+                stopped.contains(o.block()) && o.comparable()
+                    ? o.disturbed(STOPPED).withDisturbedBy(Observation.DisturbedBy.STOP)
+                    : o)
             .toList(),
         blocks);
   }

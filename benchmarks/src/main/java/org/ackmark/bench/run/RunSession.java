@@ -287,7 +287,7 @@ sealed class RunSession implements Experiment permits CostAndLoss {
         observations().stream()
             // Later blocks give no whole value yet.
             .filter(each -> each.block() < firstInJvm || each.status() == Status.FAILED)
-            .filter(each -> !RemainingBlocks.STOPPED.equals(each.reason()))
+            .filter(each -> each.disturbedBy() != Observation.DisturbedBy.STOP)
             .toList();
     Set<Point> decided =
         StoppingRule.decided(

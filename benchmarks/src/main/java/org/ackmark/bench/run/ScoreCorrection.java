@@ -30,8 +30,10 @@ final class ScoreCorrection {
     double operations = result.readings().operations();
     double activeNs = result.readings().count(Metric.ACTIVE_NS);
     boolean rested = alsoWaited || result.readings().count(Metric.ENDED_AT_BYTES) == 1;
-    if (rested && activeNs > 0 && result.readings().get(Metric.SCORE) > 0) {
-      double factor = operations * 1e9 / activeNs / result.readings().get(Metric.SCORE);
+    if (activeNs > 0 && result.readings().get(Metric.SCORE) > 0) {
+      // Also 1 is stored, because only a metric that all blocks have is merged.
+      double factor =
+          !rested ? 1 : operations * 1e9 / activeNs / result.readings().get(Metric.SCORE);
       ArrayNode all = JSON.createArrayNode();
       for (ObjectNode one : JmhResults.read(file)) {
         all.add(corrected(one, factor));

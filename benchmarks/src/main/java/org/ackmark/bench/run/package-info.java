@@ -12,22 +12,7 @@
  *      └── ProgressLine
  * </pre>
  *
- * <p>A value in the table is produced in these steps:
- *
- * <pre>
- *   In the benchmark JVM:
- *     WriterOperation, CallbackLoad   time each commit
- *     Meter                           computes the totals of an iteration
- *     MeterProfiler                   passes the totals to JMH, writes latency histograms
- *   Outside the benchmark JVM:
- *     JmhFork                         reads JMH's result
- *     ObservationRunner               reads percentiles from the histograms, not from JMH
- *     ObservationFactory              checks JMH's result, as for load and tune
- *     BlockRecord                     completes the result when the round ends
- *     Summary                         computes the medians over all rounds
- *     Tradeoffs                       adds the ratio, pooled tails and the losses
- *     TradeoffColumns, Section        print the row of the table
- * </pre>
+ * <p>ARCHITECTURE.md follows a value from here to its cell in the table.
  *
  * <p>Each measurement, called an observation, is one run of JMH in a newly forked or a reused JVM
  * ({@code JvmReuse}). When several Ackmark builds are compared, their JVMs are alive at the same

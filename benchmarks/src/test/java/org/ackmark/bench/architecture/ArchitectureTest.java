@@ -3,6 +3,7 @@ package org.ackmark.bench.architecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.Map.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -11,13 +12,16 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.ackmark.bench.architecture.cycle.Egg;
 import org.junit.jupiter.api.Test;
@@ -50,7 +54,7 @@ public class ArchitectureTest {
           entry("load", Set.of()),
           entry("packing", Set.of()),
           entry("quorum", Set.of("run")),
-          entry("run", Set.of("jmh", "load", "crash", "systems", "analysis")),
+          entry("run", Set.of("jmh", "load", "crash", "analysis")),
           entry("systems", Set.of("crash")),
           entry("tune", Set.of("load", "crash")),
           entry("watch", Set.of()));
@@ -106,6 +110,42 @@ public class ArchitectureTest {
   private static void assertReports(Arrows wrong, String pattern) {
     NavigableSet<String> found = wrong.violations(PRODUCT);
     assertTrue(found.stream().anyMatch(line -> line.matches(pattern)), found::toString);
+  }
+
+  @Test
+  void shouldMeasureAndJudgeWithoutTheLaboratory() {
+    assertEquals(
+        List.of(),
+        laboratoryBehind(
+            "run\\.RunCommand|jmh\\..*|analysis\\.(Gate|Compare|Baseline|Report)Command"));
+    assertFalse(laboratoryBehind("crash\\.CrashCommand").isEmpty(), "the search finds nothing");
+  }
+
+  /** Returns each way by which classes, or those that they use, enter the laboratory. */
+  private static List<String> laboratoryBehind(String roots) {
+    String bench = "org\\.ackmark\\.bench\\.";
+    Pattern laboratory =
+        Pattern.compile(
+            bench
+                + "(watch|systems|crash\\.(killed|power|driver|step|cause)|machine\\.(trace|pause|device\\.Fuse)).*");
+    List<JavaClass> reached =
+        new ArrayList<>(
+            PRODUCT.stream()
+                .filter(it -> it.getName().matches(bench + "(" + roots + ")"))
+                .toList());
+    Set<JavaClass> seen = new HashSet<>(reached);
+    List<String> entries = new ArrayList<>();
+    for (int i = 0; i < reached.size(); i++) {
+      for (var dependency : reached.get(i).getDirectDependenciesFromSelf()) {
+        JavaClass used = dependency.getTargetClass();
+        if (laboratory.matcher(used.getName()).matches()) {
+          entries.add(dependency.getDescription());
+        } else if (used.getName().startsWith("org.ackmark.bench.") && seen.add(used)) {
+          reached.add(used);
+        }
+      }
+    }
+    return entries;
   }
 
   @Test

@@ -55,9 +55,9 @@ class RunCommandTest {
   @Test
   void shouldNotSucceedIfAVariantBreaksItsGuarantee() {
     RunPlan quick = plan("quick", ArmChoice.ONE);
-    assertEquals(ExitCode.DATA_LOST, RunCommand.code(quick, groupLost(1), RunStatus.COMPLETE));
-    assertEquals(ExitCode.OK, RunCommand.code(quick, groupLost(0), RunStatus.COMPLETE));
-    assertEquals(ExitCode.FAILED, RunCommand.code(quick, groupLost(0), RunStatus.FAILED));
+    assertEquals(ExitCode.DATA_LOST, RunOutcome.code(quick, groupLost(1), RunStatus.COMPLETE));
+    assertEquals(ExitCode.OK, RunOutcome.code(quick, groupLost(0), RunStatus.COMPLETE));
+    assertEquals(ExitCode.FAILED, RunOutcome.code(quick, groupLost(0), RunStatus.FAILED));
   }
 
   private static Losses groupLost(long records) {

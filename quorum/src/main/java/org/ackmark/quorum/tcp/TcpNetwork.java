@@ -16,6 +16,7 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.flow.FlowControlHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -106,7 +107,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
    * @return the address with its actual port, which the system chooses when port 0 is requested
    * @throws IllegalArgumentException when other machines could connect and there is no secret, or
    *     when the certificate is valid for clients only
-   * @throws IOException when the address can't be bound
+   * @throws BindException when the address can't be bound
    */
   public InetSocketAddress listen(InetSocketAddress address, Admission newAdmission)
       throws IOException, InterruptedException {
@@ -136,9 +137,11 @@ public final class TcpNetwork implements Network, AutoCloseable {
             .bind(address)
             .await();
     if (!bound.isSuccess()) {
-      throw new IOException(
-          "address=" + address + " can't be bound: " + ConnectionErrors.inWords(bound.cause()),
-          bound.cause());
+      BindException refused =
+          new BindException(
+              "address=" + address + " can't be bound: " + ConnectionErrors.inWords(bound.cause()));
+      refused.initCause(bound.cause());
+      throw refused;
     }
     return (InetSocketAddress) bound.channel().localAddress();
   }

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.ackmark.results.PointName;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Design;
 import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.compare.Side;
 import org.ackmark.results.environment.MachineLines;
-import org.ackmark.results.export.PointName;
 import org.ackmark.results.report.svg.Element;
 
 /**

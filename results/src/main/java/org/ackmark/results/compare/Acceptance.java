@@ -3,7 +3,7 @@ package org.ackmark.results.compare;
 import java.util.List;
 import java.util.Set;
 import org.ackmark.results.Point;
-import org.ackmark.results.export.PointName;
+import org.ackmark.results.PointName;
 
 /**
  * A person's decision that a run is the new level.

@@ -10,6 +10,7 @@
  * get a verdict, and their p values are corrected for multiple testing by Holm's method. A change
  * is reported only if its confidence interval lies entirely outside the tolerance margin and its
  * corrected p value is significant. The verdict "same" requires an interval that lies entirely
- * inside the margin.
+ * inside the margin. A baseline has a rule of its own; see {@link
+ * org.ackmark.results.compare.SeriesComparison}.
  */
 package org.ackmark.results.compare;

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.ackmark.results.Observation;
+import org.ackmark.results.PointName;
 import org.ackmark.results.environment.MachineLines;
 
 /**

@@ -3,6 +3,7 @@ package org.ackmark.results.export;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.results.PointName;
 import org.ackmark.results.json.JsonText;
 
 /**

@@ -4,20 +4,25 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
+import org.ackmark.results.PointName;
 import org.ackmark.results.environment.Jdk;
 import org.ackmark.results.jmh.JmhScore;
 import org.ackmark.results.json.JsonText;
+import org.ackmark.results.summary.Groups;
 
 /**
- * Exports a run in JMH's JSON result format, with JMH's field order. Each measurement becomes a JMH
- * fork with one iteration. Repeated operations are exported as throughput in {@code ops/s}, and
- * one-off tasks as single-shot times in {@code us/op}, because all JMH tools support these units.
- * As in JMH, the score error is the string {@code "NaN"} if there are fewer than three
- * measurements.
+ * Exports a run in JMH's JSON result format, with JMH's field order. Each JVM becomes a fork, and
+ * its measurements the iterations. Runs of version 1.0.0 do not say which shared a JVM, and get a
+ * fork for each. Repeated operations are exported as throughput in {@code ops/s}, and one-off tasks
+ * as single-shot times in {@code us/op}, because all JMH tools support these units. As in JMH, the
+ * score error is the string {@code "NaN"} if there are fewer than three measurements.
  *
  * <p>The {@code jvm} and {@code jvmArgs} fields hold placeholders, because the real arguments
  * differ between forks and contain local paths.
@@ -43,11 +48,12 @@ final class JmhExporter {
     result.put("benchmark", name(point));
     result.put("mode", headline.rate() ? "thrpt" : "ss");
     result.put("threads", point.threadKind().blocks() ? point.writers() : 1);
-    result.put("forks", series.observations().size());
+    result.put("forks", forks(series).size());
     putJvm(result, run.environment().jdk());
     putTimes(result, run, series);
     result.set("params", params(point));
-    result.set("primaryMetric", metric(primaryValues(series, headline), primaryUnit(headline)));
+    result.set(
+        "primaryMetric", metric(series, primaryValues(series, headline), primaryUnit(headline)));
     result.set("secondaryMetrics", secondary(series, headline));
     if (run.run().logGit() != null) { // among the parameters, it would start a new series
       result.put("commit", run.commit());
@@ -82,7 +88,8 @@ final class JmhExporter {
     result.put("warmupIterations", warmUpNs > 0 ? 1 : 0);
     result.put("warmupTime", warmUpNs + " ns");
     result.put("warmupBatchSize", 1);
-    result.put("measurementIterations", 1);
+    result.put(
+        "measurementIterations", forks(series).stream().mapToInt(List::size).min().orElseThrow());
     result.put("measurementTime", durations[durations.length / 2] + " ns");
     result.put("measurementBatchSize", 1);
   }
@@ -113,7 +120,7 @@ final class JmhExporter {
     ObjectNode secondary = JsonNodeFactory.instance.objectNode();
     for (ExportMetric metric : series.metrics()) {
       if (!metric.equals(headline)) {
-        secondary.set(metric.field(), metric(series.values(metric), unit(metric)));
+        secondary.set(metric.field(), metric(series, series.values(metric), unit(metric)));
       }
     }
     return secondary;
@@ -130,12 +137,23 @@ final class JmhExporter {
     return (counted + "/" + metric.per()).toLowerCase(Locale.ROOT);
   }
 
-  private static ObjectNode metric(double[] values, String unit) {
+  private static ObjectNode metric(PointSeries series, double[] values, String unit) {
     ObjectNode metric = JsonNodeFactory.instance.objectNode();
     new JmhScore(values).putInto(metric, values);
     metric.put("scoreUnit", unit);
     ArrayNode forks = metric.putArray("rawData");
-    Arrays.stream(values).forEach(value -> forks.addArray().add(value));
+    for (List<Integer> fork : forks(series)) {
+      fork.stream().mapToDouble(i -> values[i]).forEach(forks.addArray()::add);
+    }
     return metric;
+  }
+
+  /** Returns the indices of each JVM's measurements. */
+  private static Collection<List<Integer>> forks(PointSeries series) {
+    List<Observation> all = series.observations();
+    return Groups.by(
+            IntStream.range(0, all.size()).boxed().toList(),
+            i -> Metric.JVM_STARTED_AT_MS.of(all.get(i)).orElse(i))
+        .values();
   }
 }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.results.PointName;
 
 /**
  * Exports runs as CSV for Apache Otava, a change point detection tool. There is one row per run,

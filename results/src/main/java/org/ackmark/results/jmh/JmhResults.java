@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.ackmark.results.Metric;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.json.JsonReader;
 import org.ackmark.results.summary.Groups;
@@ -20,7 +22,8 @@ import org.ackmark.results.summary.Groups;
  *
  * <p>Ackmark starts JMH separately for each measurement, so a repeated benchmark produces several
  * results with the same name and parameters. JMH viewers would show only one of these results. This
- * class therefore merges them, as if JMH had run the benchmark once with several forks.
+ * class therefore merges them, as if JMH had run the benchmark once. Results of one JVM become the
+ * iterations of one fork.
  */
 public final class JmhResults {
   /** The fields that viewers ignore when they identify a result. */
@@ -108,11 +111,18 @@ public final class JmhResults {
 
   private static ObjectNode join(List<ObjectNode> group) {
     ObjectNode joined = group.getFirst().deepCopy();
-    joined.put("forks", group.stream().mapToInt(result -> result.path("forks").asInt(1)).sum());
+    List<List<ObjectNode>> jvms = List.copyOf(Groups.by(group, JmhResults::jvm).values());
+    int forks =
+        jvms.stream().mapToInt(it -> Math.max(1, it.getFirst().path("forks").asInt())).sum();
+    joined.put("forks", jvms.size() == 1 ? joined.path("forks").asInt() : forks);
+    joined.put(
+        "measurementIterations",
+        joined.path("measurementIterations").asInt(1)
+            * jvms.stream().mapToInt(List::size).min().orElseThrow());
     if (joined.has("jvmArgs")) {
       joined.set("jvmArgs", commonArguments(group));
     }
-    joined.set("primaryMetric", joinMetric(metrics(group, "/primaryMetric")));
+    joined.set("primaryMetric", joinMetric(group, "/primaryMetric"));
     joinSecondary(joined, group);
     return joined;
   }
@@ -133,9 +143,8 @@ public final class JmhResults {
     ObjectNode secondary = JsonNodeFactory.instance.objectNode();
     for (var metric : group.getFirst().path("secondaryMetrics").properties()) {
       String name = metric.getKey().replace("~", "~0").replace("/", "~1");
-      List<JsonNode> parts = metrics(group, "/secondaryMetrics/" + name);
-      if (parts.size() == group.size()) {
-        secondary.set(metric.getKey(), joinMetric(parts));
+      if (metrics(group, "/secondaryMetrics/" + name).size() == group.size()) {
+        secondary.set(metric.getKey(), joinMetric(group, "/secondaryMetrics/" + name));
       }
     }
     joined.set("secondaryMetrics", secondary);
@@ -145,10 +154,24 @@ public final class JmhResults {
     return group.stream().map(r -> r.at(pointer)).filter(JsonNode::isObject).toList();
   }
 
-  private static ObjectNode joinMetric(List<JsonNode> parts) {
+  private static Object jvm(ObjectNode result) {
+    JsonNode start = result.at("/secondaryMetrics/" + Metric.JVM_STARTED_AT_MS.label() + "/score");
+    return start.isNumber() ? start : new Object();
+  }
+
+  private static ObjectNode joinMetric(List<ObjectNode> group, String pointer) {
+    List<JsonNode> parts = metrics(group, pointer);
     ObjectNode metric = parts.getFirst().deepCopy();
     ArrayNode forks = JsonNodeFactory.instance.arrayNode();
-    parts.forEach(part -> part.path("rawData").forEach(forks::add));
+    for (List<ObjectNode> ofJvm : Groups.by(group, JmhResults::jvm).values()) {
+      Stream<JsonNode> raw =
+          ofJvm.stream().flatMap(it -> it.at(pointer + "/rawData").valueStream());
+      if (ofJvm.size() == 1) {
+        raw.forEach(forks::add);
+      } else {
+        raw.flatMap(JsonNode::valueStream).forEach(forks.addArray()::add);
+      }
+    }
     double[] scores =
         parts.stream().mapToDouble(part -> JmhFork.number(part.path("score"))).toArray();
     new JmhScore(values(forks)).putInto(metric, scores);

@@ -8,6 +8,7 @@
  *   several tests       Holm
  *   yes or no           BinomialShare
  *   a long series       ChangePoints
+ *   its latest run      NightlyRule, Nights
  * </pre>
  *
  * Everything here is a pure, thread-safe function: the same numbers and the same seed give the same

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.PointName;
 import org.ackmark.results.Samples;
 import org.junit.jupiter.api.Test;
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
+import org.ackmark.results.PointName;
 import org.ackmark.results.Samples;
 import org.junit.jupiter.api.Test;
 

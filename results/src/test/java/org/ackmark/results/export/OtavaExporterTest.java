@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import org.ackmark.results.PointName;
 import org.ackmark.results.Samples;
 import org.junit.jupiter.api.Test;
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
+import org.ackmark.results.PointName;
 import org.ackmark.results.Samples;
 import org.ackmark.results.ThreadKind;
 import org.junit.jupiter.api.Test;

@@ -160,4 +160,23 @@ class JmhResultsTest {
       throw new AssertionError(e);
     }
   }
+
+  @Test
+  void shouldMakeOneForkOfEachJvm() throws IOException {
+    List<Path> parts = new ArrayList<>();
+    for (int jvm : new int[] {7, 7, 9}) {
+      String part =
+          """
+          [{"benchmark": "b", "mode": "thrpt", "forks": 0, "measurementIterations": 1,
+            "primaryMetric": {"score": 1, "scoreUnit": "ops/s", "rawData": [[%s]]},
+            "secondaryMetrics": {"jvmStartedAtMs": {"score": %s}}}]
+          """
+              .formatted(parts.size(), jvm);
+      parts.add(Files.writeString(folder.resolve(parts.size() + ".json"), part));
+    }
+    assertEquals("[[0,1],[2]]", JmhResults.merged(parts).at("/0/primaryMetric/rawData").toString());
+    assertEquals(2, JmhResults.merged(parts).at("/0/forks").intValue());
+    assertEquals(
+        2, JmhResults.merged(parts.subList(0, 2)).at("/0/measurementIterations").intValue());
+  }
 }

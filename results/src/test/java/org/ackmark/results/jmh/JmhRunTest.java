@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -188,7 +189,9 @@ class JmhRunTest {
     Path file = Files.createTempFile(folder, "2026-01-31T15-30-05 ", ".csv");
     return StoredRun.inPlace(
         Files.write(
-            file, ("Mode,Benchmark,Threads,Score,Unit,Param: k\r\n" + rows).getBytes(charset)));
+            file,
+            ("Mode,Benchmark,Threads,Score,Unit,Param: k\r\n" + rows)
+                .getBytes(Charset.forName(charset))));
   }
 
   @ParameterizedTest

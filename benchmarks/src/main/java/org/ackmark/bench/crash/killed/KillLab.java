@@ -19,6 +19,7 @@ import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.NumberedRecord;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.process.DirectoryTrees;
@@ -54,31 +55,6 @@ public record KillLab(
   private static final int COPIES = 2;
 
   private static final int MAX_KILLS_FOR_A_VERDICT = 8 * CrashOutcome.MIN_STATES;
-  private static final long SEGMENT_BYTES = 16 << 10;
-  private static final int BUFFER_BYTES = 1 << 16;
-  private static final int GROUP_BYTES = 1 << 14;
-
-  /** The idle time before a mark. It is short, so that a pause of a few milliseconds causes one. */
-  public static final long IDLE_MARK_NS = 1_000_000;
-
-  /** Largest value in a script for {@link #small} logs; it exceeds their buffer. */
-  public static final int LARGE_BYTES = BUFFER_BYTES + (BUFFER_BYTES >> 2);
-
-  /** Returns the same log with small files, which reaches more kinds of crashes in a short time. */
-  public static TestedLog small(TestedLog subject) {
-    return subject.foreignLog() != null
-        ? subject
-        : TestedLog.of(
-            subject
-                .options()
-                .withSegmentBytes(SEGMENT_BYTES)
-                .withBufferBytes(BUFFER_BYTES)
-                .withIdleMarkNs(IDLE_MARK_NS)
-                .withGroup(
-                    GROUP_BYTES,
-                    subject.options().groupDelayNs(),
-                    subject.options().groupSiblings()));
-  }
 
   @Override
   public void run(List<TestedLog> subjects, CrashNotes notes)
@@ -88,7 +64,7 @@ public record KillLab(
         subjects.stream()
             .map(each ->
                 new KillResults(
-                    small(each),
+                    SmallLog.of(each),
                     notes.tally(each.log(), CrashClass.KILL, fileSystem),
                     notes.groups))
             .toList();

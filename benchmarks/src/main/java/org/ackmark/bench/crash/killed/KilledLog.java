@@ -17,6 +17,7 @@ import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.SavedState;
 import org.ackmark.bench.crash.lab.SavedState.Contents;
+import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.lab.TooSlowException;
@@ -172,7 +173,7 @@ final class KilledLog implements VictimListener {
     DirectoryTrees.delete(folder);
     Files.createDirectory(folder);
     incarnations = 0;
-    int largeBytes = random.nextBoolean() ? KillLab.LARGE_BYTES : 0;
+    int largeBytes = random.nextBoolean() ? SmallLog.LARGE_BYTES : 0;
     script =
         !subject.isOurs() || kills.beginLog() % BARE_IN == 0
             ? RecordScript.ofNumbered(

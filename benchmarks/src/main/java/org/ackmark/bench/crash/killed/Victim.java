@@ -20,6 +20,7 @@ import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.ScriptedLog;
+import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.process.Tasks;
 import org.ackmark.results.Reason;
 import org.ackmark.wal.Level;
@@ -56,7 +57,7 @@ final class Victim {
   /** One log in a victim, from its recovery until the process is killed. */
   private static final class VictimLog implements Runnable {
     /** Long enough for the log to write an idle mark. */
-    private static final Duration PAUSE = Duration.ofNanos(3 * KillLab.IDLE_MARK_NS);
+    private static final Duration PAUSE = Duration.ofNanos(3 * SmallLog.IDLE_MARK_NS);
 
     private final int index;
     private final VictimTask task;

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.ackmark.bench.crash.killed.AcknowledgementTimes;
-import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.killed.VictimRunner;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.killed.VictimRunner.LogFailedException;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.device.MemoryDevice;
@@ -83,7 +83,7 @@ record ControlCrashes(PowerHarness harness, SplittableRandom random) {
 
   private RecordedRun record(Variant variant, TestedFileSystem on, Load load)
       throws IOException, InterruptedException {
-    TestedLog subject = KillLab.small(TestedLog.of(WalOptions.of(variant)));
+    TestedLog subject = SmallLog.of(TestedLog.of(WalOptions.of(variant)));
     RecordScript script = new RecordScript(random.nextLong(), VALUE_BYTES);
     return harness.recorder().record(subject, on, script, 0, load);
   }
@@ -100,7 +100,7 @@ record ControlCrashes(PowerHarness harness, SplittableRandom random) {
    * confirms that {@link CrashState.Shape#KEPT} corresponds to such a crash. Not possible on btrfs.
    */
   private RecordedRun stopped(Variant variant) throws IOException, InterruptedException {
-    TestedLog subject = KillLab.small(TestedLog.of(WalOptions.of(variant)));
+    TestedLog subject = SmallLog.of(TestedLog.of(WalOptions.of(variant)));
     TestedFileSystem testedFs = harness.testedFs();
     AcknowledgementTimes acks =
         new AcknowledgementTimes(

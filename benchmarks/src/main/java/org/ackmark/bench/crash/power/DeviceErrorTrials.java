@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.killed.SmallDiskException;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.FailureGroups;
 import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.power.Recording.Defect;
 
@@ -62,13 +62,7 @@ record DeviceErrorTrials(
         harness
             .recorder()
             .record(
-                KillLab.small(subject),
-                on,
-                script,
-                0,
-                load,
-                new Surroundings.Failing(defect),
-                null);
+                SmallLog.of(subject), on, script, 0, load, new Surroundings.Failing(defect), null);
     List<StateSelection.Chosen> all =
         StateSelection.of(run.trace(), 10 * STATES, random.nextLong());
     AtomicInteger broken = new AtomicInteger();

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
-import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.trace.DirectoryListing;
 import org.ackmark.results.crash.CrashClass;
@@ -52,7 +52,7 @@ final class LogRuns implements FaultedRuns {
   private RecordedRun lastOfStore;
   private UnaryOperator<CrashState> allowed = UnaryOperator.identity();
 
-  /** Creates the runs of a log from {@link KillLab#small}. */
+  /** Creates the runs of a log from {@link SmallLog#of}. */
   LogRuns(TestedLog subject, PowerHarness harness, SplittableRandom random) {
     this.subject = subject;
     this.harness = harness;
@@ -238,7 +238,7 @@ final class LogRuns implements FaultedRuns {
 
   private RecordScript storeScript() {
     return new RecordScript(
-        random.nextLong(), VALUE_BYTES, storeRuns / 2 % 2 == 1 ? KillLab.LARGE_BYTES : 0);
+        random.nextLong(), VALUE_BYTES, storeRuns / 2 % 2 == 1 ? SmallLog.LARGE_BYTES : 0);
   }
 
   /**

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.ackmark.bench.crash.driver.Driver;
-import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.Lab;
+import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.device.FileSystemLike;
@@ -103,7 +103,7 @@ public record PowerLab(long seed, StateBudget budget, FileSystemLike spec, Path 
       throws IOException, InterruptedException {
     return switch (subject) {
       case Driver driver -> DriverRuns.of(driver, harness);
-      case TestedLog log -> new LogRuns(KillLab.small(log), harness, random);
+      case TestedLog log -> new LogRuns(SmallLog.of(log), harness, random);
       default -> throw new IllegalArgumentException("subject=" + subject.label());
     };
   }

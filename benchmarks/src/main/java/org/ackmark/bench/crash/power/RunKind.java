@@ -1,9 +1,9 @@
 package org.ackmark.bench.crash.power;
 
-import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.NumberedRecord;
 import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.results.ThreadKind;
@@ -21,7 +21,7 @@ enum RunKind {
   CALLBACKS(ThreadKind.CALLBACKS, 64, 700),
 
   /** A few threads, whose process is killed and restarted before the power fails. */
-  RESTARTED(ThreadKind.PLATFORM, 8, NumberedRecord.MIN_BYTES, KillLab.LARGE_BYTES, 200),
+  RESTARTED(ThreadKind.PLATFORM, 8, NumberedRecord.MIN_BYTES, SmallLog.LARGE_BYTES, 200),
 
   /** Is also crashed between the calls of its recovery. */
   CALLBACKS_OF_ALL_SIZES(ThreadKind.CALLBACKS, 16, 150),
@@ -49,7 +49,7 @@ enum RunKind {
   BEYOND_WINDOW(ThreadKind.PLATFORM, 1, 128, 128, 300),
 
   /** About 200 MiB, for three rolls of 64 MiB. Only a log that has shown too few rolls needs it. */
-  LONG(null, 32, 8 << 10, KillLab.LARGE_BYTES, 8700),
+  LONG(null, 32, 8 << 10, SmallLog.LARGE_BYTES, 8700),
 
   /** Continues after a crash at the first roll of the long run. */
   AFTER_ROLL(ThreadKind.CALLBACKS, 8, 60);

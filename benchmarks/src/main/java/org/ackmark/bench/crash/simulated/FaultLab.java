@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.Lab;
+import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashControl;
@@ -29,8 +29,7 @@ record FaultLab(long seed) implements Lab<TestedLog> {
   @Override
   public void run(List<TestedLog> subjects, CrashNotes notes)
       throws IOException, InterruptedException {
-    List<TestedLog> small =
-        subjects.stream().filter(TestedLog::isOurs).map(KillLab::small).toList();
+    List<TestedLog> small = subjects.stream().filter(TestedLog::isOurs).map(SmallLog::of).toList();
     List<FaultTrial.Result> results = results(small);
     text(results).forEach(notes::begin);
     results.stream()

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
-import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.lab.CrashWorkload;
 import org.ackmark.bench.crash.lab.ScriptedLog;
+import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.Operation;
@@ -30,7 +30,7 @@ final class LogLifetime {
   private static final int[] SYNC_MS = {0, 0, 1, 2, 6};
 
   /** Long enough for the log to write an idle mark. */
-  private static final Duration PAUSE = Duration.ofNanos(2 * KillLab.IDLE_MARK_NS + 1_500_000);
+  private static final Duration PAUSE = Duration.ofNanos(2 * SmallLog.IDLE_MARK_NS + 1_500_000);
 
   private static final int COMMON_CRASHED_IN = 8; // one in this many writes and syncs of records
   private static final int RARE_CRASHED_IN = 2; // one in this many other operations

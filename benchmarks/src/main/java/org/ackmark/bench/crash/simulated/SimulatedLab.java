@@ -8,12 +8,12 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.Failures;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.Parallelism;
+import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.process.Tasks;
@@ -66,7 +66,7 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
    * second and still uses all its features. Time alone triggers only idle marks.
    */
   static TestedLog small(TestedLog subject) {
-    WalOptions options = KillLab.small(subject).options();
+    WalOptions options = SmallLog.of(subject).options();
     boolean direct = options.variant().fileMethod().direct();
     return TestedLog.of(
         options

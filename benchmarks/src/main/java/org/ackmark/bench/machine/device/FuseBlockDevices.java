@@ -61,15 +61,8 @@ public final class FuseBlockDevices implements AutoCloseable {
    * @throws IOException if a requirement is missing: {@link LabRequirements#missing} says which
    */
   public static FuseBlockDevices open(Path workFolder) throws IOException {
-    removeLeftovers();
+    LeftoverMounts.removeOfDead();
     return new FuseBlockDevices(workFolder);
-  }
-
-  /**
-   * Removes the mounts of killed processes, which would prevent the deletion of their directories.
-   */
-  public static void removeLeftovers() throws IOException {
-    LeftoverMounts.remove(MountOwner::dead);
   }
 
   /**

@@ -18,11 +18,18 @@ import org.apache.commons.io.function.IOPredicate;
  * (see {@link MountOwner}). A mount is left alone if no process is named, or if the named process
  * may still be running.
  */
-final class LeftoverMounts {
+public final class LeftoverMounts {
   private static final int MNT_FORCE = 1;
   private static final int MNT_DETACH = 2;
 
   private LeftoverMounts() {}
+
+  /**
+   * Removes the mounts of killed processes, which would prevent the deletion of their directories.
+   */
+  public static void removeOfDead() throws IOException {
+    remove(MountOwner::dead);
+  }
 
   /**
    * Removes the mounts of the owners that {@code choice} accepts, which frees their devices.

@@ -16,7 +16,7 @@ import org.ackmark.bench.machine.DirectoryException.Reason;
 import org.ackmark.bench.machine.DiskIdentity;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
-import org.ackmark.bench.machine.device.FuseBlockDevices;
+import org.ackmark.bench.machine.device.LeftoverMounts;
 import org.ackmark.bench.process.DirectoryTrees;
 
 /**
@@ -89,7 +89,7 @@ public final class WorkDirectory implements AutoCloseable {
       lock = locked(path, directory);
       Marker marker = Marker.open(path);
       if (!Marker.folders(path).isEmpty()) {
-        FuseBlockDevices.removeLeftovers(); // such as a file system of a crash lab
+        LeftoverMounts.removeOfDead(); // such as a file system of a crash lab
       }
       marker.deleteFolders();
       return new WorkDirectory(path, lock, marker);

@@ -22,6 +22,9 @@ public final class NodeProcess implements AutoCloseable {
   /** Part of the line that a node prints when it is ready. */
   public static final String LISTENS = " listens on ";
 
+  /** The line with which a node for one run asks for another port. */
+  public static final String PORT_TAKEN = "@ackmark port-taken";
+
   /** Free, because nothing else listens in a new namespace. */
   private static final int PORT_IN_NAMESPACE = 7400;
 

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.input.UsageException;
@@ -17,6 +18,7 @@ import org.ackmark.bench.process.HelperThread;
 import org.ackmark.bench.replicas.node.Lease;
 import org.ackmark.bench.replicas.node.Names;
 import org.ackmark.bench.replicas.node.NodeException;
+import org.ackmark.bench.replicas.node.NodeProcess;
 import org.ackmark.bench.replicas.spec.Hosts.Host;
 
 /**
@@ -90,8 +92,12 @@ public final class SshNode implements AutoCloseable {
       throws IOException, InterruptedException {
     SshNode node = new SshNode(RemoteShell.call(ssh, host.ssh(), call));
     try {
-      if (node.shell.next(START_TIMEOUT, "check that ackmark starts there").isEmpty()) {
-        throw failure(host, node.shell);
+      Optional<String> line = node.shell.next(START_TIMEOUT, "check that ackmark starts there");
+      if (line.isEmpty()) {
+        throw new NodeException(failure(host, node.shell));
+      }
+      if (line.get().equals(NodeProcess.PORT_TAKEN)) {
+        throw new BindException(failure(host, node.shell));
       }
       return node;
     } catch (IOException | InterruptedException | RuntimeException e) {
@@ -100,7 +106,7 @@ public final class SshNode implements AutoCloseable {
     }
   }
 
-  private static IOException failure(Host host, RemoteShell shell) throws InterruptedException {
+  private static String failure(Host host, RemoteShell shell) throws InterruptedException {
     List<String> errors = shell.errors();
     String all = String.join(" ", errors);
     String node = "node %s on %s".formatted(Names.node(host.id()), host.ssh());
@@ -112,10 +118,7 @@ public final class SshNode implements AutoCloseable {
         all.contains(ERROR)
             ? all.substring(all.indexOf(ERROR)).replace(ERROR, "").replaceFirst(" \\(--verb.*", "")
             : shell.lastError();
-    String sentence = node + " did not start: " + said;
-    return all.contains("can't be bound")
-        ? new BindException(sentence)
-        : new NodeException(sentence);
+    return node + " did not start: " + said;
   }
 
   /** Closes nodes at the same time, so that lost hosts do not add up. Ignores an interrupt. */

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.FailureGroups;
 import org.ackmark.bench.crash.lab.Failures;
+import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.process.ClassPath;
@@ -56,7 +57,7 @@ class KillLabIT {
   }
 
   private static TestedLog small(Variant variant) {
-    return KillLab.small(TestedLog.of(WalOptions.of(variant)));
+    return SmallLog.of(TestedLog.of(WalOptions.of(variant)));
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.ScriptedLog;
+import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;
@@ -39,7 +40,7 @@ class KillPointTest {
   private static TestedLog subject(KillPoint point) {
     Preallocation blocks =
         point == KillPoint.AFTER_CREATE ? Preallocation.ZERO_FILLED : Preallocation.RECYCLED;
-    return KillLab.small(TestedLog.of(WalOptions.of(Variant.GROUP).withPreallocation(blocks, 2)));
+    return SmallLog.of(TestedLog.of(WalOptions.of(Variant.GROUP).withPreallocation(blocks, 2)));
   }
 
   private static void write(Disk disk, TestedLog subject, BooleanSupplier enough)

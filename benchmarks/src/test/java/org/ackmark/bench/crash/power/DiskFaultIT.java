@@ -14,10 +14,10 @@ import org.ackmark.bench.crash.driver.Commands;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.crash.driver.RehearsedDriver;
-import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.lab.CrashLoop;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.CrashTally;
+import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.device.FileSystemLike;
@@ -136,7 +136,7 @@ class DiskFaultIT {
 
   @Test
   void shouldNotBlameALogThatFailsAtTheError() throws Exception {
-    TestedLog group = KillLab.small(TestedLog.of(WalOptions.of(Variant.GROUP)));
+    TestedLog group = SmallLog.of(TestedLog.of(WalOptions.of(Variant.GROUP)));
     CrashRow row = row(new LogRuns(group, harness, new SplittableRandom(SEED)), CrashClass.EIO, 1);
 
     assertEquals(CrashVerdict.KEPT, row.verdict(), () -> notes.failures() + " seed=" + SEED);

@@ -14,12 +14,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
-import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.FailureGroups;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
@@ -95,7 +95,7 @@ class PowerLabIT {
   @Test
   void shouldReproduceALossThatItShrank() throws Exception {
     TestedFileSystem testedFs = TestedFileSystem.make(EXT4, folder.resolve("empty"));
-    TestedLog unsynced = KillLab.small(TestedLog.of(WalOptions.of(Variant.DIRECT_UNSYNCED)));
+    TestedLog unsynced = SmallLog.of(TestedLog.of(WalOptions.of(Variant.DIRECT_UNSYNCED)));
     Path failed = folder.resolve("failed");
     try (Recorder recorder = new Recorder(folder);
         RecoveryLane lane = new RecoveryLane(testedFs, folder.resolve("lane"))) {

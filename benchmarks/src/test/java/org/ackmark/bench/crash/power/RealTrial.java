@@ -3,8 +3,8 @@ package org.ackmark.bench.crash.power;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.device.FileSystemLike;
@@ -37,7 +37,7 @@ public final class RealTrial {
     try (PowerHarness harness = PowerHarness.open(EXT4, folder)) {
       new PowerTrial(harness, new SmallestFailures(folder.resolve("failed")), random)
           .run(
-              new LogRuns(KillLab.small(subject), harness, random),
+              new LogRuns(SmallLog.of(subject), harness, random),
               StateBudget.ofStates(Long.parseLong(arguments[3])),
               notes);
     }

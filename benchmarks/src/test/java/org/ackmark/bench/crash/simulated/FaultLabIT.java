@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
-import org.ackmark.bench.crash.killed.KillLab;
+import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
@@ -31,7 +31,7 @@ class FaultLabIT {
   }
 
   private static List<TestedLog> small(Variant... variants) {
-    return Stream.of(variants).map(v -> KillLab.small(TestedLog.of(WalOptions.of(v)))).toList();
+    return Stream.of(variants).map(v -> SmallLog.of(TestedLog.of(WalOptions.of(v)))).toList();
   }
 
   private static void requireAllAsIntended(List<FaultTrial.Result> results) {

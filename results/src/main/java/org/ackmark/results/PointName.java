@@ -1,8 +1,7 @@
-package org.ackmark.results.export;
+package org.ackmark.results;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
-import org.ackmark.results.Point;
 
 /**
  * Builds unique export names for benchmark configurations, such as {@code
@@ -22,12 +21,12 @@ public final class PointName {
   }
 
   /** Returns the name in the style of Go's benchmarks: {@code BenchmarkStorePut/…}. */
-  static String benchfmt(Point point) {
+  public static String benchfmt(Point point) {
     return "Benchmark" + encoded(className(point)) + parts(point);
   }
 
   /** Returns the benchmark's name in the style of a class: {@code StorePut}. */
-  static String className(Point point) {
+  public static String className(Point point) {
     StringBuilder name = new StringBuilder();
     for (String word : point.benchmark().split("[\\s_-]+", -1)) {
       if (!word.isEmpty()) {

@@ -1,0 +1,125 @@
+package org.ackmark.bench.run;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.ackmark.bench.analysis.ComparisonOptions;
+import org.ackmark.bench.command.CrashesOption;
+import org.ackmark.bench.command.DoctorStrictness;
+import org.ackmark.bench.command.ParameterOptions;
+import org.ackmark.bench.command.ReplicationOptions;
+import org.ackmark.bench.command.TunedOption;
+import org.ackmark.bench.command.Within;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.profile.Change;
+import org.ackmark.bench.profile.ProfileReader;
+import org.ackmark.results.crash.CrashResult;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The options of {@code ackmark run}. */
+final class RunOptions {
+  @Mixin DoctorStrictness doctor;
+  @Mixin ProfileOptions changes;
+  @Mixin TunedOption tuned;
+  @Mixin ParameterOptions parameters;
+
+  @Mixin CrashesOption crashes;
+  @Mixin ReplicationOptions replication;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "PROFILE",
+      description =
+          "Profile to run: tradeoffs (the store on four logs and three quorum sizes), smoke, quick,"
+              + " gate, background (beside a checkpoint), peers (third-party logs), stores"
+              + " (third-party stores), quorum, quorum-peers (compared with Apache Ratis and etcd),"
+              + " quorum-ratis, quorum-faults, quorum-hedging, quorum-zones, standard, full,"
+              + " quorum-full, or a YAML file (default: quick; quorum for ackmark quorum run;"
+              + " quorum-ratis with --engine; background with --background).")
+  String profile;
+
+  @Option(
+      names = "--against",
+      paramLabel = "JAR|DIR|REF",
+      description =
+          "Also measure another build, alternating with this one. For your own log, specify its"
+              + " other jar or directory, or with --build a Git reference or A..B. For Ackmark,"
+              + " specify an ackmark.jar, or a Git commit, tag or branch. The other build is"
+              + " measured twice, to estimate measurement noise.")
+  String against;
+
+  @Option(
+      names = "--build",
+      paramLabel = "COMMAND",
+      description =
+          "Build your own log with this shell command, in the current directory and in a temporary"
+              + " checkout of --against. The command must create --log-path. It finds Ackmark's"
+              + " jars in the directory $ACKMARK_LIB.")
+  String build;
+
+  @Option(
+      names = "--handicap",
+      paramLabel = "NAME:HANDICAP",
+      description =
+          "Also measure a deliberately slowed copy of this build, to test whether the comparison"
+              + " detects the slowdown. For example, slow:syncDelay=40us busy-waits after each"
+              + " sync, and slow:appendCopy=4KiB copies an extra 4KiB per record; repeatable.")
+  List<String> handicaps = new ArrayList<>();
+
+  @Option(
+      names = "--margin",
+      paramLabel = "PERCENT",
+      description =
+          "With two builds, the largest loss to tolerate (default: a calibrated margin, or else"
+              + " 10%%).")
+  String margin;
+
+  @Option(
+      names = "--time",
+      description =
+          "With tradeoffs, lengthen the windows so that the run takes this long. With two builds,"
+              + " measure until the gate is decided, but at most this long (default: about 20"
+              + " blocks). -p blocks=N measures exactly N blocks instead.")
+  @Within(min = "1s", max = "24h")
+  Long time;
+
+  @Option(
+      names = "--list",
+      description = "With --dry-run, list all planned measurements, however many there are.")
+  boolean list;
+
+  List<CrashResult> suppliedCrashes() {
+    List<CrashResult> supplied = crashes.results();
+    if (!supplied.isEmpty() && (against != null || !handicaps.isEmpty())) {
+      throw new UsageException(
+          "a run of several builds shows no losses; pass --crashes to ackmark gate instead");
+    }
+    return supplied;
+  }
+
+  String profileOr(String defaultProfile) {
+    boolean beside =
+        parameters.background.io().isPresent() && defaultProfile.equals(RunCommand.DEFAULT_PROFILE);
+    return profile == null
+        ? replication.profile().orElse(beside ? "background" : defaultProfile)
+        : profile;
+  }
+
+  List<Change> overrides(String name) {
+    List<Change> all = replication.changes(tuned, ProfileReader.comparesWithAlone(name));
+    all.addAll(parameters.changes());
+    all.addAll(tuned.changes(changes.overrides));
+    return all;
+  }
+
+  Double marginPercent() {
+    return margin == null ? null : ComparisonOptions.parseMargin(margin);
+  }
+
+  boolean profileIsFile() {
+    return profile != null && Files.isRegularFile(Path.of(profile));
+  }
+}

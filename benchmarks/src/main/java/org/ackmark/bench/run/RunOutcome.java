@@ -1,0 +1,101 @@
+package org.ackmark.bench.run;
+
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.load.LoadPlan;
+import org.ackmark.bench.session.RecordedSession.Recorded;
+import org.ackmark.results.Observation;
+import org.ackmark.results.RunStatus;
+import org.ackmark.results.answer.Answers;
+import org.ackmark.results.answer.BackgroundComparison;
+import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.crash.Losses;
+import org.ackmark.results.crash.ReplicaLoss;
+import org.ackmark.results.crash.ReplicaLosses;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.json.JsonText;
+import org.ackmark.results.report.RunSections;
+import org.ackmark.results.tradeoff.LossEvidence;
+import org.ackmark.results.tradeoff.Tradeoffs;
+import org.ackmark.results.verdict.CountedSyncs;
+
+/** What a run has found, as text, JSON and exit code. */
+record RunOutcome(
+    RunPlan plan,
+    Recorded recorded,
+    Losses losses,
+    ReplicaLosses ofReplicas,
+    RunSections sections) {
+  private record Json(
+      RunStatus status,
+      String results,
+      List<Observation> observations,
+      List<CrashResult> crashes,
+      List<ReplicaLoss> replicaLosses,
+      List<Tradeoffs> tradeoffs,
+      Answers answers,
+      List<BackgroundComparison> background) {}
+
+  static RunOutcome of(RunPlan plan, Recorded recorded, Losses losses) {
+    RunDirectory directory = RunDirectory.open(recorded.results().path());
+    ReplicaLosses ofReplicas = ReplicaLosses.read(directory);
+    LossEvidence evidence = new LossEvidence(losses, ofReplicas, directory.findings());
+    return new RunOutcome(
+        plan,
+        recorded,
+        losses,
+        ofReplicas,
+        RunSections.of(
+            directory.run(), recorded.observations(), evidence, recorded.results().path()));
+  }
+
+  String json() {
+    boolean shown = plan.profile().showsResults();
+    List<BackgroundComparison> beside = sections.background();
+    return JsonText.pretty(
+        new Json(
+            recorded.run().status(),
+            recorded.results().path().toString(),
+            recorded.observations(),
+            losses.results(),
+            ofReplicas.rows(),
+            shown ? sections.tradeoffs() : null,
+            shown ? sections.answers() : null,
+            beside.isEmpty() ? null : beside));
+  }
+
+  ExitCode exitCode(boolean crashesSupplied) {
+    List<Observation> observations = recorded.observations();
+    boolean broken =
+        ofReplicas.anyBroken()
+            || syncedTooRarely(observations)
+            || (crashesSupplied && anyBroken(observations, losses));
+    return broken ? ExitCode.DATA_LOST : code(plan, losses, recorded.run().status());
+  }
+
+  /** Returns the load test that follows a comparison with third-party logs. */
+  Optional<LoadPlan> openLoad() {
+    return recorded.run().status() == RunStatus.INTERRUPTED
+        ? Optional.empty()
+        : RaceLoad.after(plan, sections.rivals(), recorded.results().path());
+  }
+
+  /** The base build does not count, because the candidate may be its repair. */
+  private static boolean syncedTooRarely(List<Observation> observations) {
+    return observations.stream()
+        .filter(it -> it.arm() == null || it.arm().equals(ArmChoice.CANDIDATE))
+        .anyMatch(it -> CountedSyncs.violation(it).isPresent());
+  }
+
+  private static boolean anyBroken(List<Observation> observations, Losses losses) {
+    return observations.stream().anyMatch(it -> losses.broken(it.point().variant()).isPresent());
+  }
+
+  /** A stored loss fails only a run that tests guarantees, and not for a third-party log. */
+  static ExitCode code(RunPlan plan, Losses losses, RunStatus status) {
+    boolean broken =
+        plan.powerCutVariants().stream().anyMatch(it -> losses.broken(it.label()).isPresent());
+    return broken ? ExitCode.DATA_LOST : ExitCode.of(status);
+  }
+}
