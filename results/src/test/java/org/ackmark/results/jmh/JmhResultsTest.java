@@ -162,7 +162,7 @@ class JmhResultsTest {
   }
 
   @Test
-  void shouldMakeOneForkOfEachJvm() throws IOException {
+  void shouldMakeOneForkOfEachJvm(@TempDir Path folder) throws IOException {
     List<Path> parts = new ArrayList<>();
     for (int jvm : new int[] {7, 7, 9}) {
       String part =
