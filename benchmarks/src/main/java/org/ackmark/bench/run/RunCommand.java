@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.analysis.ComparisonOptions;
 import org.ackmark.bench.command.ExitCode;
-import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.crash.simulated.PowerCuts;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.load.LoadPlan;
@@ -25,7 +24,6 @@ import org.ackmark.results.text.Document;
 import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.wal.spi.LogProvider;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 @Command(
     name = RunCommand.NAME,
@@ -49,13 +47,11 @@ import picocli.CommandLine.Mixin;
       "",
       "--verbose adds further metrics, a legend, and all findings of the doctor."
     })
-public class RunCommand extends RecordingCommand {
+public class RunCommand extends RunOptions {
   public static final String NAME = "run";
   static final String DEFAULT_PROFILE = "quick";
 
   private final String defaultProfile;
-
-  @Mixin private RunOptions options;
 
   /** How the blocks ended, and the open load that follows them; empty if there is none. */
   private record Ending(ExitCode code, Optional<LoadPlan> openLoad) {}
@@ -72,7 +68,7 @@ public class RunCommand extends RecordingCommand {
   protected final ExitCode run() throws IOException, InterruptedException {
     try (BuildTrees trees = new BuildTrees(terminal.err())) {
       RunCommand asked = resumes() ? resumed() : this;
-      List<CrashResult> supplied = asked.options.suppliedCrashes();
+      List<CrashResult> supplied = asked.suppliedCrashes();
       RunPlan plan = asked.plan(trees, dryRun);
       if (resumes() && !dryRun) {
         RunPlanner.requireSameCode(plan);
@@ -84,12 +80,7 @@ public class RunCommand extends RecordingCommand {
   private RunPlan plan(BuildTrees trees, boolean dry) throws IOException, InterruptedException {
     RunPlan plan =
         new RunPlanner(
-                options,
-                logs,
-                () -> session(options.replication.source(), options.doctor),
-                seed(),
-                typed(),
-                terminal)
+                this, logs, () -> session(replication.source(), doctor), seed(), typed(), terminal)
             .plan(defaultProfile, trees, dry);
     if (!dryRun || json) {
       typed().ignore("it applies only to the text of --dry-run", "--list");
@@ -102,7 +93,7 @@ public class RunCommand extends RecordingCommand {
     CostAndLoss session = new CostAndLoss(plan, verbose);
     if (dryRun) {
       ArmHosts.requireBuilds(plan.arms());
-      print(json ? DryRun.json(plan) : DryRun.text(plan, options.list));
+      print(json ? DryRun.json(plan) : DryRun.text(plan, list));
       if (json) {
         plan.notes().forEach(notes()::println);
       }
@@ -161,10 +152,7 @@ public class RunCommand extends RecordingCommand {
       notes()
           .println("Replay the failed crash states with ackmark crash --replay: " + failed + "/*");
     }
-    printWhere(
-        results,
-        recorded.run().status(),
-        options.profileIsFile() ? NAME + " " + options.profile : NAME);
+    printWhere(results, recorded.run().status(), profileIsFile() ? NAME + " " + profile : NAME);
     if (!recorded.observations().isEmpty()) {
       compare(StoredRun.read(results), results);
     }
@@ -205,7 +193,7 @@ public class RunCommand extends RecordingCommand {
           "this run can't be resumed, because it is the load test that follows a comparison with"
               + " third-party logs; repeat the whole comparison");
     }
-    stopped.options.profile = options.profile == null ? stopped.options.profile : options.profile;
+    stopped.profile = profile == null ? stopped.profile : profile;
 
     return stopped;
   }

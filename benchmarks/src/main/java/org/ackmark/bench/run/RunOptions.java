@@ -8,6 +8,7 @@ import org.ackmark.bench.analysis.ComparisonOptions;
 import org.ackmark.bench.command.CrashesOption;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ParameterOptions;
+import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.command.ReplicationOptions;
 import org.ackmark.bench.command.TunedOption;
 import org.ackmark.bench.command.Within;
@@ -19,8 +20,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The options of {@code ackmark run}. */
-final class RunOptions {
+/**
+ * The options of {@code ackmark run}. They are no mixin, because their own mixins need the command.
+ */
+abstract class RunOptions extends RecordingCommand {
   @Mixin DoctorStrictness doctor;
   @Mixin ProfileOptions changes;
   @Mixin TunedOption tuned;
