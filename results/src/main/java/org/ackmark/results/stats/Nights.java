@@ -103,7 +103,8 @@ public final class Nights {
 
   /** Runs that scatter widely must be further off, or a few lucky ones would stay the reference. */
   private boolean beginsLoss(Reference now, int run) {
-    double scatter = Math.min(2 * range(run, run + LASTING), 3 * margin);
+    double middle = quantile(run, run + LONG, 0.75) - quantile(run, run + LONG, 0.25);
+    double scatter = Math.min(Math.min(2 * range(run, run + LASTING), 4 * middle), 3 * margin);
     return Math.min(costs[run], quantile(run, run + LONG, 0.2)) > now.level + margin
         && quantile(run, run + LONG, 0.5) > now.level + scatter;
   }

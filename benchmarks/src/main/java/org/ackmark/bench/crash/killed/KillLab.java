@@ -116,7 +116,7 @@ public record KillLab(
    * Kills logs repeatedly until {@code enough} returns true. If interrupted, returns soon. Leaves
    * no processes and no files.
    *
-   * @param kills receives the results, for logs from {@link #small}
+   * @param kills receives the results, for logs from {@link SmallLog}
    * @param enough called by several threads after each kill, with the number of crashes of each
    *     subject
    * @throws IOException if a log failed without a crash
