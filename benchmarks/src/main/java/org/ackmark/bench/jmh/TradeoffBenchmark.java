@@ -106,7 +106,7 @@ public class TradeoffBenchmark extends HarnessState {
     if (!copies.matches("alone|\\dof\\d")) {
       throw new IllegalArgumentException("copies=" + copies + ", must be alone or like 2of3");
     }
-    Arrays.setAll(keys, i -> Bytes.utf8("%08d".formatted(i)));
+    Arrays.setAll(keys, i -> Bytes.utf8("key-" + i));
     Stream.of(values).forEach(ThreadLocalRandom.current()::nextBytes);
     String level = Variant.labelled(variant).map(it -> Label.of(it.level())).orElse("synced");
     String replication =
