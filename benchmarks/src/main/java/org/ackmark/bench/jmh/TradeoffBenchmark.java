@@ -103,8 +103,8 @@ public class TradeoffBenchmark extends HarnessState {
 
   @Setup
   public void open() throws IOException, InterruptedException {
-    if (!copies.matches("alone|\\dof\\d")) {
-      throw new IllegalArgumentException("copies=" + copies + ", must be alone or like 2of3");
+    if (!copies.matches("alone|2of3|3of5")) {
+      throw new IllegalArgumentException("copies=" + copies + ", must be alone, 2of3 or 3of5");
     }
     Arrays.setAll(keys, i -> Bytes.utf8("key-" + i));
     Stream.of(values).forEach(ThreadLocalRandom.current()::nextBytes);
@@ -112,7 +112,7 @@ public class TradeoffBenchmark extends HarnessState {
     String replication =
         copies.equals("alone")
             ? Replication.NONE
-            : copies.replaceAll("(.)of(.)", "log-$2-$2-$1-" + level + "-loopback");
+            : copies.replaceAll("(.)of(.)", "log-$2-$1-$1-" + level + "-loopback");
     Assignment row =
         assignment(
             it -> Assignment.byHand(variant, replication, it, VALUE_BYTES, IN_FLIGHT, KEYS, 0, 0));
