@@ -43,7 +43,7 @@
     <ackmark.fast-start>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</ackmark.fast-start>
     <ackmark.test-flags>${ackmark.fast-start}</ackmark.test-flags>
     <ackmark.integration-flags/>
-    <ackmark.list-tests>false</ackmark.list-tests>
+    <ackmark.only-totals>true</ackmark.only-totals>
     <!-- jvm.options holds the flags that the launcher uses too. The class DiskWait explains the last one. -->
     <ackmark.test-jvm>@"${maven.multiModuleProjectDirectory}/jvm.options" ${ackmark.test-memory} ${ackmark.test-flags} -Djunit.jupiter.extensions.autodetection.enabled=true -Dackmark.longestDiskWaitMs=100</ackmark.test-jvm>
     <!-- Failsafe itself does not heed -DskipTests. -->
@@ -360,7 +360,9 @@
             <!-- The same on every machine, and the longest classes do not come last. -->
             <runOrder>reversealphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
-            <printSummary>${ackmark.list-tests}</printSummary>
+            <statelessTestsetInfoReporter>
+              <disable>${ackmark.only-totals}</disable>
+            </statelessTestsetInfoReporter>
             <excludedEnvironmentVariables>${ackmark.hidden-from-tests}</excludedEnvironmentVariables>
             <!-- Without a UTF-8 locale the program prints only ASCII. -->
             <environmentVariables>
@@ -416,7 +418,9 @@
             </systemPropertyVariables>
             <forkCount>${ackmark.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
-            <printSummary>${ackmark.list-tests}</printSummary>
+            <statelessTestsetInfoReporter>
+              <disable>${ackmark.only-totals}</disable>
+            </statelessTestsetInfoReporter>
             <excludedEnvironmentVariables>${ackmark.hidden-from-tests}</excludedEnvironmentVariables>
             <!-- Without a UTF-8 locale the program prints only ASCII. -->
             <environmentVariables>
@@ -547,7 +551,7 @@
         <ackmark.unit-tests>any() | none()</ackmark.unit-tests>
         <ackmark.integration-tests>any() | none()</ackmark.integration-tests>
         <ackmark.test-flags/>
-        <ackmark.list-tests>true</ackmark.list-tests>
+        <ackmark.only-totals>false</ackmark.only-totals>
       </properties>
     </profile>
 

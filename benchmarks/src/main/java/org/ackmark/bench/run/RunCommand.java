@@ -102,7 +102,17 @@ public class RunCommand extends RunOptions {
     requireOpening(plan.foreign());
     requireWholeBase(plan);
     Ending ending =
-        recordWithResult(plan.session(), session, recorded -> ended(plan, recorded, supplied))
+        recordWithResult(
+                plan.session(),
+                session,
+                recorded ->
+                    ended(
+                        plan,
+                        recorded,
+                        !supplied.isEmpty(),
+                        KnownLosses.stored()
+                            .with(supplied)
+                            .of(plan.profile().logs(), recorded, terminal.err())))
             .orElse(new Ending(ExitCode.REFUSED, Optional.empty()));
     ExitCode ofLoad = ending.openLoad().isPresent() ? load(ending.openLoad().get()) : ExitCode.OK;
     return ending.code() == ExitCode.OK ? ofLoad : ending.code();
@@ -132,10 +142,8 @@ public class RunCommand extends RunOptions {
         });
   }
 
-  private Ending ended(RunPlan plan, Recorded recorded, List<CrashResult> supplied) {
+  private Ending ended(RunPlan plan, Recorded recorded, boolean crashesSupplied, Losses losses) {
     Path results = recorded.results().path();
-    Losses losses =
-        KnownLosses.stored().with(supplied).of(plan.profile().logs(), recorded, terminal.err());
     RunOutcome outcome = RunOutcome.of(plan, recorded, losses);
     boolean ofOthers =
         !json
@@ -157,7 +165,7 @@ public class RunCommand extends RunOptions {
       compare(StoredRun.read(results), results);
     }
     return new Ending(
-        report(results, recorded.observations(), outcome.exitCode(!supplied.isEmpty())),
+        report(results, recorded.observations(), outcome.exitCode(crashesSupplied)),
         outcome.openLoad());
   }
 

@@ -1,11 +1,11 @@
 package org.ackmark.bench.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.ackmark.bench.cli.PlanText.call;
 
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.command.CommandLines;
@@ -47,13 +47,7 @@ final class CommandEnding {
       case "run" -> {
         // Only the run's own losses: others depend on the bytecode, and on this machine's runs.
         Losses losses = new Losses(CrashResult.read(files));
-        call(
-            command,
-            "ended",
-            call(command, "plan", null, true),
-            recorded(files),
-            List.of(),
-            losses);
+        call(command, "ended", call(command, "plan", null, true), recorded(files), false, losses);
       }
       case "load" -> {
         LoadPlan plan = (LoadPlan) call(command, "plan");
@@ -75,16 +69,5 @@ final class CommandEnding {
 
   private static Recorded recorded(RunDirectory files) {
     return new Recorded(files.run(), files, files.observations().all());
-  }
-
-  private static Object call(Object command, String name, Object... arguments)
-      throws ReflectiveOperationException {
-    for (Method method : command.getClass().getDeclaredMethods()) {
-      if (method.getName().equals(name) && method.getParameterCount() == arguments.length) {
-        method.setAccessible(true);
-        return method.invoke(command, arguments);
-      }
-    }
-    throw new NoSuchMethodException(command.getClass().getName() + "." + name);
   }
 }

@@ -18,6 +18,7 @@ class TuneCommandIT {
   @Test
   void shouldRecommendNothingIfOneSyncExceedsTheObjective() throws Exception {
     try (DiskFolder folder = new DiskFolder()) {
+      folder.assumeDurableSyncs();
       Path out = folder.path().resolve("out");
       Process tune =
           Program.start(
