@@ -30,7 +30,8 @@ class BenchmarkListTest {
               "RecoveryBenchmark",
               "ReopenBenchmark",
               "SnapshotBenchmark",
-              "StoreBenchmark"),
+              "StoreBenchmark",
+              "TradeoffBenchmark"),
           names);
     }
   }

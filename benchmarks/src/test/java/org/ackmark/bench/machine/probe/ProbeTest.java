@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -115,6 +116,9 @@ class ProbeTest {
         counter.isPresent(), () -> "no flush counter below " + measured().fileSystem());
     Assumptions.assumeTrue(
         measured().writeCache().equals(Optional.of("write back")), "no volatile cache to flush");
+    Assumptions.assumeTrue(
+        Collections.disjoint(measured().options(), List.of("nobarrier", "barrier=0")),
+        "the mount drops flushes");
     long before = measured().flushes().orElseThrow();
     List<Setting> settings =
         List.of(
