@@ -112,13 +112,20 @@ final class BaselineCommand extends CommandGroup {
     }
 
     private void accept(StoredRun stored, BaselineStore store) {
+      List<Point> failed =
+          new BaselineGate(store, name, "")
+              .toAccept(stored, new Comparisons(margin, calibration).margins(stored));
+      // A removed benchmark is only among those that failed.
+      List<Point> known =
+          Stream.concat(stored.observations().stream().map(Observation::point), failed.stream())
+              .distinct()
+              .toList();
       List<Point> points =
           named.isEmpty()
-              ? new BaselineGate(store, name, "")
-                  .toAccept(stored, new Comparisons(margin, calibration).margins(stored))
+              ? failed
               : named.stream()
                   .filter(_ -> !named.contains("all"))
-                  .flatMap(it -> points(it, stored))
+                  .flatMap(it -> points(it, known))
                   .distinct()
                   .toList();
       Path copy = store.accept(stored, name, points);
@@ -126,15 +133,18 @@ final class BaselineCommand extends CommandGroup {
           points.isEmpty() ? "all benchmarks" : Quantities.count(points.size(), "benchmark");
       terminal.out().println("Accepted as the new level of " + count + ": " + copy);
       points.forEach(it -> terminal.out().println("  " + Wrapping.oneLine(it.title())));
+      failed.stream()
+          .filter(it -> !points.isEmpty() && !points.contains(it))
+          .forEach(it -> terminal.out().println("Not accepted: " + Wrapping.oneLine(it.title())));
     }
 
-    private static Stream<Point> points(String name, StoredRun run) {
-      List<Point> all = run.observations().stream().map(Observation::point).distinct().toList();
+    private static Stream<Point> points(String name, List<Point> all) {
       List<Point> found =
           all.stream()
               .filter(it ->
                   List.of(it.title(), it.benchmark(), it.variant(), it.variant().split(" ", 2)[0])
-                      .contains(name))
+                          .contains(name)
+                      || (it.jmhMode().isPresent() && it.withJmhPackage().title().equals(name)))
               .toList();
       if (found.isEmpty()) {
         throw new UsageException(

@@ -42,6 +42,47 @@ class GateCommandTest {
   }
 
   @Test
+  void shouldAcceptOnlyTheNamedBenchmarkAlsoIfItWasRemoved() throws IOException {
+    Path store = folder.resolve("baselines");
+    for (int night = 1; night <= 3; night++) {
+      assertSays(
+          0,
+          "Saved",
+          "baseline",
+          "promote",
+          classes("2026-01-0" + night, 100 + night, "Codec", "Index"),
+          "--to",
+          store);
+    }
+    Path changed = classes("2026-01-04", 30, "Codec");
+    String removed =
+        assertSays(5, "FAILED", "gate", "--baseline", store, changed)
+            .replaceAll("(?s).*(Index\\.\\w+).*", "$1");
+    assertSays(
+        2,
+        "no benchmark",
+        "baseline",
+        "promote",
+        changed,
+        "--to",
+        store,
+        "--accept",
+        "--benchmark=x");
+    assertSays(
+        0,
+        "Not accepted: Codec",
+        "baseline",
+        "promote",
+        changed,
+        "--to",
+        store,
+        "--accept",
+        "--benchmark",
+        removed);
+    assertSays(1, "REGRESSED", "gate", "--baseline", store, classes("2026-01-05", 31, "Codec"));
+  }
+
+  @Test
   void shouldNotCountACopyOfAFileAsAnotherRun() throws IOException {
     Path store = folder.resolve("baselines");
     assertSays(0, "Saved", "baseline", "promote", jmh("2026-01-01", 100), "--to", store);

@@ -43,6 +43,7 @@ record EvaluatedEffect(Comparison comparison, Effect effect) {
     Integer more = effect.moreSamples();
     return Stream.of(
             effect.note(),
+            widened(),
             comparison.noVerdict(),
             vetoed() ? "not confirmed: two copies of the base build also differed" : null,
             more == null
@@ -88,6 +89,15 @@ record EvaluatedEffect(Comparison comparison, Effect effect) {
                 EffectCells.value(effect, effect.base()),
                 EffectCells.value(effect, effect.candidate()));
     return remark().isEmpty() ? estimate : estimate + "; " + remark();
+  }
+
+  private String widened() {
+    Double limit = effect.detectablePercent();
+    boolean wider =
+        comparison.design() == Design.SESSIONS
+            && limit != null
+            && limit >= effect.marginPercent() + 0.5;
+    return wider ? "noise can hide a loss of up to " + Quantities.percent(limit) : null;
   }
 
   private boolean vetoed() {

@@ -84,8 +84,7 @@ record BenchmarkSeries(List<StoredRun> runs, double[] costs, Nights nights) {
                 .formatted(day(reference().getFirst().run()));
     return "the first bad run is "
         + name(bad)
-        + (badRuns == 1 ? " or an unpromoted one" : "")
-        + ", after "
+        + ", or an unpromoted one after "
         + name(good)
         + commits
         + doubt;

@@ -165,7 +165,7 @@ public final class SeriesComparison {
       return e.margin().whyBlind();
     }
     if (found.suspect()) {
-      return "worse than usual, but perhaps by chance: promote the run, and the next ones decide";
+      return "worse than usual, but only three such runs in a row fail: promote this one";
     }
     return e.margin().isGiven() && e.change(1) == ChangeKind.INCONCLUSIVE
         ? "a loss beyond the margin of %s is neither shown nor ruled out"

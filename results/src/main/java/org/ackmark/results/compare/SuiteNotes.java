@@ -25,7 +25,7 @@ final class SuiteNotes {
         known.stream()
             .filter(it -> it.detectablePercent() >= it.marginPercent() + 0.5)
             .sorted(Comparator.comparing(Effect::detectablePercent).reversed())
-            .map(it -> EffectCells.title(it) + " " + Math.round(it.detectablePercent()) + " %")
+            .map(it -> EffectCells.title(it) + " to " + Math.round(it.detectablePercent()) + " %")
             .toList();
     Set<Double> margins = judged.stream().map(Effect::marginPercent).collect(Collectors.toSet());
     String margin =
