@@ -58,14 +58,16 @@ record Contrast(Run run, Coverage one, Coverage other) {
   /** Estimates the primary metrics, or else the secondary metrics that both sides have. */
   List<LogEffect> effects(boolean primaries, Estimator estimator) {
     List<LogEffect> effects = new ArrayList<>();
-    List<Metric> shown = JmhRun.isProfile(run.profile()) ? List.of() : Metric.all(Metric.Use.GATED);
+    List<Metric> shown = JmhRun.isProfile(run.profile()) ? List.of() : Metric.ofLogs();
     for (Point point : points()) {
       Metric primary = run.primaryMetric(point);
       if (primaries) {
         effects.add(estimator.effect(point, primary));
         continue;
       }
-      shown.stream()
+      List<Metric> others =
+          point.benchmark().equals(Point.LOAD) ? Metric.all(Metric.Use.GATED) : shown;
+      others.stream()
           .filter(metric -> metric != primary)
           .map(metric -> estimator.effect(point, metric))
           .filter(effect -> effect.samples() > 0)
