@@ -78,8 +78,7 @@ public class TradeoffBenchmark extends HarnessState {
   @Benchmark
   @BenchmarkMode(Mode.Throughput)
   @OperationsPerInvocation(IN_FLIGHT * PUTS_OF_A_CALLER)
-  public void putAsync(BenchmarkParams params) throws IOException, InterruptedException {
-    requireOneThreadIn(Mode.Throughput, params);
+  public void putAsync() throws IOException, InterruptedException {
     awaitSnapshot();
     CompletableFuture<?>[] callers = new CompletableFuture<?>[IN_FLIGHT];
     Arrays.setAll(callers, _ -> putInTurn(PUTS_OF_A_CALLER).toCompletableFuture());
@@ -102,7 +101,11 @@ public class TradeoffBenchmark extends HarnessState {
   }
 
   @Setup
-  public void open() throws IOException, InterruptedException {
+  public void open(BenchmarkParams params) throws IOException, InterruptedException {
+    if (params.getOpsPerInvocation()
+        > 1) { // here, because JMH does not tear down a trial that fails
+      requireOneThreadIn(Mode.Throughput, params);
+    }
     if (!copies.matches("alone|2of3|3of5")) {
       throw new IllegalArgumentException("copies=" + copies + ", must be alone, 2of3 or 3of5");
     }
