@@ -7,6 +7,7 @@ import org.ackmark.wal.format.SegmentName;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
+import org.ackmark.wal.io.NoSpaceException;
 import org.ackmark.wal.io.WholeFile;
 
 /**
@@ -49,17 +50,30 @@ final class SurplusSpares {
     if (names.isEmpty()) {
       return false;
     }
-    try (LogFile file = disk.open(names.element(), FileMethod.FDATASYNC)) {
-      if (file.sizeBytes() > STEP_BYTES) {
-        file.resize(file.sizeBytes() - STEP_BYTES);
-        file.sync(); // or the file system would free many steps together
-        return true;
-      }
-    } catch (IOException e) {
-      // Nobody needs these bytes, and deleting takes neither space nor a descriptor.
+    if (!cutEnd(names.element())) {
+      disk.delete(names.remove());
     }
-    disk.delete(names.remove());
     return true;
+  }
+
+  /** Returns false if the file should be deleted, which takes neither space nor a descriptor. */
+  private boolean cutEnd(String name) throws IOException {
+    LogFile file;
+    try {
+      file = disk.open(name, FileMethod.FDATASYNC);
+    } catch (IOException e) {
+      return false;
+    }
+    try (file) {
+      if (file.sizeBytes() <= STEP_BYTES) {
+        return false;
+      }
+      file.resize(file.sizeBytes() - STEP_BYTES);
+      file.sync(); // or the file system would free many steps together
+      return true;
+    } catch (NoSpaceException e) {
+      return false;
+    }
   }
 
   /** Frees all blocks at once; returns false if there were none. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.Closeable;
@@ -32,6 +33,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A write must not wait for work that its level does not need. */
 @Timeout(60)
 class HousekeepingStallTest {
+  private static final WalOptions LARGE_SEGMENTS =
+      WalOptions.of(Variant.GROUP)
+          .withSegmentBytes(5 << 20)
+          .withPreallocation(Preallocation.RECYCLED, 1);
+
   private final SimDisk disk = new SimDisk("log");
 
   private Wal open(long segmentBytes) throws IOException {
@@ -81,15 +87,10 @@ class HousekeepingStallTest {
 
   @Test
   void shouldFreeSegmentsInStepsAndSurviveACrashBetweenThem() throws Exception {
-    WalOptions options =
-        WalOptions.of(Variant.GROUP)
-            .withSegmentBytes(5 << 20)
-            .withPreallocation(Preallocation.RECYCLED, 1);
+
     CompletableFuture<SimDisk> crashed = new CompletableFuture<>();
-    try (Wal log = Wal.open(disk, options)) {
-      for (int i = 0; i < 5; i++) {
-        log.commit(log.append(ByteBuffer.allocate(3 << 20)));
-      }
+    try (Wal log = Wal.open(disk, LARGE_SEGMENTS)) {
+      fillFiveSegments(log);
       disk.hook(it -> {
         if (it.kind() == Operation.Kind.RESIZE && it.lengthBytes() == 1 << 20) {
           crashed.complete(disk.crashLosingAll(CrashClass.POWER));
@@ -99,9 +100,34 @@ class HousekeepingStallTest {
       crashed.get();
     }
     assertTrue(spares(disk) <= 1);
-    try (Wal log = Wal.open(crashed.get(), options)) {
+    try (Wal log = Wal.open(crashed.get(), LARGE_SEGMENTS)) {
       assertEquals(5, log.replay(5, (_, record) -> assertEquals(3 << 20, record.remaining())));
       assertTrue(spares(crashed.get()) <= 1);
+    }
+  }
+
+  @Test
+  void shouldReportAFailedSyncOfASegmentThatIsBeingFreed() throws Exception {
+    Wal log = Wal.open(disk, LARGE_SEGMENTS);
+    fillFiveSegments(log);
+    CompletableFuture<Void> shrunk = new CompletableFuture<>();
+    disk.hook(it -> {
+      if (it.kind() == Operation.Kind.RESIZE && it.lengthBytes() == 3 << 20) {
+        shrunk.complete(null);
+      } else if (it.kind() == Operation.Kind.SYNC
+          && shrunk.isDone()
+          && SegmentName.spareNumber(it.name()).isPresent()) {
+        throw new IOException("Input/output error");
+      }
+    });
+    log.truncateBefore(5);
+    shrunk.get();
+    assertThrows(IOException.class, log::close);
+  }
+
+  private static void fillFiveSegments(Wal log) throws Exception {
+    for (int n = 0; n < 5; n++) {
+      log.commit(log.append(ByteBuffer.allocate(3 << 20)));
     }
   }
 
