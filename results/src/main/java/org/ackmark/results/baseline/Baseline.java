@@ -72,11 +72,7 @@ public record Baseline(
 
   /** Returns the index of the first run since all benchmarks were last accepted. */
   int first() {
-    return accepted.stream()
-        .filter(it -> it.benchmarks().isEmpty())
-        .mapToInt(Acceptance::run)
-        .max()
-        .orElse(0);
+    return Acceptance.firstRun(accepted);
   }
 
   /**

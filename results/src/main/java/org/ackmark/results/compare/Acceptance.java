@@ -23,6 +23,15 @@ public record Acceptance(int run, Set<String> benchmarks) {
             && benchmarks.contains(PointName.of(point.withJmhPackage())));
   }
 
+  /** Returns the index of the run with which all benchmarks were last accepted, or 0. */
+  public static int firstRun(List<Acceptance> all) {
+    return all.stream()
+        .filter(it -> it.benchmarks.isEmpty())
+        .mapToInt(Acceptance::run)
+        .max()
+        .orElse(0);
+  }
+
   /** Returns the index of the run with which a benchmark was last accepted, or 0. */
   public static int firstRun(List<Acceptance> all, Point point) {
     return all.stream().filter(it -> it.covers(point)).mapToInt(Acceptance::run).max().orElse(0);

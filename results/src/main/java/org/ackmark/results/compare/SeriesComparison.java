@@ -77,12 +77,7 @@ public final class SeriesComparison {
       StoredRun candidate,
       Margins margins,
       String acceptance) {
-    int first =
-        accepted.stream()
-            .filter(it -> it.benchmarks().isEmpty())
-            .mapToInt(Acceptance::run)
-            .max()
-            .orElse(0);
+    int first = Acceptance.firstRun(accepted);
     List<StoredRun> counted =
         Stream.concat(series.stream().skip(first), Stream.of(candidate)).toList();
     return new SeriesComparison(series, accepted, candidate, margins.forRounding(counted))
@@ -147,7 +142,10 @@ public final class SeriesComparison {
         .with()
         .pAdjusted(Math.min(1, e.p() * benchmarks.size()))
         .noisePercent(100 * Math.expm1(found.noise().deviation()))
-        .detectablePercent(e.margin().blind() ? null : 100 * Math.expm1(found.limit()))
+        .detectablePercent(
+            e.margin().blind() || found.noise().degrees() == 0
+                ? null
+                : 100 * Math.expm1(found.limit()))
         .verdict(
             fails
                 ? ChangeKind.REGRESSED
@@ -164,8 +162,11 @@ public final class SeriesComparison {
     if (e.margin().blind()) {
       return e.margin().whyBlind();
     }
+    if (found.noise().degrees() == 0) {
+      return "its noise is not known yet: promote this run";
+    }
     if (found.suspect()) {
-      return "worse than usual, but only three such runs in a row fail: promote this one";
+      return "worse than usual, but the next runs must confirm it: promote this one";
     }
     return e.margin().isGiven() && e.change(1) == ChangeKind.INCONCLUSIVE
         ? "a loss beyond the margin of %s is neither shown nor ruled out"

@@ -87,6 +87,17 @@ class NightsTest {
   }
 
   @Test
+  void shouldNotCallABenchmarkGuardedWhoseNoiseIsUnknown() {
+    for (int i = 0; i < 3; i++) {
+      job(1);
+      store.accept(last, "main");
+    }
+    assertEquals(Outcome.INCONCLUSIVE, job(1), said);
+    assertSaid("its noise is not known yet");
+    assertSaid("0 of 1 benchmark guarded");
+  }
+
+  @Test
   void shouldNameTheChangesOfAFollower() {
     night.follower = new Night();
     steady();
