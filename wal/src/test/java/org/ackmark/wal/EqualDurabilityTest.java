@@ -59,9 +59,7 @@ class EqualDurabilityTest {
       Background.joinAll(all);
       syncs = wal.counters().syncs();
     }
-    System.out.printf(
-        "%-16s writers=%-2d syncs=%-3d of commits=%d not durable<=%d%n",
-        variant.label(), writers, syncs, COMMITS, window.records.get());
+
     if (variant.level() == Level.SYNCED) {
       assertTrue(syncs >= COMMITS / writers && syncs <= COMMITS, "syncs=" + syncs);
       assertTrue(writers > 1 || syncs == COMMITS, "one writer has nobody to share with: " + syncs);

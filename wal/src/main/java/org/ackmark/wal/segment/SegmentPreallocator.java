@@ -11,6 +11,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.format.SegmentHeader;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
@@ -42,6 +43,7 @@ final class SegmentPreallocator implements Closeable {
   private static final long FIRST_PAUSE_NS = 20_000_000;
   private static final long MAX_PAUSE_NS = 4_000_000; // between steps
   private static final long MIN_PAUSE_NS = 1_300_000;
+  private static final long WRITER_PAUSE_NS = 2_000_000;
 
   /**
    * On a slow device a pause is so many times as long as its step, to leave the most to commits.
@@ -129,6 +131,13 @@ final class SegmentPreallocator implements Closeable {
   /** Makes the next segment without filling the rest, because the log needs it soon. */
   void hurry() {
     finishAfter(0);
+  }
+
+  /** Blocks briefly while the next segment is missing, so that no write waits for all of it. */
+  void pauseIfLate() {
+    if (ready == null) {
+      LockSupport.parkNanos(WRITER_PAUSE_NS);
+    }
   }
 
   private void finishAfter(long ns) {
@@ -219,6 +228,8 @@ final class SegmentPreallocator implements Closeable {
       if (header != null) {
         fillAfter(RETRY_NS, header);
       }
+    } catch (RejectedExecutionException e) {
+      // the log is closing, so no further step is needed
     } catch (Throwable e) { // the caller that takes a segment must learn of it
       failure = failure == null ? e : failure;
     }
@@ -281,6 +292,12 @@ final class SegmentPreallocator implements Closeable {
           : new IOException(
               "could not create, recycle or delete a log segment: " + failure, failure);
     }
+  }
+
+  /** Like {@link #close}, but throws a failure of the background, also one of its last steps. */
+  void finish() throws IOException {
+    close();
+    requireWorking();
   }
 
   /** Returns when all retired segments are removed. */

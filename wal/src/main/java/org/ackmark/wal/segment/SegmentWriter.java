@@ -40,6 +40,7 @@ public final class SegmentWriter implements Closeable {
   private long position;
   private long sizeBytes;
   private long hurriesAt; // a position
+  private long pausesAt; // likewise
   private long activeSinceNs;
   private long lowWaterLsn;
   private Segment marked; // holds the newest low-water mark; null when a header holds it
@@ -78,7 +79,9 @@ public final class SegmentWriter implements Closeable {
     position = EntryCursor.alignUp(segment.headBytes(), segment.header().runAlignmentBytes());
     sizeBytes = Math.max(file.sizeBytes(), files.segmentBytes());
     // A mapped file can't be merely reserved, so the rest of its zeros need more time.
-    hurriesAt = sizeBytes - sizeBytes / (files.isMapped() && !files.commitsSync ? 2 : LAST_PART);
+    boolean outrunsZeros = files.isMapped() && !files.commitsSync;
+    hurriesAt = sizeBytes - sizeBytes / (outrunsZeros ? 2 : LAST_PART);
+    pausesAt = outrunsZeros ? hurriesAt + SegmentFiles.STEP_BYTES : Long.MAX_VALUE;
     supply.prepare(segment.header().next(lowWaterLsn));
   }
 
@@ -112,6 +115,9 @@ public final class SegmentWriter implements Closeable {
     if (position >= hurriesAt) {
       hurriesAt = Long.MAX_VALUE;
       supply.hurry();
+    } else if (position >= pausesAt) {
+      pausesAt = position + SegmentFiles.STEP_BYTES;
+      supply.pauseIfLate();
     }
   }
 
@@ -208,6 +214,7 @@ public final class SegmentWriter implements Closeable {
     } catch (NoSpaceException e) {
       // the log itself is complete and sealed
     }
+    supply.finish();
   }
 
   /** The segment prepared in the background belongs to the epoch that a truncation ends. */
@@ -217,6 +224,7 @@ public final class SegmentWriter implements Closeable {
       segments.add(prepared);
     }
     close();
+    supply.finish();
   }
 
   @Override

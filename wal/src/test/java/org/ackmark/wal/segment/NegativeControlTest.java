@@ -36,7 +36,7 @@ class NegativeControlTest {
   void shouldNoticeABrokenPromise(Mutant.Kind kind) throws Exception {
     SimDisk disk = new SimDisk(kind.toString());
 
-    assertNotEquals("nothing", noticed(kind.toString(), disk, new Mutant(disk, kind), OPTIONS));
+    assertNotEquals("nothing", noticed(disk, new Mutant(disk, kind), OPTIONS));
   }
 
   @Test
@@ -44,7 +44,7 @@ class NegativeControlTest {
     SimDisk disk = new SimDisk("honest");
     Disk honest = new Mutant(disk, Mutant.Kind.HONEST);
 
-    assertEquals("nothing", noticed("HONEST", disk, honest, OPTIONS));
+    assertEquals("nothing", noticed(disk, honest, OPTIONS));
   }
 
   @ParameterizedTest
@@ -54,26 +54,22 @@ class NegativeControlTest {
     disk.faults().syncsLie(true);
     WalOptions options = Small.options(variant);
 
-    assertNotEquals("nothing", noticed("syncs lie, " + variant.label(), disk, disk, options));
+    assertNotEquals("nothing", noticed(disk, disk, options));
   }
 
   /** Runs a workload; what the first crash that is not survived shows. */
-  private static String noticed(String what, SimDisk disk, Disk seam, WalOptions options)
-      throws Exception {
+  private static String noticed(SimDisk disk, Disk seam, WalOptions options) throws Exception {
     long seed = Seeds.of(NegativeControlTest.class);
     Ledger ledger = new Ledger();
     Workload workload = new Workload(seam, options, ledger, new SplittableRandom(seed));
     List<Crashes.State> states = new Crashes(disk, seed, 2, ledger).during(workload::run);
     workload.abandon();
-    String first =
-        states.parallelStream()
-            .filter(s -> s.crashClass() == CrashClass.POWER)
-            .map(NegativeControlTest::symptom)
-            .filter(s -> !s.equals("nothing"))
-            .findAny()
-            .orElse("nothing");
-    System.out.printf("%-26s noticed: %s%n", what, first);
-    return first;
+    return states.parallelStream()
+        .filter(s -> s.crashClass() == CrashClass.POWER)
+        .map(NegativeControlTest::symptom)
+        .filter(s -> !s.equals("nothing"))
+        .findAny()
+        .orElse("nothing");
   }
 
   private static String symptom(Crashes.State state) {

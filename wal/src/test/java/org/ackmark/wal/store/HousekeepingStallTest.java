@@ -13,8 +13,10 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
+import org.ackmark.wal.Seeds;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
@@ -86,28 +88,60 @@ class HousekeepingStallTest {
   }
 
   @Test
-  void shouldFreeSegmentsInStepsAndSurviveACrashBetweenThem() throws Exception {
-
-    CompletableFuture<SimDisk> crashed = new CompletableFuture<>();
+  void shouldFreeSegmentsInStepsAndSurviveACrashAtEach() throws Exception {
+    CompletableFuture<Void> shrunk = new CompletableFuture<>();
     try (Wal log = Wal.open(disk, LARGE_SEGMENTS)) {
       fillFiveSegments(log);
       disk.hook(it -> {
+        if (it.kind().changes() && it.kind() != Operation.Kind.WRITE) {
+          long seed = Seeds.nth(Seeds.of(getClass()), disk.operations());
+          assertRecovers(disk.crash(CrashClass.POWER, seed), shrunk);
+        }
         if (it.kind() == Operation.Kind.RESIZE && it.lengthBytes() == 1 << 20) {
-          crashed.complete(disk.crashLosingAll(CrashClass.POWER));
+          assertRecovers(disk.crashLosingAll(CrashClass.POWER), shrunk);
+          shrunk.complete(null);
         }
       });
       log.truncateBefore(5);
-      crashed.get();
+      shrunk.get();
     }
+    shrunk.get();
     assertTrue(spares(disk) <= 1);
-    try (Wal log = Wal.open(crashed.get(), LARGE_SEGMENTS)) {
-      assertEquals(5, log.replay(5, (_, record) -> assertEquals(3 << 20, record.remaining())));
-      assertTrue(spares(crashed.get()) <= 1);
+  }
+
+  /** Reports to {@code outcome}, because the log may tolerate what its disk throws. */
+  private static void assertRecovers(SimDisk crashed, CompletableFuture<?> outcome) {
+    try {
+      try (Wal log = Wal.open(crashed, LARGE_SEGMENTS)) {
+        assertEquals(5, log.replay(5, (_, record) -> assertEquals(3 << 20, record.remaining())));
+      }
+      assertTrue(spares(crashed) <= 1);
+    } catch (IOException | AssertionError e) {
+      outcome.obtrudeException(e);
     }
   }
 
-  @Test
-  void shouldReportAFailedSyncOfASegmentThatIsBeingFreed() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"OPEN", "RESIZE"})
+  void shouldDeleteASegmentAtOnceIfItCanNotShrink(Operation.Kind failing) throws Exception {
+    CompletableFuture<Void> refused = new CompletableFuture<>();
+    try (Wal log = Wal.open(disk, LARGE_SEGMENTS)) {
+      fillFiveSegments(log);
+      disk.hook(it -> {
+        if (it.kind() == failing && it.name().equals(SegmentName.spare(3))) {
+          refused.complete(null);
+          throw new NoSpaceException("No space left on device");
+        }
+      });
+      log.truncateBefore(5);
+      refused.get();
+    }
+    assertTrue(spares(disk) <= 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void shouldReportAFailedSyncOfASegmentThatIsBeingFreed(boolean closing) throws Exception {
     Wal log = Wal.open(disk, LARGE_SEGMENTS);
     fillFiveSegments(log);
     CompletableFuture<Void> shrunk = new CompletableFuture<>();
@@ -117,12 +151,18 @@ class HousekeepingStallTest {
       } else if (it.kind() == Operation.Kind.SYNC
           && shrunk.isDone()
           && SegmentName.spareNumber(it.name()).isPresent()) {
+        LockSupport.parkNanos(50_000_000); // the caller has begun by then
         throw new IOException("Input/output error");
       }
     });
     log.truncateBefore(5);
     shrunk.get();
-    assertThrows(IOException.class, log::close);
+    assertThrows(IOException.class, closing ? log::close : () -> log.truncateAfter(4));
+    try {
+      log.close();
+    } catch (IOException _) {
+      // the same failure
+    }
   }
 
   private static void fillFiveSegments(Wal log) throws Exception {
