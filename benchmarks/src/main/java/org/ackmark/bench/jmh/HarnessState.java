@@ -20,7 +20,6 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.OpenedLog;
 import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
-import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.runner.IterationType;
@@ -112,15 +111,6 @@ class HarnessState {
       unmeasured.awaitLastTurn();
     }
     var _ = trial.finish();
-  }
-
-  /** Refuses options of JMH with which the score would not be what it seems to be. */
-  static void requireOneThreadIn(Mode mode, BenchmarkParams params) {
-    if (params != null && (params.getMode() != mode || params.getThreads() != 1)) {
-      throw new IllegalArgumentException(
-          "mode=%s threads=%s would give a wrong score here; use -bm %s -t 1. For latencies, sample LogBenchmark.commit or StoreBenchmark.put"
-              .formatted(params.getMode().shortLabel(), params.getThreads(), mode.shortLabel()));
-    }
   }
 
   final Trial trial() {

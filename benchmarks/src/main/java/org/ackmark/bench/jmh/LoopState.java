@@ -8,7 +8,6 @@ import org.ackmark.bench.measure.ClosedLoop;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.ThreadKind;
 import org.openjdk.jmh.annotations.Level;
-import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
@@ -64,7 +63,7 @@ public class LoopState extends HarnessState {
 
   @Setup(Level.Trial)
   public void open(BenchmarkParams params) throws Exception {
-    requireOneThreadIn(Mode.Throughput, params);
+    ScoreGuard.requireThroughputOf(BATCH, params);
     ThreadKind threads =
         Stream.of(ThreadKind.values())
             .filter(kind -> kind.label().equals(threadKind))

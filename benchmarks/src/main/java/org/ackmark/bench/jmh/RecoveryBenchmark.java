@@ -79,7 +79,7 @@ public class RecoveryBenchmark {
     /** Writes the log, and copies its files before it is closed. */
     @Setup(Level.Trial)
     public void crash(BenchmarkParams params) throws Exception {
-      requireOneThreadIn(Mode.SingleShotTime, params);
+      ScoreGuard.requireOneShot(params);
       Assignment assignment =
           assignment(directory ->
               Assignment.byHand(

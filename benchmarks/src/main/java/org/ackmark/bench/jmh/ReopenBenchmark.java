@@ -73,7 +73,7 @@ public class ReopenBenchmark {
     /** Writes the store. Each takes snapshots or flushes when its own rules say so. */
     @Setup(Level.Trial)
     public void write(BenchmarkParams params) throws Exception {
-      requireOneThreadIn(Mode.SingleShotTime, params);
+      ScoreGuard.requireOneShot(params);
       Assignment assignment =
           assignment(directory ->
               Assignment.byHand(variant, Replication.NONE, directory, recordBytes, 1, keys, 0, 0));

@@ -49,7 +49,7 @@ public class SnapshotBenchmark {
 
     @Setup(Level.Trial)
     public void open(BenchmarkParams params) throws Exception {
-      requireOneThreadIn(Mode.SingleShotTime, params);
+      ScoreGuard.requireOneShot(params);
       openTrial(
           params,
           directory ->

@@ -102,9 +102,8 @@ public class TradeoffBenchmark extends HarnessState {
 
   @Setup
   public void open(BenchmarkParams params) throws IOException, InterruptedException {
-    if (params.getOpsPerInvocation()
-        > 1) { // here, because JMH does not tear down a trial that fails
-      requireOneThreadIn(Mode.Throughput, params);
+    if (params.getBenchmark().endsWith(".putAsync")) {
+      ScoreGuard.requireThroughputOf(IN_FLIGHT * PUTS_OF_A_CALLER, params);
     }
     if (!copies.matches("alone|2of3|3of5")) {
       throw new IllegalArgumentException("copies=" + copies + ", must be alone, 2of3 or 3of5");

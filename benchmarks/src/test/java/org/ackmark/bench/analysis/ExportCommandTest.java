@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Set;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.cli.RecordedRun;
 import org.ackmark.bench.command.ExitCode;
@@ -32,6 +34,16 @@ class ExportCommandTest {
     assertEquals("", invocation.err());
     assertTrue(invocation.out().contains(value), invocation.out());
     assertTrue(invocation.out().endsWith("\n"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2026-12-31", "2027-01-01"}) // only the later run notes its JVM
+  void shouldNotExportOneJvmAsSeveralForks(String day) throws IOException {
+    String run = "../results/recorded/" + day + "-2core-virtio-tradeoffs";
+    String json = Invocation.of("export", run, "--format", "jmh").out();
+
+    assertEquals(
+        Set.of("1"), Set.copyOf(new JsonMapper().readTree(json).findValuesAsText("forks")));
   }
 
   @Test

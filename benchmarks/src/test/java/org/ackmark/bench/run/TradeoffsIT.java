@@ -47,6 +47,7 @@ class TradeoffsIT {
                 > 0.9 * window.at("/params/writeQuorum").asInt(1),
             window.toString());
       }
+      assertEquals(1, Set.copyOf(json.path("observations").findValues("jvmStartedAtMs")).size());
       assertTrue(Invocation.of("machines", out).out().contains("store-put"));
     }
   }

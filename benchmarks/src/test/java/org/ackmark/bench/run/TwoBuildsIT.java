@@ -130,6 +130,20 @@ class TwoBuildsIT {
     assertEquals(List.of("base", "base", "base", "candidate"), opened());
   }
 
+  @Test
+  void shouldStoreThatTheTimeRanOutBeforeAVerdict() throws Exception {
+    Path out = folder.resolve("late");
+
+    Invocation invocation =
+        ackmark(
+            "run gate --allow-busy --variant group --handicap x:syncDelay=0us --time 1s -p"
+                + " observation.time=100ms -p observation.warmUp=100ms",
+            "--out=" + out);
+
+    assertEquals(0, invocation.code(), invocation.out());
+    assertEquals(true, StoredRun.read(out).run().outOfTime());
+  }
+
   private static Optional<Object> code(Observation observation) {
     return observation.knobs().value(CrashedLog.CODE_VERSION);
   }
