@@ -121,8 +121,6 @@ public record HostUse(
   }
 
   private static Double median(List<HostUse> all, Function<HostUse, Double> field) {
-    double[] known =
-        all.stream().map(field).filter(Objects::nonNull).mapToDouble(Double::doubleValue).toArray();
-    return known.length == 0 ? null : Quartiles.of(known).median();
+    return Quartiles.medianOf(all.stream().filter(it -> field.apply(it) != null).toList(), field);
   }
 }

@@ -51,6 +51,11 @@ public record Latency(
     return NONE;
   }
 
+  /** Returns the highest of the maxima; null if none was measured. */
+  public static Long longestNs(Stream<Latency> parts) {
+    return parts.map(Latency::maxNs).filter(Objects::nonNull).max(Long::compare).orElse(null);
+  }
+
   /** Returns this distribution with every time multiplied by {@code factor}. */
   public Latency times(double factor) {
     return new Latency(

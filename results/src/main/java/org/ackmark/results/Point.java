@@ -104,18 +104,20 @@ public record Point(
         : writers + " " + threadKind.label();
   }
 
+  /** Returns the rate of an offered load; 0 if there is none. */
+  public double offeredPerSecond() {
+    return params.values().get("ratePerSecond") instanceof Number rate ? rate.doubleValue() : 0;
+  }
+
   /**
    * Returns what tells the loads of one log apart, such as {@code " at 1,000/s"}; empty for others.
    */
   public String offeredWords() {
     BackgroundPlace place = BackgroundPlace.of(this);
+    String where = place == BackgroundPlace.ALONE ? "" : ", " + place.label();
     return params
         .value("ratePerSecond")
-        .map(it ->
-            " at "
-                + (it instanceof Number rate ? Quantities.rate(rate.doubleValue()) : it)
-                + "/s"
-                + (place == BackgroundPlace.ALONE ? "" : ", " + place.label()))
+        .map(it -> " at " + (it instanceof Number rate ? Quantities.rate(rate) : it) + "/s" + where)
         .orElse("");
   }
 }

@@ -58,16 +58,14 @@ public record ProbePoint(
       double opsPerSecond,
       Latency latency,
       Double deviceFlushesPerSync) {
-    return new ProbePoint(
-        method,
-        sizeBytes,
-        queueDepth,
-        opsPerSecond,
-        latency,
-        deviceFlushesPerSync,
-        null,
-        null,
-        null);
+    return ProbePointBuilder.builder()
+        .method(method)
+        .sizeBytes(sizeBytes)
+        .queueDepth(queueDepth)
+        .opsPerSecond(opsPerSecond)
+        .latency(latency)
+        .deviceFlushesPerSync(deviceFlushesPerSync)
+        .build();
   }
 
   public static ProbePoint skipped(String method, int sizeBytes, int queueDepth, String reason) {

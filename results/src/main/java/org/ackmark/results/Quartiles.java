@@ -1,6 +1,8 @@
 package org.ackmark.results;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
 
 /** The quartiles of a value that was measured several times. */
 public record Quartiles(double lower, double median, double upper) {
@@ -13,6 +15,14 @@ public record Quartiles(double lower, double median, double upper) {
   public static Quartiles of(double... values) {
     double[] sorted = sorted(values);
     return new Quartiles(quantile(sorted, 0.25), middle(sorted), quantile(sorted, 0.75));
+  }
+
+  /** Returns the median of a field; null if any item lacks it, as the rest would be biased. */
+  public static <T> Double medianOf(List<T> items, Function<T, ? extends Number> field) {
+    if (items.isEmpty() || items.stream().anyMatch(it -> field.apply(it) == null)) {
+      return null;
+    }
+    return of(items.stream().mapToDouble(it -> field.apply(it).doubleValue()).toArray()).median();
   }
 
   private static double[] sorted(double[] values) {

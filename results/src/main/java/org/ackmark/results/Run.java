@@ -89,24 +89,19 @@ public record Run(
       List<String> command,
       Git git,
       Instant startedAt) {
-    return new Run(
-        SchemaVersion.CURRENT,
-        methodVersion,
-        toolVersion,
-        id,
-        RunStatus.INTERRUPTED,
-        null,
-        profileName,
-        profile,
-        seed,
-        command,
-        git,
-        startedAt,
-        null,
-        null,
-        null,
-        null,
-        null);
+    return RunBuilder.builder()
+        .schemaVersion(SchemaVersion.CURRENT)
+        .methodVersion(methodVersion)
+        .toolVersion(toolVersion)
+        .id(id)
+        .status(RunStatus.INTERRUPTED)
+        .profileName(profileName)
+        .profile(profile)
+        .seed(seed)
+        .command(command)
+        .git(git)
+        .startedAt(startedAt)
+        .build();
   }
 
   /** Returns a copy that has ended; {@code reason} is null if it is complete. */

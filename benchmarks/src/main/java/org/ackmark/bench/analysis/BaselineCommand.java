@@ -40,7 +40,6 @@ import picocli.CommandLine.Parameters;
       "         ackmark baseline list baselines/"
     })
 final class BaselineCommand extends CommandGroup {
-  static final String MAIN = BaselineGate.MAIN;
 
   @Command(
       name = "promote",
@@ -64,7 +63,7 @@ final class BaselineCommand extends CommandGroup {
 
     @Option(
         names = "--name",
-        defaultValue = MAIN,
+        defaultValue = BaselineGate.MAIN,
         description =
             "Name of the baseline, such as a release number; a machine can have several baselines"
                 + " (default: ${DEFAULT-VALUE}).")

@@ -26,7 +26,7 @@ final class BaselineOptions {
 
   @Option(
       names = "--name",
-      defaultValue = BaselineCommand.MAIN,
+      defaultValue = BaselineGate.MAIN,
       description =
           "Name of the baseline for the run's machine and profile (default: ${DEFAULT-VALUE}).")
   private String name;

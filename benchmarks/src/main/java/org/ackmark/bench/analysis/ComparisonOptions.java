@@ -76,7 +76,7 @@ public final class ComparisonOptions {
    * @throws ResultsException if the file of {@code --out} can't be written
    */
   public void write(List<Comparison> comparisons, Path run, Terminal terminal) {
-    byte[] text = tree(comparisons).getBytes(StandardCharsets.UTF_8);
+    byte[] text = JsonText.pretty(comparisons).getBytes(StandardCharsets.UTF_8);
     if (out != null) {
       DurableFile.replace(out, text);
     } else if (run != null) {
@@ -90,16 +90,12 @@ public final class ComparisonOptions {
 
   public void show(List<Comparison> comparisons, boolean all, Terminal terminal) {
     if (json) {
-      terminal.out().print(tree(comparisons));
+      terminal.out().print(JsonText.pretty(comparisons));
       return;
     }
     for (Comparison comparison : comparisons) {
       terminal.out().println(ComparisonTable.document(comparison, all).render(terminal.style()));
     }
-  }
-
-  private static String tree(List<Comparison> comparisons) {
-    return JsonText.pretty(comparisons);
   }
 
   static ExitCode exitCode(Outcome outcome) {

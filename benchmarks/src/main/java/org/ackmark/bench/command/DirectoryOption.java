@@ -24,12 +24,11 @@ public final class DirectoryOption {
   }
 
   /**
-   * Claims the directory for a measurement that stores no results. Ctrl-C stops the measurement
-   * with a one-line message.
+   * Claims the directory for a measurement. Ctrl-C stops the measurement with a one-line message.
    *
-   * @param name name of the measurement in that message
+   * @param consequence the end of that message, such as "a probe stores no results"
    */
-  public ExitCode measure(String name, Terminal terminal, Measurement measurement)
+  public ExitCode measure(String consequence, Terminal terminal, Measurement measurement)
       throws IOException, InterruptedException {
     try (Interruption interruption = new Interruption()) {
       try (WorkDirectory work = WorkDirectory.claim(path())) {
@@ -39,7 +38,7 @@ public final class DirectoryOption {
           throw e;
         }
         terminal.overwrite("");
-        terminal.err().println("Interrupted; " + name + " stores no results.");
+        terminal.err().println("Interrupted; " + consequence + ".");
         return ExitCode.INTERRUPTED;
       }
     }

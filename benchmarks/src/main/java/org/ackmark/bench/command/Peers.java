@@ -24,9 +24,13 @@ record Peers(String profile, Path logs) {
    * @throws UsageException if the module is not built
    */
   static Optional<Peers> asked(String profile) {
-    return NAME.equals(profile) || STORES.equals(profile)
-        ? Optional.of(required(profile))
-        : Optional.empty();
+    if (!NAME.equals(profile) && !STORES.equals(profile)) {
+      return Optional.empty();
+    }
+    String missing =
+        "the third-party log adapters are not built; run ./ackmark run %s in a source checkout (requires Maven)"
+            .formatted(profile);
+    return Optional.of(built(profile).orElseThrow(() -> new UsageException(missing)));
   }
 
   /** Returns the module if it has been built in this checkout. */
@@ -41,15 +45,5 @@ record Peers(String profile, Path logs) {
             new Peers(
                 part.resolve(profile + ".yaml").toString(), part.resolve("target/launcher/lib")))
         .filter(peers -> Files.isDirectory(peers.logs));
-  }
-
-  private static Peers required(String profile) {
-    return built(profile)
-        .orElseThrow(() ->
-            new UsageException(
-                "the third-party log adapters are not built; run ./ackmark run "
-                    + profile
-                    + " in a source"
-                    + " checkout (requires Maven)"));
   }
 }

@@ -96,8 +96,8 @@ public final class CrashCommand extends RecordingCommand {
       paramLabel = "CLASS",
       description =
           "Kind of crash: kill (process crash), kernel (kernel crash), power (power loss) or"
-              + " simulated (crash on an in-memory disk). By default, all kinds that this machine"
-              + " supports are tested. To inject a disk fault, use full, eio or stall. Repeatable.")
+              + " simulated (crash on an in-memory disk); or a disk fault: full, eio or stall. By"
+              + " default, all crashes that this machine supports are tested. Repeatable.")
   private List<CrashClass> classes = new ArrayList<>();
 
   @Option(

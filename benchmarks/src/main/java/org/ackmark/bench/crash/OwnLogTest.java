@@ -47,18 +47,14 @@ public final class OwnLogTest {
       return missing;
     }
     LabWork.Maker<TestedLog> lab =
-        (seed, budget) ->
-            kills
-                ? new KillLab(folder, fileSystem, new SplittableRandom(seed), budget, failed)
-                : (subjects, notes) ->
-                    new PowerLab(
-                            seed,
-                            budget,
-                            RealFileSystems.large(
-                                new FileSystemLike(type.get(), List.of(), "", List.of())),
-                            folder,
-                            failed)
-                        .run(List.copyOf(subjects), notes);
+        (seed, budget) -> {
+          if (kills) {
+            return new KillLab(folder, fileSystem, new SplittableRandom(seed), budget, failed);
+          }
+          FileSystemLike spec = new FileSystemLike(type.get(), List.of(), "", List.of());
+          PowerLab power = new PowerLab(seed, budget, RealFileSystems.large(spec), folder, failed);
+          return (subjects, notes) -> power.run(List.copyOf(subjects), notes);
+        };
     CrashNotes notes =
         new CrashNotes(recording.console()::progress, recording.console()::overwrite, scope);
     String title =

@@ -1,7 +1,6 @@
 package org.ackmark.bench.dump;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import java.io.Closeable;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -14,7 +13,6 @@ import java.util.Optional;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.wal.format.BadHeaderException;
 import org.ackmark.wal.format.EntryHeader;
-import org.ackmark.wal.format.EntryType;
 import org.ackmark.wal.format.Place;
 import org.ackmark.wal.format.SegmentHeader;
 import org.ackmark.wal.io.Disk;
@@ -87,8 +85,8 @@ public record Dump(
     String name = path.getFileName().toString();
     SegmentHeader header = header(disk, name, file);
     try (EntryCursor cursor = new EntryCursor(disk, name, header);
-        Diagnosis diagnosis = new Diagnosis(disk, name, header)) {
-      return read(name, header, cursor, diagnosis);
+        LogFile segment = disk.open(name, FileMethod.FDATASYNC)) {
+      return read(name, header, cursor, segment);
     }
   }
 
@@ -109,18 +107,17 @@ public record Dump(
     }
   }
 
-  private static Dump read(
-      String name, SegmentHeader header, EntryCursor cursor, Diagnosis diagnosis)
+  private static Dump read(String name, SegmentHeader header, EntryCursor cursor, LogFile file)
       throws IOException {
     List<Entry> entries = new ArrayList<>();
     while (cursor.next()) {
       entries.add(entry(cursor, header));
     }
     long runEnd = cursor.endOffset();
-    String why = diagnosis.causeAt(runEnd);
+    String why = causeAt(runEnd, file, header);
     long gapStart = runEnd;
     while (cursor.search()) {
-      String cause = diagnosis.causeAt(gapStart);
+      String cause = causeAt(gapStart, file, header);
       entries.add(Entry.gap(gapStart, cursor.offset() - gapStart, cause));
       do {
         entries.add(entry(cursor, header));
@@ -141,53 +138,30 @@ public record Dump(
         "ok");
   }
 
-  /** Finds out why there is no valid entry at an offset of a segment. Not thread-safe. */
-  private static final class Diagnosis implements Closeable {
-    private final LogFile file;
-    private final SegmentHeader header;
-    private final Place place;
-    private final Arena arena = Arena.ofConfined();
-    private final MemorySegment head =
-        arena.allocate(EntryHeader.BYTES, EntryHeader.ALIGNMENT_BYTES);
-
-    Diagnosis(Disk disk, String name, SegmentHeader header) throws IOException {
-      this.file = disk.open(name, FileMethod.FDATASYNC);
-      this.header = header;
-      this.place = new Place(header);
+  /** Finds out why there is no valid entry at an offset of a segment. */
+  private static String causeAt(long offset, LogFile file, SegmentHeader header)
+      throws IOException {
+    MemorySegment head = Arena.ofAuto().allocate(EntryHeader.BYTES, EntryHeader.ALIGNMENT_BYTES);
+    if (file.read(head, 0, EntryHeader.BYTES, offset) < EntryHeader.BYTES) {
+      return "the file ends";
     }
-
-    String causeAt(long offset) throws IOException {
-      long bytes = file.read(head, 0, EntryHeader.BYTES, offset);
-      if (bytes < EntryHeader.BYTES) {
-        return "the file ends";
-      }
-      if (head.mismatch(MemorySegment.ofArray(new byte[EntryHeader.BYTES])) < 0) {
-        return "zeros: nothing was written here";
-      }
-      EntryType type = EntryHeader.type(head, 0);
-      if (type == null) {
-        return "data that is not a valid entry";
-      }
-      if (EntryHeader.epoch(head, 0) != header.epoch()) {
-        return "an entry of epoch "
-            + EntryHeader.epoch(head, 0)
-            + ", which is not this segment's epoch";
-      }
-      if (!place.headerCounts(head, 0, offset)) {
-        return "header CRC mismatch: torn, corrupt, or left over in a recycled file";
-      }
-      long end = offset + EntryHeader.BYTES + EntryHeader.payloadBytes(head, 0);
-      return end > file.sizeBytes()
-          ? "the file ends inside the record of lsn " + EntryHeader.lsn(head, 0)
-          : "the header of lsn "
-              + EntryHeader.lsn(head, 0)
-              + " is valid, but the payload has a CRC mismatch";
+    if (head.mismatch(MemorySegment.ofArray(new byte[EntryHeader.BYTES])) < 0) {
+      return "zeros: nothing was written here";
     }
-
-    @Override
-    public void close() throws IOException {
-      arena.close();
-      file.close();
+    if (EntryHeader.type(head, 0) == null) {
+      return "data that is not a valid entry";
     }
+    long epoch = EntryHeader.epoch(head, 0);
+    if (epoch != header.epoch()) {
+      return "an entry of epoch " + epoch + ", which is not this segment's epoch";
+    }
+    if (!new Place(header).headerCounts(head, 0, offset)) {
+      return "header CRC mismatch: torn, corrupt, or left over in a recycled file";
+    }
+    long lsn = EntryHeader.lsn(head, 0);
+    long end = offset + EntryHeader.BYTES + EntryHeader.payloadBytes(head, 0);
+    return end > file.sizeBytes()
+        ? "the file ends inside the record of lsn " + lsn
+        : "the header of lsn " + lsn + " is valid, but the payload has a CRC mismatch";
   }
 }

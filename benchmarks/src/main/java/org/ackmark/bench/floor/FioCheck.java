@@ -24,7 +24,7 @@ import org.ackmark.wal.io.PosixDisk;
  * alternately for short periods, and issue the same writes to the same kind of file. The caller is
  * blocked until the comparison is complete.
  */
-final class FioCheck {
+record FioCheck(Path directory, Disk disk, long sliceMs, int pairs) {
   private static final String FILE_NAME = "fio-overwritten";
   private static final long FILE_BYTES = 64L << 20;
   private static final int SIZE_BYTES = ProbePlan.USUAL_SIZE_BYTES;
@@ -39,18 +39,6 @@ final class FioCheck {
           new Job(ProbeMethod.DIRECT_DSYNC, List.of("--direct=1", "--sync=dsync")));
 
   private record Job(ProbeMethod method, List<String> options) {}
-
-  private final Path directory;
-  private final Disk disk;
-  private final long sliceMs;
-  private final int pairs;
-
-  private FioCheck(Path directory, long sliceMs, int pairs) throws IOException {
-    this.directory = directory;
-    this.disk = new PosixDisk(directory);
-    this.sliceMs = sliceMs;
-    this.pairs = pairs;
-  }
 
   static ProbeEstimate estimate(long sliceMs) {
     long timeNs = 2L * PAIRS * JOBS.size() * sliceMs * 1_000_000;
@@ -67,7 +55,7 @@ final class FioCheck {
     MeasuredDirectory.of(directory).requireWritable(2 * FILE_BYTES);
     try {
       fio(List.of("fio", "--version"), TIMEOUT);
-      FioCheck check = new FioCheck(directory, sliceMs, pairs);
+      FioCheck check = new FioCheck(directory, new PosixDisk(directory), sliceMs, pairs);
       return new FioReport(null, check.compare());
     } catch (FioException e) {
       return new FioReport(e.getMessage(), List.of());

@@ -3,6 +3,7 @@ package org.ackmark.bench.floor;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.ackmark.bench.floor.Pairing.CommitParts;
+import org.ackmark.bench.floor.Pairing.Pair;
 import org.ackmark.results.json.JsonText;
 
 /** Formats the result of {@code ackmark probe --variant} as JSON. */
@@ -20,11 +21,11 @@ final class PairedJson {
     tree.put("recordBytes", load.recordBytes());
     tree.put("floorMethod", load.floorMethod());
     tree.put("floorBytes", load.groupBytes());
-    tree.put("commitsPerSecond", pairing.commitsPerSecond());
-    tree.put("floorNs", pairing.floorNs());
-    tree.put("syncsPerCommit", pairing.syncsPerCommit());
-    tree.put(load.ratioName(), pairing.efficiency());
-    tree.put("compilerCores", pairing.compilerCores());
+    tree.put("commitsPerSecond", pairing.quartiles(Pair::commitsPerSecond));
+    tree.put("floorNs", pairing.quartiles(Pair::floorNs));
+    tree.put("syncsPerCommit", pairing.quartiles(Pair::syncsPerCommit));
+    tree.put(load.ratioName(), pairing.quartiles(Pair::efficiency));
+    tree.put("compilerCores", pairing.quartiles(Pair::compilerCores));
     tree.put("pairs", pairing.pairs());
     if (!pairing.parts().isEmpty()) {
       tree.put("p50Ns", pairing.part(CommitParts::manyNs));

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleFunction;
 import org.ackmark.bench.floor.Pairing.CommitParts;
+import org.ackmark.bench.floor.Pairing.Pair;
 import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Quartiles;
@@ -54,7 +55,7 @@ final class PairedText {
             .sentence("", Line::meaning));
     text.line("");
     notes(load, pairing).forEach(text::paragraph);
-    double compilerCores = pairing.compilerCores().median();
+    double compilerCores = pairing.quartiles(Pair::compilerCores).median();
     if (compilerCores > WarmUpStats.MAX_COMPILER_CORES) {
       text.paragraph(
           "~ The JIT compiler used %s of a core during the measurement; increase --pairs to reduce its effect."
@@ -68,16 +69,18 @@ final class PairedText {
     lines.add(
         new Line(
             load.variant().label(),
-            pairing.commitsPerSecond(),
+            pairing.quartiles(Pair::commitsPerSecond),
             perSecond -> Quantities.rate(perSecond) + "/s",
             "acknowledged commits"));
-    lines.add(Line.ofTime("floor", pairing.floorNs(), floor(load)));
-    lines.add(new Line("syncs per commit", pairing.syncsPerCommit(), Quantities::plain, ""));
+    lines.add(Line.ofTime("floor", pairing.quartiles(Pair::floorNs), floor(load)));
+    Quartiles syncs = pairing.quartiles(Pair::syncsPerCommit);
+    lines.add(new Line("syncs per commit", syncs, Quantities::plain, ""));
     if (!pairing.parts().isEmpty()) {
       lines.addAll(parts(load, pairing));
     }
     String meaning = load.fair() ? "1 is all that the device can sync" : "no efficiency: see below";
-    lines.add(new Line(load.ratioName(), pairing.efficiency(), Quantities::ratio, meaning));
+    Quartiles ratio = pairing.quartiles(Pair::efficiency);
+    lines.add(new Line(load.ratioName(), ratio, Quantities::ratio, meaning));
     return lines;
   }
 

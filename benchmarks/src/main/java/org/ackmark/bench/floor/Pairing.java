@@ -52,35 +52,15 @@ record Pairing(List<Pair> pairs, List<CommitParts> parts) {
     }
   }
 
-  /**
-   * Returns the quartiles of the paired ratios. A drift of the device would distort the ratio of
-   * the medians.
-   */
-  Quartiles efficiency() {
-    return quartiles(Pair::efficiency);
-  }
-
-  Quartiles commitsPerSecond() {
-    return quartiles(Pair::commitsPerSecond);
-  }
-
-  Quartiles floorNs() {
-    return quartiles(Pair::floorNs);
-  }
-
-  Quartiles syncsPerCommit() {
-    return quartiles(Pair::syncsPerCommit);
-  }
-
-  Quartiles compilerCores() {
-    return quartiles(Pair::compilerCores);
-  }
-
   Quartiles part(ToDoubleFunction<CommitParts> metric) {
     return Quartiles.of(parts.stream().mapToDouble(metric).toArray());
   }
 
-  private Quartiles quartiles(ToDoubleFunction<Pair> metric) {
+  /**
+   * Returns the quartiles over the pairs. Efficiency is taken from each pair, because a drift of
+   * the device would distort the ratio of the medians.
+   */
+  Quartiles quartiles(ToDoubleFunction<Pair> metric) {
     return Quartiles.of(pairs.stream().mapToDouble(metric).toArray());
   }
 

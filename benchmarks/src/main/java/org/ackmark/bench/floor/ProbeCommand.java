@@ -92,7 +92,8 @@ public final class ProbeCommand extends ResultCommand {
       WorkDirectory.check(directory.path(), estimate.neededBytes());
       return ExitCode.OK;
     }
-    return directory.measure("a probe", terminal, work -> measure(work, plan.disk, plan.load));
+    return directory.measure(
+        "a probe stores no results", terminal, work -> measure(work, plan.disk, plan.load));
   }
 
   private ProbeEstimate estimate(ProbePlan plan) {

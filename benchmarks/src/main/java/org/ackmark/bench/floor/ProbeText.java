@@ -20,22 +20,12 @@ import org.ackmark.results.text.TableStyle;
  * Formats the disk probe's write-and-sync latencies to fit one terminal screen. The descriptions of
  * the I/O methods are omitted if the terminal is narrower than 100 columns.
  */
-final class ProbeText {
+record ProbeText(ProbeResult result, TableStyle style, Document text) {
   private static final int FULL_WIDTH = 100;
-
-  private final ProbeResult result;
-  private final TableStyle style;
-  private final Document text;
-
-  private ProbeText(ProbeResult result, TableStyle style) {
-    this.result = result;
-    this.style = style;
-    this.text = new Document();
-  }
 
   static String render(
       MeasuredDirectory directory, SyncPath path, ProbeResult result, TableStyle style) {
-    ProbeText screen = new ProbeText(result, style);
+    ProbeText screen = new ProbeText(result, style, new Document());
     screen.text.paragraph(directory.path().toString());
     screen.text.paragraph(directory.describe());
     screen.text.line("");

@@ -111,7 +111,7 @@ final class Sides implements AutoCloseable {
   Slice floor(long durationNs) throws IOException, InterruptedException {
     return floor != null
         ? floor.slice(durationNs)
-        : new Slice(1, Math.round(quorumFloor.slice(durationNs).totalNs()));
+        : new Slice(1, Math.round(quorumFloor.sliceNs(durationNs)));
   }
 
   @Override

@@ -58,6 +58,18 @@ public record Fields(Mapping mapping) {
     return node(key).orElseThrow(() -> new UsageException(place(), "key '" + key + "' is missing"));
   }
 
+  /** Returns the items under a key that must be given. */
+  public List<YamlNode> requiredItems(String key) {
+    return items(key, requiredNode(key));
+  }
+
+  /** Throws if the key is given. The reason continues a sentence that begins with the key. */
+  public void refuseIfGiven(String key, String why) {
+    if (given().contains(key)) {
+      throw new UsageException(placeOf(key), "'" + key + "' " + why);
+    }
+  }
+
   /** Returns the values of a key that takes one or a list, or defaults if the key is not given. */
   public <T> List<T> many(String key, Rule<T> rule, List<T> otherwise) {
     return node(key).map(node -> values(key, node, rule)).orElse(otherwise);

@@ -1,6 +1,8 @@
 package org.ackmark.bench.input;
 
 import java.io.StringReader;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +11,8 @@ import org.ackmark.bench.input.YamlNode.Entry;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.input.YamlNode.Scalar;
 import org.ackmark.bench.input.YamlNode.Sequence;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.Uncheck;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.Mark;
@@ -41,6 +45,12 @@ public record YamlReader(String file, String noun) {
   /** Reads a text that consists of one mapping; messages call it {@code title}. */
   public static Mapping read(String title, String noun, String text) {
     return new YamlReader(title, noun).mapping(text);
+  }
+
+  /** Reads a file that is in the jar beside that class. */
+  public static Mapping bundled(Class<?> beside, String name, String noun) {
+    URL file = beside.getResource(name);
+    return read(name, noun, Uncheck.get(() -> IOUtils.toString(file, StandardCharsets.UTF_8)));
   }
 
   private Mapping mapping(String text) {

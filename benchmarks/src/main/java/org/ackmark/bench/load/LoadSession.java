@@ -100,9 +100,7 @@ public final class LoadSession extends RateExperiment {
       trials.add(trial);
       rates.ended(trial.passed(slo));
       // after each rate, so that an interrupted load has the outcome so far
-      keep(
-          new VariantOutcome(
-              subject, capacity, List.copyOf(trials), plan.slo(), rates.found(), droppedSyncs));
+      keep(new VariantOutcome(subject, capacity, trials, plan.slo(), rates.found(), droppedSyncs));
       // a failed log would fail at other rates too
       boolean failed = trial.observation().status() == Status.FAILED;
       rate = failed && plan.needsCapacity() ? OptionalLong.empty() : rates.next();
@@ -117,9 +115,7 @@ public final class LoadSession extends RateExperiment {
       for (int block = 0; block < SeparateDisk.MIN_BLOCKS; block++) {
         trials.add(observer.compare(subject, block, compared, capacity, plan.windowNs(compared)));
         found = trials.getLast().passed(slo) ? found : OptionalLong.empty();
-        keep(
-            new VariantOutcome(
-                subject, capacity, List.copyOf(trials), plan.slo(), found, droppedSyncs));
+        keep(new VariantOutcome(subject, capacity, trials, plan.slo(), found, droppedSyncs));
       }
     }
   }

@@ -3,12 +3,10 @@ package org.ackmark.bench.load;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.TrialRules;
@@ -142,8 +140,6 @@ final class RateRunner implements AutoCloseable {
   }
 
   private static long bytesIn(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      return files.map(Path::toFile).filter(File::isFile).mapToLong(File::length).sum();
-    }
+    return DirectoryTrees.files(folder).stream().map(Path::toFile).mapToLong(File::length).sum();
   }
 }

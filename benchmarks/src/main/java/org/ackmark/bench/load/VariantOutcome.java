@@ -49,6 +49,7 @@ record VariantOutcome(
   }
 
   VariantOutcome {
+    trials = List.copyOf(trials);
     if (violation(trials).isPresent()
         || (foundPerSecond.isPresent()
             && stall(trials, slo, foundPerSecond.getAsLong()).isPresent())) {

@@ -64,7 +64,7 @@ public record BlockDevice(
     return folders.stream()
         .map(each -> DeviceCounters.read(each.resolve("stat")))
         .reduce((one, other) -> one.flatMap(a -> other.map(a::plus)))
-        .orElseThrow();
+        .orElse(Optional.empty());
   }
 
   /** Describes the devices: {@code dm-0 (crypt) on nvme0n1p2 on nvme0n1}. */

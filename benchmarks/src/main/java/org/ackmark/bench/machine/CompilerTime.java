@@ -74,9 +74,7 @@ public record CompilerTime(long runningNs, long waitingNs) {
     }
 
     private static List<File> find() {
-      Path tasks = Path.of("/proc/self/task");
-      return KernelFiles.names(tasks).stream()
-          .map(tasks::resolve)
+      return KernelFiles.entries(Path.of("/proc/self/task"))
           .filter(task ->
               KernelFiles.text(task.resolve("comm")).orElse("").matches("C[12] Compiler.*|JVMCI.*"))
           .map(task -> task.resolve("schedstat").toFile())

@@ -91,7 +91,7 @@ record DeviceLayers(DeviceTree tree, MountLayers mounts) {
     return !device.isWriteThrough()
         || device.kind().equals("loop")
         || (device.kind().equals("nvme") && Boolean.TRUE.equals(device.recorded().fua()))
-        || Stream.concat(Stream.of(directory), KernelFiles.names(scsi).stream().map(scsi::resolve))
+        || Stream.concat(Stream.of(directory), KernelFiles.entries(scsi))
             .flatMap(driver -> KernelFiles.text(driver.resolve("cache_type")).stream())
             .anyMatch(type -> type.startsWith("write back"));
   }

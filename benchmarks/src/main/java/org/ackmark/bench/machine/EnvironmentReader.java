@@ -121,11 +121,8 @@ public final class EnvironmentReader {
   }
 
   private static boolean changesCode(String argument) {
-    return argument.startsWith("-X")
-        || argument.startsWith("-ea")
-        || argument.startsWith("-enableassertions")
-        || argument.startsWith("-agent")
-        || argument.startsWith("-javaagent");
+    return Stream.of("-X", "-ea", "-enableassertions", "-agent", "-javaagent")
+        .anyMatch(argument::startsWith);
   }
 
   private static String withoutPath(String argument) {

@@ -84,6 +84,11 @@ public record KernelFiles(Path proc, Path sys) {
     }
   }
 
+  /** Returns the paths of the directory's {@link #names}. */
+  public static Stream<Path> entries(Path folder) {
+    return names(folder).stream().map(folder::resolve);
+  }
+
   static Optional<Long> parse(String text) {
     try {
       return Optional.of(Long.valueOf(text));

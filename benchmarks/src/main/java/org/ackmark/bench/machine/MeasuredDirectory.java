@@ -117,15 +117,10 @@ public record MeasuredDirectory(
   }
 
   private static OptionalLong flushes(List<BlockDevice> counting) {
-    long sum = 0;
-    for (BlockDevice each : counting) {
-      Optional<Long> flushes = each.counters().flatMap(DeviceCounters::flushes);
-      if (flushes.isEmpty()) {
-        return OptionalLong.empty();
-      }
-      sum += flushes.get();
-    }
-    return counting.isEmpty() ? OptionalLong.empty() : OptionalLong.of(sum);
+    return BlockDevice.counters(counting.stream().flatMap(d -> d.counting().stream()).toList())
+        .flatMap(DeviceCounters::flushes)
+        .map(OptionalLong::of)
+        .orElse(OptionalLong.empty());
   }
 
   /**

@@ -118,10 +118,9 @@ record MountLayers(KernelFiles files, Path process, int depth) {
 
   /** Returns the members of a btrfs, and the devices for the log and real-time files of an xfs. */
   private Stream<Path> furtherDevices(Mount mount, String first, DeviceTree tree) {
-    Path btrfs = files.sys().resolve("fs/btrfs");
     return Stream.concat(
-        KernelFiles.names(btrfs).stream()
-            .map(id -> KernelFiles.names(btrfs.resolve(id).resolve("devices")))
+        KernelFiles.entries(files.sys().resolve("fs/btrfs"))
+            .map(btrfs -> KernelFiles.names(btrfs.resolve("devices")))
             .filter(members -> members.contains(first))
             .flatMap(List::stream)
             .flatMap(member -> tree.byName(member).stream()),

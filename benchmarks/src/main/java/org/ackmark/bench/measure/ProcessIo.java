@@ -9,20 +9,15 @@ import org.ackmark.bench.machine.KernelFiles;
  * the kernel has no I/O accounting.
  */
 final class ProcessIo {
+  private static final Path FILE = Path.of("/proc/self/io");
+
   private ProcessIo() {}
 
   static Optional<Long> readBytes() {
-    return count("read_bytes:");
+    return KernelFiles.value(FILE, "read_bytes:");
   }
 
   static Optional<Long> writtenBytes() {
-    return count("write_bytes:");
-  }
-
-  private static Optional<Long> count(String key) {
-    return KernelFiles.lines(Path.of("/proc/self/io")).stream()
-        .filter(line -> line.startsWith(key))
-        .map(line -> Long.valueOf(line.substring(key.length()).strip()))
-        .findFirst();
+    return KernelFiles.value(FILE, "write_bytes:");
   }
 }

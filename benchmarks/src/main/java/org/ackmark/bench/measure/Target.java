@@ -57,15 +57,6 @@ public final class Target implements CommitTarget, AutoCloseable {
             : null;
   }
 
-  /** Returns a target for a log that the caller has opened, and that is never cleaned. */
-  public static Target of(Assignment assignment, Wal log) {
-    return new Target(
-        assignment,
-        new OpenedLog(log, null, null, log::counters),
-        TrialRules.of(WarmUp.NONE, false),
-        null);
-  }
-
   @Override
   public long append(ByteBuffer record) throws IOException {
     // Another project's log may keep the buffer, or expect the record at its start.

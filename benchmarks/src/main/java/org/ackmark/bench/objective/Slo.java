@@ -1,12 +1,12 @@
 package org.ackmark.bench.objective;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ackmark.bench.input.NearestForm;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.Quantity;
@@ -121,11 +121,8 @@ public record Slo(List<Term> terms) {
    *     option's name
    */
   public static Slo parse(String text) {
-    List<Term> terms = new ArrayList<>();
-    for (String part : SEPARATOR.split(text, -1)) {
-      terms.add(NearestForm.ofBound(part, Slo::term));
-    }
-    return new Slo(terms);
+    Stream<String> parts = Arrays.stream(SEPARATOR.split(text, -1));
+    return new Slo(parts.map(part -> NearestForm.ofBound(part, Slo::term)).toList());
   }
 
   private static Term term(String text) {

@@ -80,7 +80,7 @@ public final class Checkout {
 
   /** Returns the directory of the runs that are committed with the source. */
   public static Path recorded() {
-    return root().orElse(Path.of("")).resolve("results").resolve("recorded");
+    return runs().resolveSibling("recorded");
   }
 
   public static String version() {
@@ -130,8 +130,8 @@ public final class Checkout {
 
   /** The commit that {@code ackmark package} wrote into the jar; null in a checkout. */
   private static Run.Git packedFrom() {
-    Path jar = location(Checkout.class);
-    if (jar == null || !Files.isRegularFile(jar)) {
+    Path jar = jar().orElse(null);
+    if (jar == null) {
       return null;
     }
     try (JarFile file = new JarFile(jar.toFile())) {

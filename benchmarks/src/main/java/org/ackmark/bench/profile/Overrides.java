@@ -46,9 +46,8 @@ final class Overrides {
   }
 
   static boolean replicates(Mapping overrides) {
-    Entry workloads = overrides.entries().get(WORKLOADS);
-    return workloads != null
-        && ((Mapping) workloads.value()).entries().containsKey(ReplicationReader.QUORUM);
+    return new Fields(overrides).node(WORKLOADS).orElse(null) instanceof Mapping workloads
+        && workloads.entries().containsKey(ReplicationReader.QUORUM);
   }
 
   /** Returns the options as one mapping, in which later options replace earlier ones. */

@@ -179,7 +179,7 @@ public record Parameter<T>(
   }
 
   private static List<BackgroundIo> background(Fields fields, String key) {
-    return Fields.items(key, fields.requiredNode(key)).stream()
+    return fields.requiredItems(key).stream()
         .filter(item -> !(item instanceof Scalar word && word.text().equalsIgnoreCase("off")))
         .map(BackgroundIo::read)
         .distinct()

@@ -209,21 +209,16 @@ public final class ProfileReader {
   }
 
   private static Limits limits(Fields observation) {
+    Rule<Long> size = Rule.between("1MiB", "1TiB");
     Limits given =
         new Limits(
             observation.one("time", Rule.between("1ms", "1h"), Limits.DEFAULT.timeNs()),
-            observation.one("bytes", Rule.between("1MiB", "1TiB"), Limits.DEFAULT.bytes()),
+            observation.one("bytes", size, Limits.DEFAULT.bytes()),
             observation.one("warmUp", WARM_UP, Limits.DEFAULT.warmUp()));
-    long warmUpBytes =
-        observation.one("warmUpBytes", Rule.between("1MiB", "1TiB"), given.warmUpBytes());
-    WarmUp ratisWarmUp = observation.one("ratisWarmUp", WARM_UP, given.warmUp());
-    return new Limits(
-        given.timeNs(),
-        given.bytes(),
-        given.warmUp(),
-        warmUpBytes,
-        ratisWarmUp,
-        observation.one("sustain", Rule.between("0s", "24h"), 0L));
+    return given
+        .withWarmUpBytes(observation.one("warmUpBytes", size, given.warmUpBytes()))
+        .withRatisWarmUp(observation.one("ratisWarmUp", WARM_UP, given.warmUp()))
+        .withSustainNs(observation.one("sustain", Rule.between("0s", "24h"), 0L));
   }
 
   /**
@@ -242,7 +237,7 @@ public final class ProfileReader {
     List<Workload> workloads = new ArrayList<>();
     Set<String> ids = new HashSet<>();
     Set<String> used = new HashSet<>();
-    for (YamlNode item : Fields.items("workloads", fields.requiredNode("workloads"))) {
+    for (YamlNode item : fields.requiredItems("workloads")) {
       Workload workload = reader.read(item);
       points = points.add(workload.size());
       Axes.require(points, blocks, item.place());

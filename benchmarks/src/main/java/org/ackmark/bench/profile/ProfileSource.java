@@ -1,9 +1,5 @@
 package org.ackmark.bench.profile;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,7 +60,7 @@ record ProfileSource(String name, Path file) {
   /** Reads and parses the profile, without the one that it extends. */
   Mapping read() {
     if (file == null) {
-      return PARSED.computeIfAbsent(name, _ -> YamlReader.read(title(), PROFILE, embedded()));
+      return PARSED.computeIfAbsent(name, _ -> YamlReader.bundled(getClass(), title(), PROFILE));
     }
     if (!Files.isRegularFile(file)) {
       String problem = Files.exists(file) ? "that is not a file" : "there is no such file";
@@ -73,14 +69,6 @@ record ProfileSource(String name, Path file) {
           problem + "; specify a YAML file, or one of " + String.join(", ", EMBEDDED));
     }
     return YamlReader.read(file, PROFILE);
-  }
-
-  private String embedded() {
-    try (InputStream in = ProfileSource.class.getResourceAsStream(title())) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private static String stem(Path file) {

@@ -49,7 +49,8 @@ public record ReplicationReader(Fields fields) {
   List<Optional<Replication>> read(Benchmark benchmark) {
     List<Protocol> protocols = fields.many("protocol", protocol(benchmark), List.of(Protocol.LOG));
     List<RatisSync> syncs = fields.many("sync", Rule.constant(RatisSync.class), List.of());
-    List<RatisReads> reads = fields.many("reads", Rule.constant(RatisReads.class), List.of());
+    List<RatisReads> reads =
+        fields.many("reads", Rule.constant(RatisReads.class), List.of(RatisReads.LINEARIZABLE));
     List<Level> levels =
         ownLevel()
             ? List.of(Level.SYNCED)
@@ -61,17 +62,18 @@ public record ReplicationReader(Fields fields) {
     List<Optional<Hedge>> hedges = fields.many("hedging", Hedge::parse, AT_ONCE);
     Link link = link();
     if (fields.node(QUORUM).isEmpty()) {
-      requireNoneOfThem();
+      KEYS.forEach(
+          key -> fields.refuseIfGiven(key, "has no effect without a 'quorum', such as 3/2/2"));
       return List.of(Optional.empty());
     }
-    requireRatis("sync", protocols, syncs);
-    requireRatis("reads", protocols, reads);
+    if (!protocols.contains(Protocol.RATIS)) {
+      fields.refuseIfGiven("sync", "has no effect without protocol 'ratis'");
+      fields.refuseIfGiven("reads", "has no effect without protocol 'ratis'");
+    }
     List<Replication.Numbers> quorums = fields.many(QUORUM, ReplicationReader::quorum, List.of());
+    List<?> longer = levels.size() > syncs.size() ? levels : syncs;
     Axes.require(
-        Axes.product(protocols, quorums, levels.size() > syncs.size() ? levels : syncs)
-            .multiply(Axes.product(reads.isEmpty() ? AT_ONCE : reads, faults, hedges)),
-        1,
-        fields.placeOf(QUORUM));
+        Axes.product(protocols, quorums, longer, reads, faults, hedges), 1, fields.placeOf(QUORUM));
     List<Optional<Replication>> replications = new ArrayList<>();
     for (Protocol protocol : protocols) {
       for (Replication.Numbers numbers : quorums) {
@@ -101,11 +103,9 @@ public record ReplicationReader(Fields fields) {
         }
       }
     }
-    if (fields.node("hedging").isPresent()
-        && replications.stream().noneMatch(each -> each.orElseThrow().canHedge())) {
-      throw new UsageException(
-          fields.placeOf("hedging"),
-          "'hedging' has no effect unless the protocol is 'abd' or 'lww' and R < N");
+    if (replications.stream().noneMatch(each -> each.orElseThrow().canHedge())) {
+      fields.refuseIfGiven(
+          "hedging", "has no effect unless the protocol is 'abd' or 'lww' and R < N");
     }
     if (alone()) {
       replications.addFirst(Optional.empty());
@@ -140,7 +140,7 @@ public record ReplicationReader(Fields fields) {
   /** Returns the replication with each kind of hedging, or once if its reads can't be hedged. */
   private static Stream<Replication> hedged(Replication plain, List<Optional<Hedge>> hedges) {
     return plain.canHedge()
-        ? hedges.stream().map(hedge -> plain.hedged(hedge.orElse(null)))
+        ? hedges.stream().map(hedge -> plain.withHedge(hedge.orElse(null)))
         : Stream.of(plain);
   }
 
@@ -157,13 +157,6 @@ public record ReplicationReader(Fields fields) {
     };
   }
 
-  private void requireRatis(String key, List<Protocol> protocols, List<?> values) {
-    if (!values.isEmpty() && !protocols.contains(Protocol.RATIS)) {
-      throw new UsageException(
-          fields.placeOf(key), "'" + key + "' has no effect without protocol 'ratis'");
-    }
-  }
-
   /** An engine requires W to be a majority, and more than one replica for a log in memory. */
   private static boolean othersAreMeant(
       List<Replication.Numbers> quorums, Replication.Numbers numbers, RatisSync sync) {
@@ -178,13 +171,7 @@ public record ReplicationReader(Fields fields) {
    *
    * @param ratis how Ratis reaches the level; null for other protocols
    */
-  private record Depth(Level level, RatisModes ratis) {
-    static Stream<Depth> of(RatisSync sync, List<RatisReads> reads) {
-      return reads.isEmpty()
-          ? Stream.of(new Depth(sync.level(), RatisModes.of(sync)))
-          : reads.stream().map(each -> new Depth(sync.level(), new RatisModes(sync, each)));
-    }
-  }
+  private record Depth(Level level, RatisModes ratis) {}
 
   /**
    * Returns the levels. For Ratis they follow from the syncs, or else are the safest sync of each
@@ -200,7 +187,10 @@ public record ReplicationReader(Fields fields) {
     }
     Stream<RatisSync> asked =
         syncs.isEmpty() ? levels.stream().map(RatisModes::safest) : syncs.stream();
-    return asked.flatMap(sync -> Depth.of(sync, reads)).toList();
+    return asked
+        .flatMap(sync -> reads.stream().map(each -> new RatisModes(sync, each)))
+        .map(modes -> new Depth(modes.sync().level(), modes))
+        .toList();
   }
 
   private Link link() {
@@ -225,15 +215,6 @@ public record ReplicationReader(Fields fields) {
       throw new UsageException(
           typed.isEmpty() ? fields.placeOf(QUORUM) : SourceLocation.of(typed),
           "'quorum' has " + e.getMessage());
-    }
-  }
-
-  private void requireNoneOfThem() {
-    for (String key : KEYS) {
-      if (fields.node(key).isPresent()) {
-        throw new UsageException(
-            fields.placeOf(key), "'" + key + "' has no effect without a 'quorum', such as 3/2/2");
-      }
     }
   }
 }

@@ -85,7 +85,7 @@ final class WorkloadFileReader {
                     List.of("1", Integer.toString(WatchedWorkload.VERSION))::contains,
                     "must be 1 or " + WatchedWorkload.VERSION + " for this release of Ackmark"));
     Fields fields = new Fields(root, KEYS);
-    List<YamlNode> items = Fields.items("files", fields.requiredNode("files"));
+    List<YamlNode> items = fields.requiredItems("files");
     if (items.size() > MAX_ENTRIES) {
       throw new UsageException(
           items.get(MAX_ENTRIES).place(), "'files' has more than " + MAX_ENTRIES + " entries");
@@ -129,7 +129,8 @@ final class WorkloadFileReader {
             Blocks.OVERWRITTEN);
     Rule<Long> writeBytes = Rule.between("1B", MAX_BYTES);
     if (sync == null) {
-      requireNoSyncKeys(fields);
+      SYNC_KEYS.forEach(
+          key -> fields.refuseIfGiven(key, "has no meaning with 'sync: " + NEVER + "'"));
       double writes = fields.required("writeRate", RATE);
       long bytes = fields.required("bytesPerWrite", writeBytes);
       return new WatchedFiles(
@@ -171,15 +172,6 @@ final class WorkloadFileReader {
         fields.one("watchedP50", TIME, null),
         fields.one("watchedP99", TIME, null),
         shape);
-  }
-
-  private static void requireNoSyncKeys(Fields fields) {
-    for (String key : SYNC_KEYS) {
-      if (fields.given().contains(key)) {
-        throw new UsageException(
-            fields.placeOf(key), "'" + key + "' has no meaning with 'sync: " + NEVER + "'");
-      }
-    }
   }
 
   /** Unlike the rate of a load, this one may have a fraction: a sync every two seconds is 0.5/s. */

@@ -32,40 +32,39 @@ record WorkloadReader(
   Workload read(YamlNode item) {
     Fields fields = new Fields(item.mapping("a workload"), Workload.KEYS);
     Benchmark benchmark = fields.required("benchmark", Rule.constant(Benchmark.class));
-    requireRead(benchmark, fields);
+    fields.given().stream()
+        .filter(key -> !benchmark.reads(key))
+        .forEach(key ->
+            fields.refuseIfGiven(key, "has no effect on benchmark '" + benchmark.label() + "'"));
     List<Optional<Replication>> replications = new ReplicationReader(fields).read(benchmark);
+    List<Replication> replicated = replications.stream().flatMap(Optional::stream).toList();
     boolean ownLevel = new ReplicationReader(fields).ownLevel();
     List<String> run =
         ownLevel
             ? variants(benchmark, fields)
-            : reachable(replications, fields, variants(benchmark, fields));
+            : reachable(replicated, fields, variants(benchmark, fields));
     Map<Parameter<?>, List<?>> values = new HashMap<>();
     Parameter.ALL.forEach(each -> values.put(each, each.read(fields)));
-    refuseIf(
-        values.get(Parameter.SNAPSHOTS).contains(1L)
-            && (replications.stream()
-                    .flatMap(Optional::stream)
-                    .anyMatch(on -> on.protocol() != Protocol.LOG)
-                || run.stream().anyMatch(this::isWithoutFiles)),
-        fields,
-        Parameter.SNAPSHOTS,
-        "needs a log that has files; omit it, or other protocols and variant 'memory'");
+    if (values.get(Parameter.SNAPSHOTS).contains(1L)
+        && (replicated.stream().anyMatch(on -> on.protocol() != Protocol.LOG)
+            || run.stream().anyMatch(this::isWithoutFiles))) {
+      fields.refuseIfGiven(
+          Parameter.SNAPSHOTS.key(),
+          "needs a log that has files; omit it, or other protocols and variant 'memory'");
+    }
     for (SizeMix sizes : Parameter.RECORD_SIZES.read(fields)) {
-      boolean sized = fields.given().contains(Parameter.RECORD_BYTES.key());
-      refuseIf(sized, fields, Parameter.RECORD_SIZES, "replaces 'recordBytes'; give only one");
+      if (fields.given().contains(Parameter.RECORD_BYTES.key())) {
+        fields.refuseIfGiven(Parameter.RECORD_SIZES.key(), "replaces 'recordBytes'; give only one");
+      }
       values.put(Parameter.RECORD_BYTES, List.of(sizes.meanBytes()));
     }
     if (!values.get(Parameter.BACKGROUND).isEmpty()) {
       boolean steady = !values.get(Parameter.BACKGROUND_WRITER).equals(List.of(0L));
-      refuseIf(
-          steady
-              || replications.stream()
-                  .flatMap(Optional::stream)
-                  .anyMatch(on -> on.fault() != Fault.NONE),
-          fields,
-          Parameter.BACKGROUND,
-          "can't be combined with %s; give only one"
-              .formatted(steady ? "'backgroundWriter'" : "a fault"));
+      if (steady || replicated.stream().anyMatch(on -> on.fault() != Fault.NONE)) {
+        String other = steady ? "'backgroundWriter'" : "a fault";
+        fields.refuseIfGiven(
+            Parameter.BACKGROUND.key(), "can't be combined with " + other + "; give only one");
+      }
     }
     return new Workload(
         benchmark,
@@ -79,12 +78,6 @@ record WorkloadReader(
         fields.one("thirdParty", Rule.choice(List.of(true, false), on -> on ? "on" : "off"), true));
   }
 
-  private static void refuseIf(boolean wrong, Fields fields, Parameter<?> parameter, String why) {
-    if (wrong) {
-      throw new UsageException(fields.placeOf(parameter.key()), "'" + parameter.key() + "' " + why);
-    }
-  }
-
   /** Returns the labels of the variants, of engines, or of both, depending on the replications. */
   private static List<String> keepers(List<String> run, List<Optional<Replication>> replications) {
     boolean own =
@@ -94,11 +87,9 @@ record WorkloadReader(
   }
 
   /** Returns the variants that reach the level of the replications. Fails if there are none. */
-  private List<String> reachable(
-      List<Optional<Replication>> replications, Fields fields, List<String> run) {
+  private List<String> reachable(List<Replication> replicated, Fields fields, List<String> run) {
     Optional<Level> beyond =
-        replications.stream()
-            .flatMap(Optional::stream)
+        replicated.stream()
             .filter(each -> !each.onEngine() && each.quorum().level() != Level.RECEIVED)
             .map(each -> each.quorum().level())
             .findFirst();
@@ -114,16 +105,6 @@ record WorkloadReader(
     }
     unable.forEach(label -> leftOut.put(label, "it " + why));
     return run.stream().filter(label -> !unable.contains(label)).toList();
-  }
-
-  private static void requireRead(Benchmark benchmark, Fields fields) {
-    for (String key : fields.given()) {
-      if (!benchmark.reads(key)) {
-        throw new UsageException(
-            fields.placeOf(key),
-            "'%2$s' has no effect on benchmark '%1$s'".formatted(benchmark.label(), key));
-      }
-    }
   }
 
   private List<String> variants(Benchmark benchmark, Fields fields) {

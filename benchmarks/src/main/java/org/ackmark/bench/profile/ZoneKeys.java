@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Rule;
-import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.replicas.spec.Layouts;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Replication;
@@ -22,12 +21,10 @@ record ZoneKeys(Optional<Zones> zones, Optional<String> leader, boolean outages)
 
   static ZoneKeys read(Fields fields) {
     Optional<Zones> zones = fields.node("zones").map(Zones::read);
-    for (String key : List.of("leader", "failures")) {
-      if (zones.isEmpty() && fields.node(key).isPresent()) {
-        throw new UsageException(
-            fields.placeOf(key),
-            "'" + key + "' has no effect without 'zones', such as three-zones");
-      }
+    if (zones.isEmpty()) {
+      String why = "has no effect without 'zones', such as three-zones";
+      fields.refuseIfGiven("leader", why);
+      fields.refuseIfGiven("failures", why);
     }
     return new ZoneKeys(
         zones,

@@ -125,15 +125,7 @@ final class CheckCommand extends AckmarkCommand {
 
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
-    if (file != null) {
-      return ExitCode.of(report(read()), ExitCode.NOT_MET);
-    }
-    try {
-      return check();
-    } catch (FailoverStore.HistoryLostException e) {
-      terminal.error(e.getMessage());
-      return ExitCode.DATA_LOST;
-    }
+    return file == null ? check() : ExitCode.of(report(read()), ExitCode.NOT_MET);
   }
 
   private History read() throws IOException {
@@ -162,6 +154,9 @@ final class CheckCommand extends AckmarkCommand {
       }
       terminal.out().println("(" + asked.label() + " does not guarantee linearizability.)");
       return ExitCode.of(verdict, ExitCode.OK);
+    } catch (FailoverStore.HistoryLostException e) {
+      terminal.error(e.getMessage());
+      return ExitCode.DATA_LOST;
     }
   }
 

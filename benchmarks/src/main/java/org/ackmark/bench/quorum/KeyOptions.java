@@ -56,12 +56,8 @@ final class KeyOptions {
   }
 
   private Optional<Secret> secret() {
-    String text = System.getenv(VARIABLE);
     try {
-      if (secretFile != null) {
-        return Optional.of(Secret.in(secretFile));
-      }
-      return text == null || text.isBlank() ? Optional.empty() : Optional.of(Secret.of(text));
+      return NodeServer.secret(secretFile);
     } catch (NoSuchFileException e) {
       throw new UsageException("--secret-file: " + secretFile + ": no such file", e);
     } catch (IOException e) {

@@ -129,7 +129,8 @@ final class StaleCommand extends ResultCommand {
   protected ExitCode run() throws IOException, InterruptedException {
     StaleReport.Setting setting = setting();
     OptionValues.within("--samples", reads, 1, MAX_READS);
-    return directory.measure("this command", terminal, work -> show(measure(setting, work)));
+    return directory.measure(
+        "this command stores no results", terminal, work -> show(measure(setting, work)));
   }
 
   private StaleReport measure(StaleReport.Setting setting, WorkDirectory work)

@@ -4,20 +4,20 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.ackmark.bench.machine.RandomBytes;
 import org.ackmark.bench.process.Closing;
 import org.ackmark.bench.replicas.Disks;
@@ -68,7 +68,6 @@ final class StaleRegisters implements AutoCloseable {
   private final TimedNetwork network;
   private final RegisterStore store;
   private final List<ClockOffsetEstimator> clocks; // one for each replica
-  private final Deque<AutoCloseable> opened = new ArrayDeque<>(); // the last one first
   private long written;
 
   /**
@@ -85,8 +84,6 @@ final class StaleRegisters implements AutoCloseable {
     long lagNs = setting.lagNs();
     this.nodes =
         ReplicaStarter.nodes(replication, 1 + replication.quorum().n(), directory, disks, hosts);
-    opened.push(timer);
-    opened.push(nodes);
     openAll(
         new ReplicaConfig(
             ReplicaConfig.Role.REGISTERS, options, replication.quorum().level(), false));
@@ -96,7 +93,6 @@ final class StaleRegisters implements AutoCloseable {
     RegisterOptions registers =
         RegisterOptions.lww(nodes.elsewhere(), replication.quorum(), ReadRepair.NONE);
     store = new RegisterStore(nodes.here(), 0, registers.withTimeout(TIMEOUT), network, timer);
-    opened.push(store);
     clocks = nodes.elsewhere().stream().map(_ -> new ClockOffsetEstimator()).toList();
   }
 
@@ -131,7 +127,7 @@ final class StaleRegisters implements AutoCloseable {
     for (int i = 0; i < COLD_ROUNDS && System.nanoTime() - startNs < COLD_NS; i++) {
       trial(aftersNs.get(i % aftersNs.size()), values);
     }
-    SortedMap<Long, List<StaleStep.Trial>> trials = new TreeMap<>();
+    NavigableMap<Long, List<StaleStep.Trial>> trials = new TreeMap<>();
     aftersNs.forEach(after -> trials.put(after, new ArrayList<>()));
     List<Long> round = new ArrayList<>(trials.keySet());
     for (int i = 0; i < reads; i++) {
@@ -148,14 +144,13 @@ final class StaleRegisters implements AutoCloseable {
    * Predicts only from the neighbouring delays, because replicas react slower after a longer idle
    * time.
    */
-  private StaleStep step(long afterNs, SortedMap<Long, List<StaleStep.Trial>> trials, long seed) {
-    List<StaleStep.Trial> others = new ArrayList<>();
-    if (afterNs > trials.firstKey()) {
-      others.addAll(trials.get(trials.headMap(afterNs).lastKey()));
-    }
-    if (afterNs < trials.lastKey()) {
-      others.addAll(trials.get(trials.tailMap(afterNs + 1).firstKey()));
-    }
+  private StaleStep step(
+      long afterNs, NavigableMap<Long, List<StaleStep.Trial>> trials, long seed) {
+    List<StaleStep.Trial> others =
+        Stream.of(trials.lowerKey(afterNs), trials.higherKey(afterNs))
+            .filter(Objects::nonNull)
+            .flatMap(neighbour -> trials.get(neighbour).stream())
+            .toList();
     return StaleStep.of(replication.quorum(), afterNs, trials.get(afterNs), others, seed);
   }
 
@@ -209,9 +204,7 @@ final class StaleRegisters implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    List<AutoCloseable> all = List.copyOf(opened);
-    opened.clear();
-    Closing.all("a replica", all);
+    Closing.all("a replica", List.of(store, nodes, timer));
   }
 
   /**

@@ -41,7 +41,7 @@ public record HostDiagnoses(List<Finding> findings) {
       throws IOException, InterruptedException {
     ControlMessage request = new ControlMessage.Examine(neededBytes, allowBusy);
     List<Finding> findings = new ArrayList<>();
-    try (RemoteNodes nodes = HostList.connect(hosts, hosts.hosts(), ReplicaStarter.newSession())) {
+    try (RemoteNodes nodes = HostList.connect(hosts, hosts.hosts())) {
       for (Hosts.Host host : hosts.hosts()) {
         NodeId node = Names.node(host.id());
         try {

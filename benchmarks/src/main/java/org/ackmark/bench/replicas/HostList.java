@@ -40,8 +40,7 @@ final class HostList implements AutoCloseable {
    * @param clockAheadNs by how much its clock is ahead of this machine's, accurate to half of the
    *     round trip
    */
-  record Described(
-      NodeId node, ControlMessage.Description description, long clockAheadNs, long roundTripNs) {}
+  record Described(NodeId node, ControlMessage.Description description, long clockAheadNs) {}
 
   /** Starts the nodes that have to be started by ssh. */
   static HostList start(Hosts hosts, Ssh ssh) throws IOException, InterruptedException {
@@ -72,7 +71,7 @@ final class HostList implements AutoCloseable {
   /** Asks all nodes for their descriptions. Blocks until they have answered. */
   static List<Described> describe(Hosts hosts) throws IOException, InterruptedException {
     List<Described> described = new ArrayList<>();
-    try (RemoteNodes nodes = connect(hosts, hosts.hosts(), ReplicaStarter.newSession())) {
+    try (RemoteNodes nodes = connect(hosts, hosts.hosts())) {
       for (NodeId node : nodes.elsewhere()) {
         described.add(described(nodes, node));
       }
@@ -86,8 +85,8 @@ final class HostList implements AutoCloseable {
    *
    * @throws IllegalArgumentException if the secret or the keys are invalid
    */
-  static RemoteNodes connect(Hosts hosts, List<Host> some, String session) throws IOException {
-    TcpOptions options = options(hosts).withSession(session);
+  static RemoteNodes connect(Hosts hosts, List<Host> some) throws IOException {
+    TcpOptions options = options(hosts).withSession(ReplicaStarter.newSession());
     SortedMap<NodeId, InetSocketAddress> addresses = new TreeMap<>();
     for (Host host : some) {
       addresses.put(
@@ -114,12 +113,8 @@ final class HostList implements AutoCloseable {
   }
 
   private static Optional<Secret> secret(String secretFile) throws IOException {
-    String text = System.getenv(NodeServer.SECRET_VARIABLE);
     try {
-      if (secretFile != null) {
-        return Optional.of(Secret.in(here(secretFile)));
-      }
-      return text == null || text.isBlank() ? Optional.empty() : Optional.of(Secret.of(text));
+      return NodeServer.secret(secretFile == null ? null : here(secretFile));
     } catch (IllegalArgumentException e) {
       String from = secretFile == null ? NodeServer.SECRET_VARIABLE : secretFile;
       throw new NodeException(from + " does not contain a valid secret: " + e.getMessage());
@@ -143,7 +138,7 @@ final class HostList implements AutoCloseable {
     }
     long hereMicros = TimeUnit.SECONDS.toMicros(now.getEpochSecond()) + now.getNano() / 1_000;
     long aheadNs = (description.wallMicros() - hereMicros) * 1_000 + roundTripNs / 2;
-    return new Described(node, description, aheadNs, roundTripNs);
+    return new Described(node, description, aheadNs);
   }
 
   @Override

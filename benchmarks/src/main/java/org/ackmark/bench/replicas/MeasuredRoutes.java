@@ -85,7 +85,9 @@ public record MeasuredRoutes(List<ToHost> routes) {
       throws IOException, InterruptedException {
     Map<NodeId, T> found = new TreeMap<>();
     for (NodeId node : some) {
-      try (RemoteNodes nodes = connected(hosts, node)) { // closing drops what was not sent
+      // Closing drops what was not sent.
+      try (RemoteNodes nodes = HostList.connect(hosts, List.of(host(hosts, node)))) {
+        nodes.ask(node, new ControlMessage.TimeNetwork()); // waits until it answers
         found.put(node, pass.probe(node, nodes.probe().link()));
       } catch (NodeException e) {
         if (host(hosts, node).zone() != null) {
@@ -98,20 +100,6 @@ public record MeasuredRoutes(List<ToHost> routes) {
 
   private static Hosts.Host host(Hosts hosts, NodeId node) {
     return hosts.hosts().get(node.number() - 1);
-  }
-
-  private static RemoteNodes connected(Hosts hosts, NodeId node)
-      throws IOException, InterruptedException {
-    RemoteNodes nodes =
-        HostList.connect(hosts, List.of(host(hosts, node)), ReplicaStarter.newSession());
-    try {
-      nodes.ask(node, new ControlMessage.TimeNetwork()); // waits until it answers
-      return nodes;
-    } catch (IOException | InterruptedException | RuntimeException e) {
-      try (nodes) {
-        throw e;
-      }
-    }
   }
 
   /** Returns the routes that a run has stored; none if it has no hosts. */

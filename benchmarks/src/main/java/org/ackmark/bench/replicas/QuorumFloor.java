@@ -16,29 +16,11 @@ import org.ackmark.bench.replicas.node.SyncProbe;
  * time is the round-trip time to an idle replica, measured with a message as large as the batch.
  * Not thread-safe.
  */
-public final class QuorumFloor implements AutoCloseable {
+public record QuorumFloor(RemoteNodes nodes, SyncProbe here, int bytes) implements AutoCloseable {
   private static final int SHARES = 4; // of a slice; the last one measures the network
 
-  private final RemoteNodes nodes;
-  private final SyncProbe here;
-  private final NicProbe network;
-  private final int bytes;
-
-  QuorumFloor(RemoteNodes nodes, SyncProbe here, int bytes) {
-    this.nodes = nodes;
-    this.here = here;
-    this.network = nodes.probe();
-    this.bytes = bytes;
-  }
-
-  public record Minimum(long syncNs, double roundTripNs) {
-    public double totalNs() {
-      return syncNs + roundTripNs;
-    }
-  }
-
-  /** Measures for this long. The replicas must be idle otherwise. */
-  public Minimum slice(long durationNs) throws IOException, InterruptedException {
+  /** Measures the bound for this long. The replicas must be idle otherwise. */
+  public double sliceNs(long durationNs) throws IOException, InterruptedException {
     long shareNs = durationNs / SHARES;
     var asked = new ControlMessage.SyncAll(bytes, (SHARES - 1) * shareNs);
     long syncNs;
@@ -52,8 +34,8 @@ public final class QuorumFloor implements AutoCloseable {
         Tasks.result(answer, "a replica could not sync");
       }
     }
-    double roundTripNs = 1e9 / network.point(bytes, 1, shareNs).opsPerSecond();
-    return new Minimum(syncNs, roundTripNs);
+    double roundTripNs = 1e9 / nodes.probe().point(bytes, 1, shareNs).opsPerSecond();
+    return syncNs + roundTripNs;
   }
 
   @Override

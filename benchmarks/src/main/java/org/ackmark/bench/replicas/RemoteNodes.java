@@ -1,7 +1,6 @@
 package org.ackmark.bench.replicas;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Duration;
@@ -18,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.ackmark.bench.machine.CompilerTime;
 import org.ackmark.bench.process.Closing;
 import org.ackmark.bench.replicas.node.ControlMessage;
@@ -30,6 +30,7 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service;
 import org.ackmark.quorum.tcp.TcpNetwork;
 import org.ackmark.quorum.tcp.TcpOptions;
+import org.ackmark.results.Quantities;
 import org.ackmark.wal.WalCounters;
 
 /** Replicas that are connected by TCP. */
@@ -77,10 +78,7 @@ final class RemoteNodes implements Nodes {
     this.own = own;
     this.connect = connect;
     this.addresses = new TreeMap<>(addresses);
-    List<NodeId> nodes = new ArrayList<>();
-    nodes.add(here);
-    nodes.addAll(addresses.keySet());
-    this.all = List.copyOf(nodes);
+    this.all = Stream.concat(Stream.of(here), addresses.keySet().stream()).toList();
     this.network = new TcpNetwork(here, options, NodeServer.CODECS, incidents::put);
     addresses.forEach(network::reach);
   }
@@ -262,14 +260,11 @@ final class RemoteNodes implements Nodes {
 
   private NodeException noAnswer(NodeId node, Duration limit) {
     CompletableFuture.runAsync(() -> {}, network.thread()).join(); // lets it record the reason
+    String seconds = Quantities.plain(limit.toMillis() / 1e3);
     String last = incidents.get(addresses.get(node));
     return new NodeException(
         "%s has not answered for %s s%s"
-            .formatted(place(node), seconds(limit), last == null ? "" : ": " + last));
-  }
-
-  private static String seconds(Duration time) {
-    return BigDecimal.valueOf(time.toMillis(), 3).stripTrailingZeros().toPlainString();
+            .formatted(place(node), seconds, last == null ? "" : ": " + last));
   }
 
   private String place(NodeId node) {

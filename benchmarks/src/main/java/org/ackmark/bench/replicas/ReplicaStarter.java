@@ -46,7 +46,7 @@ public final class ReplicaStarter {
       case LOOPBACK -> started(count, directory, null, true);
       case PROCESSES -> started(count, directory, null);
       case NAMESPACES -> started(count, directory, replication.link());
-      case HOSTS -> HostList.connect(hosts, hosts.first(count), newSession());
+      case HOSTS -> HostList.connect(hosts, hosts.first(count));
     };
   }
 

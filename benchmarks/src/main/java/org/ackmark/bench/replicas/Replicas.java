@@ -250,8 +250,7 @@ public final class Replicas implements AutoCloseable {
   public Optional<Forecast> forecast(int payloadBytes) throws IOException, InterruptedException {
     Quorum quorum = replication.quorum();
     boolean synced = quorum.level() == Level.SYNCED;
-    boolean zoneIsDown = zoned != null && replication.link().layout().down() != null;
-    if (!(nodes instanceof RemoteNodes remote) || zoneIsDown || (quorum.w() == 1 && !synced)) {
+    if (!(nodes instanceof RemoteNodes remote) || zoneIsDown() || (quorum.w() == 1 && !synced)) {
       return Optional.empty();
     }
     remote.requireRemaining(quorum.w());
@@ -372,9 +371,7 @@ public final class Replicas implements AutoCloseable {
    * Returns the LSN up to which all replicas that answer have synced. A planned fault excuses them.
    */
   public long syncedByAll() {
-    if (led == null
-        || replication.fault() != Fault.NONE
-        || (zoned != null && replication.link().layout().down() != null)) {
+    if (led == null || replication.fault() != Fault.NONE || zoneIsDown()) {
       return Long.MAX_VALUE;
     }
     return led.replicas().values().stream()
@@ -386,6 +383,10 @@ public final class Replicas implements AutoCloseable {
         .mapToLong(ReplicaState::durableLsn)
         .min()
         .orElse(Long.MAX_VALUE);
+  }
+
+  private boolean zoneIsDown() {
+    return zoned != null && replication.link().layout().down() != null;
   }
 
   /** A replica that is far away must not count as silent. */
@@ -402,12 +403,6 @@ public final class Replicas implements AutoCloseable {
     return replication.fault() == Fault.NONE && !backlog ? TIMEOUT : FAULT_TIMEOUT;
   }
 
-  private void openAll(ReplicaConfig part) throws IOException, InterruptedException {
-    openElsewhere(part);
-    own = part.open(nodes.here(), folder(directory, nodes.here()), disk());
-    opened.push(own);
-  }
-
   private void openElsewhere(ReplicaConfig part) throws IOException, InterruptedException {
     for (NodeId node : nodes.elsewhere()) {
       nodes.open(node, part);
@@ -418,9 +413,11 @@ public final class Replicas implements AutoCloseable {
   }
 
   private KeyValue registers() throws IOException, InterruptedException {
-    openAll(
-        new ReplicaConfig(
-            ReplicaConfig.Role.REGISTERS, options, replication.quorum().level(), false));
+    Level level = replication.quorum().level();
+    ReplicaConfig part = new ReplicaConfig(ReplicaConfig.Role.REGISTERS, options, level, false);
+    openElsewhere(part);
+    own = part.open(nodes.here(), folder(directory, nodes.here()), disk());
+    opened.push(own);
     nodes.serve(own.service());
     Network counting =
         (from, to, request, listener) -> {

@@ -6,9 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.ackmark.bench.jmh.LogBenchmark;
 import org.ackmark.bench.jmh.LoopBenchmark;
@@ -24,6 +23,7 @@ import org.ackmark.bench.measure.Watchdog;
 import org.ackmark.bench.process.JvmAssignment;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.results.Latency;
@@ -78,7 +78,7 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
   }
 
   private List<String> words(Point point, Assignment assignment, Iterations iterations) {
-    List<String> words = new ArrayList<>(BenchmarkChoice.of(point).words(point));
+    List<String> words = new ArrayList<>(benchmarkWords(point));
     words.addAll(List.of("-p", "variant=" + assignment.label()));
     words.addAll(List.of("-p", "recordBytes=" + assignment.log().recordBytes()));
     words.addAll(List.of("-f", host.forks() ? "1" : "0", "-foe", "true", "-to", ITERATION_TIMEOUT));
@@ -134,54 +134,41 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
   }
 
   /**
-   * Chooses the JMH benchmark that measures a point, and translates the point's parameters for it.
+   * Returns the arguments for JMH that select the benchmark, and all parameters of the point: JMH
+   * ignores those that the benchmark does not have.
    */
-  private enum BenchmarkChoice {
-    COMMIT(LogBenchmark.class, "commit"),
-    APPEND(LogBenchmark.class, "append"),
-    STORE_PUT(StoreBenchmark.class, "put"),
-    STORE_GET(StoreBenchmark.class, "get"),
-    STORE_SCAN(StoreBenchmark.class, "scan"),
-    STORE_REOPEN(ReopenBenchmark.class, "open"),
-    STORE_MIX(StoreBenchmark.class, "mix"),
-    RECOVERY(RecoveryBenchmark.class, "open"),
-    SNAPSHOT(SnapshotBenchmark.class, "snapshot"),
-    /** For writers that are not threads of JMH. */
-    LOOP(LoopBenchmark.class, "loop");
+  private static List<String> benchmarkWords(Point point) {
+    boolean threads = point.threadKind() == ThreadKind.PLATFORM && !point.benchmark().needsFiles();
+    List<String> words = new ArrayList<>();
+    words.add("^" + Pattern.quote(benchmarkMethod(point)) + "$");
+    words.addAll(List.of("-t", Integer.toString(threads ? point.writers() : 1)));
+    words.addAll(List.of("-p", "keys=" + point.value(Parameter.KEYS)));
+    words.addAll(List.of("-p", "getPercent=" + point.value(Parameter.GET_PERCENT)));
+    words.addAll(List.of("-p", "snapshots=" + point.value(Parameter.SNAPSHOTS)));
+    words.addAll(List.of("-p", "logBytes=" + point.value(Parameter.LOG_BYTES)));
+    words.addAll(List.of("-p", "work=" + point.benchmark().label()));
+    words.addAll(List.of("-p", "threadKind=" + point.threadKind().label()));
+    words.addAll(List.of("-p", "writers=" + point.writers()));
+    Optional<Replication> replication = point.log().replication();
+    replication.ifPresent(on -> words.addAll(List.of("-p", "replication=" + on.label())));
+    return words;
+  }
 
-    private final Class<?> type;
-    private final String method;
-
-    BenchmarkChoice(Class<?> type, String method) {
-      this.type = type;
-      this.method = method;
+  /** Returns the full name of the JMH benchmark that measures a point. */
+  private static String benchmarkMethod(Point point) {
+    if (point.threadKind() != ThreadKind.PLATFORM && !point.benchmark().needsFiles()) {
+      return LoopBenchmark.class.getName() + ".loop"; // its writers are not threads of JMH
     }
-
-    static BenchmarkChoice of(Point point) {
-      boolean threads = point.threadKind() == ThreadKind.PLATFORM || point.benchmark().needsFiles();
-      return threads ? valueOf(point.benchmark().name()) : LOOP;
-    }
-
-    /**
-     * Returns the arguments for JMH that select the benchmark, and all parameters of the point: JMH
-     * ignores those that the benchmark does not have.
-     */
-    List<String> words(Point point) {
-      boolean threads = this != LOOP && !point.benchmark().needsFiles();
-      Map<String, Object> parameters = new LinkedHashMap<>();
-      parameters.put("keys", point.value(Parameter.KEYS));
-      parameters.put("getPercent", point.value(Parameter.GET_PERCENT));
-      parameters.put("snapshots", point.value(Parameter.SNAPSHOTS));
-      parameters.put("logBytes", point.value(Parameter.LOG_BYTES));
-      parameters.put("work", point.benchmark().label());
-      parameters.put("threadKind", point.threadKind().label());
-      parameters.put("writers", point.writers());
-      point.log().replication().ifPresent(on -> parameters.put("replication", on.label()));
-      List<String> words = new ArrayList<>();
-      words.add("^" + Pattern.quote(type.getName() + "." + method) + "$");
-      words.addAll(List.of("-t", Integer.toString(threads ? point.writers() : 1)));
-      parameters.forEach((name, value) -> words.addAll(List.of("-p", name + "=" + value)));
-      return words;
-    }
+    return switch (point.benchmark()) {
+      case COMMIT -> LogBenchmark.class.getName() + ".commit";
+      case APPEND -> LogBenchmark.class.getName() + ".append";
+      case STORE_PUT -> StoreBenchmark.class.getName() + ".put";
+      case STORE_GET -> StoreBenchmark.class.getName() + ".get";
+      case STORE_SCAN -> StoreBenchmark.class.getName() + ".scan";
+      case STORE_MIX -> StoreBenchmark.class.getName() + ".mix";
+      case STORE_REOPEN -> ReopenBenchmark.class.getName() + ".open";
+      case RECOVERY -> RecoveryBenchmark.class.getName() + ".open";
+      case SNAPSHOT -> SnapshotBenchmark.class.getName() + ".snapshot";
+    };
   }
 }

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.ackmark.results.Observation;
 import org.ackmark.results.answer.Finalists;
+import org.ackmark.results.summary.Groups;
 
 /**
  * The rounds of measurements, called blocks, that a new or resumed benchmark run still has to
@@ -32,9 +32,10 @@ record RemainingBlocks(List<Observation> past, List<List<PlannedObservation>> bl
       Set<Integer> probed,
       Finalists finalists,
       boolean sequential) {
-    TreeMap<Integer, List<PlannedObservation>> plan = byBlock(planned);
-    TreeMap<Integer, List<Observation>> past = new TreeMap<>();
-    observed.forEach(o -> past.computeIfAbsent(o.block(), _ -> new ArrayList<>()).add(o));
+    TreeMap<Integer, List<PlannedObservation>> plan =
+        new TreeMap<>(Groups.by(planned, PlannedObservation::block));
+    TreeMap<Integer, List<Observation>> past =
+        new TreeMap<>(Groups.by(observed, Observation::block));
     List<Integer> stopped = new ArrayList<>();
     int repeated = 0;
     for (var block : past.entrySet()) {
@@ -75,13 +76,6 @@ record RemainingBlocks(List<Observation> past, List<List<PlannedObservation>> bl
   /** Returns the highest block number; -1 if there are no blocks. */
   int lastNumber() {
     return blocks.stream().mapToInt(block -> block.getFirst().block()).max().orElse(-1);
-  }
-
-  private static TreeMap<Integer, List<PlannedObservation>> byBlock(
-      List<PlannedObservation> subjects) {
-    return subjects.stream()
-        .collect(
-            Collectors.groupingBy(PlannedObservation::block, TreeMap::new, Collectors.toList()));
   }
 
   private static List<PlannedObservation> renumbered(List<PlannedObservation> subjects, int block) {

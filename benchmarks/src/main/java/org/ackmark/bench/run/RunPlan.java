@@ -1,5 +1,6 @@
 package org.ackmark.bench.run;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,13 +50,15 @@ import org.ackmark.wal.spi.LogProvider;
  * @param arms the builds to compare; empty if only the current build is measured
  * @param builds the builds of the user's logs in the arms; empty if all arms have the same plugins
  */
+@RecordBuilder
 record RunPlan(
     SessionOptions session,
     Profile profile,
     Schedule schedule,
     List<RunArm> arms,
     Optional<LogBuilds> builds,
-    GateQuestion question) {
+    GateQuestion question)
+    implements RunPlanBuilder.With {
   /** Unless the user limits the time of a comparison, it suffices for about so many blocks. */
   private static final int DEFAULT_BLOCKS = 20;
 
@@ -202,13 +205,7 @@ record RunPlan(
   private RunPlan withWindow(long windowNs) {
     Limits limits = profile.limits();
     long sustainNs = (long) (limits.sustainNs() * Math.max(1, (double) windowNs / limits.timeNs()));
-    return new RunPlan(
-        session,
-        profile.withLimits(limits.withTimeNs(windowNs).withSustainNs(sustainNs)),
-        schedule,
-        arms,
-        builds,
-        question);
+    return withProfile(profile.withLimits(limits.withTimeNs(windowNs).withSustainNs(sustainNs)));
   }
 
   /** A fixed warm-up would save no time, and a recovery needs a cold JVM. */
@@ -461,8 +458,7 @@ record RunPlan(
       Optional<LogProvider> built = builds.flatMap(it -> it.candidate().log(name));
       found.put(name, built.or(() -> Logs.foreign(name)).orElseThrow(() -> unknown(name)));
     }
-    boolean open = found.isEmpty() || !variants.isEmpty();
-    if (open) {
+    if (found.isEmpty() || !variants.isEmpty()) {
       Stream<LogProvider> built =
           builds.stream()
               .flatMap(

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.results.Metric;
 import org.ackmark.results.jmh.JmhResults;
@@ -34,15 +35,13 @@ final class ScoreCorrection {
       // Also 1 is stored, because only a metric that all blocks have is merged.
       double factor =
           !rested ? 1 : operations * 1e9 / activeNs / result.readings().get(Metric.SCORE);
-      ArrayNode all = JSON.createArrayNode();
-      for (ObjectNode one : JmhResults.read(file)) {
-        all.add(corrected(one, factor));
-      }
+      List<ObjectNode> all = JmhResults.read(file);
+      all.forEach(one -> correct(one, factor));
       JSON.writeValue(file.toFile(), all);
     }
   }
 
-  private static ObjectNode corrected(ObjectNode result, double factor) {
+  private static void correct(ObjectNode result, double factor) {
     ObjectNode metric = (ObjectNode) result.get("primaryMetric");
     for (String field : new String[] {"score", "scoreConfidence", "scorePercentiles", "rawData"}) {
       metric.replace(field, times(metric.get(field), factor));
@@ -53,7 +52,6 @@ final class ScoreCorrection {
     correction.put("score", factor).put("scoreUnit", Metric.SCORE_CORRECTION.unit());
     correction.putObject("scorePercentiles").put("50.0", factor);
     correction.putArray("rawData").addArray().add(factor);
-    return result;
   }
 
   /** Multiplies every number by the factor; texts such as "NaN" stay. */

@@ -1,7 +1,6 @@
 package org.ackmark.bench.subject;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
@@ -118,9 +117,7 @@ final class CodeVersion {
     MessageDigest digest = Fingerprint.sha256();
     for (Path file : files) {
       digest.update(classes.relativize(file).toString().getBytes(StandardCharsets.UTF_8));
-      try (InputStream in = Files.newInputStream(file)) {
-        digest.update(codeOf(in.readAllBytes()));
-      }
+      digest.update(codeOf(Files.readAllBytes(file)));
     }
     return HexFormat.of().formatHex(digest.digest(), 0, SHOWN_BYTES);
   }

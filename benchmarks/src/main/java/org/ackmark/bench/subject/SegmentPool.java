@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.format.SegmentName;
@@ -42,8 +42,7 @@ final class SegmentPool {
   }
 
   private static int fileCount(WalOptions options, long logBytes) {
-    long segmentBytes = options.segmentBytes();
-    return Math.toIntExact((logBytes + segmentBytes - 1) / segmentBytes) + SPARE_SEGMENTS;
+    return Math.toIntExact(Math.ceilDiv(logBytes, options.segmentBytes())) + SPARE_SEGMENTS;
   }
 
   /**
@@ -73,7 +72,7 @@ final class SegmentPool {
   void prepare() throws IOException {
     Files.createDirectories(directory);
     List<Path> usable = new ArrayList<>();
-    for (Path file : files()) {
+    for (Path file : DirectoryTrees.entries(directory)) {
       if (recycles() && isSegment(file) && Files.size(file) == options.segmentBytes()) {
         usable.add(file);
       } else {
@@ -99,12 +98,6 @@ final class SegmentPool {
 
   private Path spare(int index) {
     return directory.resolve(SegmentName.spare(FIRST_NUMBER + index));
-  }
-
-  private List<Path> files() throws IOException {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files.sorted().toList();
-    }
   }
 
   private static boolean isSegment(Path file) {

@@ -135,10 +135,8 @@ record Advice(StorageSystem system, String bounds, List<Judged> judged, int left
         rate.isEmpty() || load.commitsPerSecond() >= rate.getAsLong()
             ? Outcome.MET
             : Outcome.NOT_MET;
-    Optional<Slo> slo = asked.slo();
-    return slo.map(bounds -> bounds.outcome(load.latency()))
-        .filter(outcome -> outcome.compareTo(fastEnough) > 0)
-        .orElse(fastEnough);
+    Outcome soonEnough = asked.slo().map(slo -> slo.outcome(load.latency())).orElse(Outcome.MET);
+    return Outcome.ofAll(Stream.of(fastEnough, soonEnough));
   }
 
   /** Describes a load, including the latencies that were checked. */

@@ -14,23 +14,15 @@ import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.verdict.DurableSyncs;
 
 /** Formats the result of {@code ackmark check} for the terminal. */
-final class CheckText {
+record CheckText(CheckResult result, Document out) {
   private static final String WRITE_THROUGH = "write through";
 
-  private final CheckResult result;
-  private final Document out;
-
-  private CheckText(CheckResult result) {
-    this.result = result;
-    this.out = new Document();
-  }
-
   static String line(CheckResult result, TableStyle style) {
-    return style.shown(new CheckText(result).answer()) + System.lineSeparator();
+    return style.shown(new CheckText(result, new Document()).answer()) + System.lineSeparator();
   }
 
   static String render(CheckResult result, TableStyle style) {
-    return new CheckText(result)
+    return new CheckText(result, new Document())
         .all()
         .add(BackgroundComparison.document(Stream.ofNullable(result.background()).toList()))
         .render(style);

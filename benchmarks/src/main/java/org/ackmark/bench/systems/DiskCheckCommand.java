@@ -104,8 +104,7 @@ final class DiskCheckCommand extends ResultCommand {
 
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
-    Plan plan = plan();
-    return examined(plan.occupiedBytes, plan.writing);
+    return examined(plan());
   }
 
   private record Plan(long occupiedBytes, Writing writing) {}
@@ -149,24 +148,23 @@ final class DiskCheckCommand extends ResultCommand {
   }
 
   /** Claims the directory, and writes in it unless the doctor refuses. */
-  private ExitCode examined(long occupiedBytes, Writing writing)
-      throws IOException, InterruptedException {
+  private ExitCode examined(Plan plan) throws IOException, InterruptedException {
     Optional<BackgroundIo> io = background.io();
     Optional<Path> secondPath = background.directory(true);
     long backgroundBytes = io.map(BackgroundIo::occupiedBytes).orElse(0L);
     return directory.measure(
-        "a check",
+        "a check stores no results",
         terminal,
         work -> {
           try (WorkDirectory second = work.claimSecond(secondPath, backgroundBytes)) {
             work.warningAbout(second).ifPresent(terminal.err()::println);
             Diagnosis diagnosis =
-                Doctor.examine(work.path(), occupiedBytes + backgroundBytes, false, allowBusy);
+                Doctor.examine(work.path(), plan.occupiedBytes + backgroundBytes, false, allowBusy);
             if (diagnosis.refused()) {
               terminal.err().print(diagnosis.text());
               return ExitCode.REFUSED;
             }
-            return writing.on(
+            return plan.writing.on(
                 new CheckedDisk(
                     MeasuredDirectory.of(work.folder("check")),
                     CheckAnswer.aboutSyncs(diagnosis.findings()),

@@ -1,7 +1,6 @@
 package org.ackmark.bench.systems;
 
 import java.text.Normalizer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -12,6 +11,7 @@ import org.ackmark.bench.objective.Loss;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.report.view.Words;
+import org.ackmark.results.text.Phrases;
 
 /**
  * A storage system's documented data loss after a process crash, an OS crash and a power loss. Each
@@ -106,22 +106,18 @@ record LossByCrash(String process, String os, String power) {
   /** Describes which crash the writes survive, and what worse crashes may lose. */
   String worth() {
     String survived = Words.survived(guarantee());
-    List<String> crashes = new ArrayList<>();
     if (process.equals(os) && os.equals(power)) {
       return process.equals(NONE) ? survived : survived + ": any crash may lose " + words(process);
     }
-    add(crashes, "a killed process", process);
-    add(crashes, os.equals(power) ? "an OS crash or a power loss" : "an OS crash", os);
-    if (!os.equals(power)) {
-      add(crashes, "a power loss", power);
-    }
-    return survived + ": " + String.join(", ", crashes);
+    String ofMachine =
+        os.equals(power)
+            ? loss("an OS crash or a power loss", os)
+            : Phrases.joined(", ", loss("an OS crash", os), loss("a power loss", power));
+    return survived + ": " + Phrases.joined(", ", loss("a killed process", process), ofMachine);
   }
 
-  private static void add(List<String> crashes, String crash, String amount) {
-    if (!amount.equals(NONE)) {
-      crashes.add(crash + " may lose " + words(amount));
-    }
+  private static String loss(String crash, String amount) {
+    return amount.equals(NONE) ? null : crash + " may lose " + words(amount);
   }
 
   static String words(String amount) {

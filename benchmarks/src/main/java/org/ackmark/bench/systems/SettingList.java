@@ -48,7 +48,7 @@ final class SettingList {
 
   /** Returns the settings that come with this program. */
   static List<ListedSetting> embedded() {
-    return new SettingList().settings(Systems.bundled("settings.yaml"));
+    return new SettingList().settings(YamlReader.bundled(SettingList.class, "settings.yaml", NOUN));
   }
 
   /**
@@ -63,7 +63,7 @@ final class SettingList {
   private List<ListedSetting> settings(Mapping root) {
     Fields fields = new Fields(root, List.of("settings"));
     List<ListedSetting> settings = new ArrayList<>();
-    for (YamlNode item : Fields.items("settings", fields.requiredNode("settings"))) {
+    for (YamlNode item : fields.requiredItems("settings")) {
       ListedSetting next = setting(new Fields(item.mapping("a setting"), KEYS));
       if (settings.stream().anyMatch(each -> each.title().equals(next.title()))) {
         throw new UsageException(item.place(), next.title() + " is listed twice");

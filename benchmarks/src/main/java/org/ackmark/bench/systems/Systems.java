@@ -1,9 +1,5 @@
 package org.ackmark.bench.systems;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,21 +40,12 @@ record Systems(List<StorageSystem> all) {
   }
 
   static Systems embedded() {
-    return new Systems(systems(bundled("systems.yaml")));
+    return new Systems(systems(YamlReader.bundled(Systems.class, "systems.yaml", NOUN)));
   }
 
   /** Returns a log with commits of 4 KiB, whose waiting commits share each sync. */
   static StorageSystem plainLog() {
-    return systems(bundled("plain-log.yaml")).getFirst();
-  }
-
-  /** Reads a YAML file that comes with this package. */
-  static Mapping bundled(String name) {
-    try (InputStream in = Systems.class.getResourceAsStream(name)) {
-      return YamlReader.read(name, NOUN, new String(in.readAllBytes(), StandardCharsets.UTF_8));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return systems(YamlReader.bundled(Systems.class, "plain-log.yaml", NOUN)).getFirst();
   }
 
   /**
@@ -95,7 +82,7 @@ record Systems(List<StorageSystem> all) {
 
   private static List<StorageSystem> systems(Mapping root) {
     List<StorageSystem> systems = new ArrayList<>();
-    for (YamlNode item : items(new Fields(root, List.of("systems")), "systems")) {
+    for (YamlNode item : new Fields(root, List.of("systems")).requiredItems("systems")) {
       Fields fields = new Fields(item.mapping("a system"), SYSTEM_KEYS);
       StorageSystem system = system(fields);
       if (systems.stream().anyMatch(each -> each.name().equalsIgnoreCase(system.name()))) {
@@ -111,7 +98,7 @@ record Systems(List<StorageSystem> all) {
         new Fields(fields.requiredNode("configure").mapping("'configure'"), List.of("in", "line"));
     String line = configure.required("line", Rule.text());
     List<DurabilitySetting> settings = new ArrayList<>();
-    for (YamlNode item : items(fields, "settings")) {
+    for (YamlNode item : fields.requiredItems("settings")) {
       settings.add(SettingReader.read(item.mapping("a setting"), line));
       if (settings.stream().filter(DurabilitySetting::usual).count() > 1) {
         throw new UsageException(
@@ -167,7 +154,7 @@ record Systems(List<StorageSystem> all) {
       return List.of();
     }
     List<Remark> remarks = new ArrayList<>();
-    for (YamlNode item : items(system, key)) {
+    for (YamlNode item : system.requiredItems(key)) {
       Fields fields =
           new Fields(item.mapping("each of '" + key + "'"), List.of("text", "source", "evidence"));
       remarks.add(
@@ -181,9 +168,5 @@ record Systems(List<StorageSystem> all) {
 
   static Evidence evidence(Fields fields) {
     return fields.one("evidence", Rule.constant(Evidence.class), Evidence.READ);
-  }
-
-  private static List<YamlNode> items(Fields fields, String key) {
-    return Fields.items(key, fields.requiredNode(key));
   }
 }

@@ -21,7 +21,6 @@ import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.doctor.Doctor;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.process.Checkout;
-import org.ackmark.bench.process.Interruption;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.files.RunDirectory;
@@ -256,21 +255,17 @@ public final class SystemsCommand extends ResultCommand {
             throw new UsageException(why);
           });
     }
-    try (Interruption interruption = new Interruption()) {
-      try (WorkDirectory work = WorkDirectory.claim(directory.path())) {
-        ExitCode code = measure(listed, types, work);
-        writePage();
-        return code;
-      } catch (IOException | InterruptedException | RuntimeException e) {
-        if (!interruption.requested()) {
-          throw e;
-        }
-        terminal.overwrite("");
-        terminal.err().println("Interrupted; run the command again to resume.");
-        return ExitCode.INTERRUPTED;
-      } finally {
-        terminal.overwrite("");
-      }
+    try {
+      return directory.measure(
+          "run the command again to resume",
+          terminal,
+          work -> {
+            ExitCode code = measure(listed, types, work);
+            writePage();
+            return code;
+          });
+    } finally {
+      terminal.overwrite("");
     }
   }
 

@@ -1,7 +1,6 @@
 package org.ackmark.bench.tune;
 
 import java.util.List;
-import java.util.function.ToDoubleFunction;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.stats.Interval;
@@ -30,7 +29,9 @@ final class BlockStatistics {
   }
 
   private static double[] logs(List<LoadTestResult> blocks, Slo.Statistic metric) {
-    return values(blocks, block -> Math.log((double) Math.max(1, block.ns(metric))));
+    return blocks.stream()
+        .mapToDouble(block -> Math.log((double) Math.max(1, block.ns(metric))))
+        .toArray();
   }
 
   /** Returns whether a bound holds; inconclusive if the interval includes it. */
@@ -44,16 +45,11 @@ final class BlockStatistics {
 
   /** Returns whether the rate is sustained. An occasional miss is tolerated. */
   static Outcome held(List<LoadTestResult> blocks) {
-    Interval missed =
-        SignedRank.centerInterval(values(blocks, block -> block.held() ? 0 : 1), CONFIDENCE);
+    double[] misses = blocks.stream().mapToDouble(block -> block.held() ? 0 : 1).toArray();
+    Interval missed = SignedRank.centerInterval(misses, CONFIDENCE);
     if (missed.high() < HALF) {
       return Outcome.MET;
     }
     return missed.low() > HALF ? Outcome.NOT_MET : Outcome.INCONCLUSIVE;
-  }
-
-  private static double[] values(
-      List<LoadTestResult> blocks, ToDoubleFunction<LoadTestResult> value) {
-    return blocks.stream().mapToDouble(value).toArray();
   }
 }

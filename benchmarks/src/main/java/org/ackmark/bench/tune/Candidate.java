@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.ackmark.bench.input.Label;
 import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.profile.KnobTexts;
@@ -119,9 +120,7 @@ record Candidate(LogSpec log, boolean inUse) {
   }
 
   private static String text(Quorum quorum) {
-    return "%s/%s/%s %s"
-        .formatted(
-            quorum.n(), quorum.r(), quorum.w(), quorum.level().name().toLowerCase(Locale.ROOT));
+    return "%s/%s/%s %s".formatted(quorum.n(), quorum.r(), quorum.w(), Label.of(quorum.level()));
   }
 
   private static String text(WalOptions options, Map<String, String> changed) {

@@ -18,7 +18,6 @@ import org.ackmark.wal.spi.LogProvider;
  * @param all whether the user named no log
  */
 record ChosenVariants(boolean all, List<Variant> variants) {
-  static final ChosenVariants ALL = new ChosenVariants(true, List.of());
 
   /** Reads names, among which those of the user's own logs may be. */
   static ChosenVariants named(List<String> names, List<LogProvider> own) {

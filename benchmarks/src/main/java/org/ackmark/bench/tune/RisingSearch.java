@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.process.Tasks;
 import org.ackmark.results.Quantities;
 import org.ackmark.wal.Variant;
 
@@ -163,17 +164,14 @@ final class RisingSearch {
         LoadPlan.roundedRate(SAFE_SHARE * climber.odds.heldWith(FINALIST_PROBABILITY)));
   }
 
-  private interface Turn {
-    void of(Climber climber) throws IOException, InterruptedException;
-  }
-
   /** Gives each a trial while there is time, then sorts them: the best first, the untried last. */
-  private void round(List<Climber> climbers, Turn turn) throws IOException, InterruptedException {
+  private void round(List<Climber> climbers, Tasks.Action<Climber> turn)
+      throws IOException, InterruptedException {
     for (Climber climber : climbers) {
       if (isOver()) {
         break;
       }
-      turn.of(climber);
+      turn.on(climber);
     }
     climbers.sort(
         Comparator.comparing((Climber climber) -> climber.last == null)

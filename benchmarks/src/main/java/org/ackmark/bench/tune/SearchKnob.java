@@ -1,6 +1,6 @@
 package org.ackmark.bench.tune;
 
-import java.util.Locale;
+import org.ackmark.bench.input.Label;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant.Policy;
@@ -96,8 +96,7 @@ enum SearchKnob {
     return switch (this) {
       case DELAY, LAG, INTERVAL -> value(options) == 0 ? "0" : Quantity.ofNs(value(options));
       case IN_FLIGHT -> Long.toString(value(options));
-      case PREALLOCATION ->
-          options.preallocation().name().toLowerCase(Locale.ROOT).replace('_', '-');
+      case PREALLOCATION -> Label.of(options.preallocation());
     };
   }
 }

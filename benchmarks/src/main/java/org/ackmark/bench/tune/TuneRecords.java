@@ -24,24 +24,12 @@ import org.ackmark.results.verdict.Verdict;
 import org.ackmark.wal.spi.LogProvider;
 
 /** Converts the tuner's internal result into the {@link TuneResult} that is saved and displayed. */
-final class TuneRecords {
+record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
   private static final long MINUTE_NS = 60_000_000_000L;
   private static final long MAX_BLOCKS = 1_000;
 
-  private final SearchSpace space;
-  private final Requirement requirement;
-  private final TimeBudget budget;
-  private final CrashTests losses;
-
-  TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
-    this.space = space;
-    this.requirement = space.requirement();
-    this.budget = budget;
-    this.losses = losses;
-  }
-
   TuneResult of(TuningResult tuning, SyncDoubts syncs) {
-    Verdict verdict = TuneEvidence.judged(tuning.best(), requirement, losses, syncs);
+    Verdict verdict = TuneEvidence.judged(tuning.best(), requirement(), losses, syncs);
     if (verdict.passed()) {
       return of(tuning, Outcome.MET, null);
     }
@@ -89,19 +77,19 @@ final class TuneRecords {
             .map(each -> RuledOut.untried(each, floor.reason()));
     Stream.concat(others, candidates.ruledOut().stream())
         .forEach(out -> settings.add(ruledOut(out)));
-    return result(Outcome.NOT_MET, floor.notes(requirement), settings).build();
+    return result(Outcome.NOT_MET, floor.notes(requirement()), settings).build();
   }
 
   private TuneResultBuilder result(Outcome outcome, List<String> notes, List<TunedSetting> all) {
     return TuneResultBuilder.builder()
-        .requirement(requirement.toString())
+        .requirement(requirement().toString())
         .outcome(outcome)
-        .bounds(requirement.slo().map(Slo::toString).orElse(null))
+        .bounds(requirement().slo().map(Slo::toString).orElse(null))
         .p99LimitNs(p99Limit().map(Slo.Term::limitNs).orElse(null))
-        .ratePerSecond(requirement.ratePerSecond().stream().boxed().findAny().orElse(null))
-        .mostLostNs(requirement.maxLoss().nsOrNull())
-        .mostLostBytes(requirement.maxLoss().bytesOrNull())
-        .crash(requirement.happens())
+        .ratePerSecond(requirement().ratePerSecond().stream().boxed().findAny().orElse(null))
+        .mostLostNs(requirement().maxLoss().nsOrNull())
+        .mostLostBytes(requirement().maxLoss().bytesOrNull())
+        .crash(requirement().happens())
         .notes(notes)
         .settings(all);
   }
@@ -136,7 +124,7 @@ final class TuneRecords {
         .candidate()
         .log()
         .replication()
-        .ifPresent(on -> notes.addAll(requirement.replicas().orElseThrow().of(on).notes(on)));
+        .ifPresent(on -> notes.addAll(requirement().replicas().orElseThrow().of(on).notes(on)));
     return notes;
   }
 
@@ -180,7 +168,7 @@ final class TuneRecords {
   private List<Time> boundedTimes(VerifiedSetting setting) {
     List<LoadTestResult> blocks = PooledLatency.measured(setting.blocks());
     List<Slo.Statistic> bounded =
-        requirement.slo().stream()
+        requirement().slo().stream()
             .flatMap(slo -> slo.statistics().stream())
             .filter(each -> blocks.stream().allMatch(block -> each.of(block.response()) != null))
             .toList();
@@ -198,7 +186,11 @@ final class TuneRecords {
   }
 
   private Optional<Slo.Term> p99Limit() {
-    return requirement.terms().filter(term -> term.statistic() == Slo.Statistic.P99).findFirst();
+    return requirement().terms().filter(term -> term.statistic() == Slo.Statistic.P99).findFirst();
+  }
+
+  private Requirement requirement() {
+    return space.requirement();
   }
 
   private static String problem(VerifiedSetting setting) {
@@ -243,7 +235,7 @@ final class TuneRecords {
 
   /** Returns what is known of every setting; {@code p99Ns} is null if it was not loaded. */
   private TunedSettingBuilder setting(Candidate candidate, Place place, String reason, Long p99Ns) {
-    LossBound loss = candidate.promisedLoss(requirement);
+    LossBound loss = candidate.promisedLoss(requirement());
     return TunedSettingBuilder.builder()
         .setting(candidate.title())
         .place(place)
@@ -256,7 +248,7 @@ final class TuneRecords {
         .mayLoseBytes(loss.bytesOrNull())
         .knownFlaws(
             CrashRow.knownFlawsOf(losses.logs().rows(candidate.log().name()).toList()).orElse(null))
-        .lossKnown(losses.inWords(candidate, requirement.crash()))
+        .lossKnown(losses.inWords(candidate, requirement().crash()))
         .promiseBroken(losses.broken(candidate).isPresent())
         .replication(candidate.log().replication().map(on -> on.in(null).label()).orElse(null));
   }

@@ -117,16 +117,14 @@ final class TuneSession extends RateExperiment {
           };
       TuningResult tuning = new Tuner(candidates, trials, judge).tune();
       recording.throwIfStopped(); // Ctrl-C may have come together with the end of the budget
-      String unsynced =
-          CountedSyncs.violations(observations()).get(tuning.best().candidate().log().name());
-      if (unsynced != null) { // no busy machine excuses that, and no other load makes up for it
-        return new ExperimentEnd(
-            RunStatus.FAILED, "the best log is broken: " + unsynced, List.of());
-      }
-      Optional<String> failure = tuning.best().failure();
+      // No busy machine excuses a broken log, and no other load makes up for it.
+      String name = tuning.best().candidate().log().name();
+      Optional<String> failure =
+          Optional.ofNullable(CountedSyncs.violations(observations()).get(name))
+              .map(why -> "the best log is broken: " + why)
+              .or(() -> tuning.best().failure().map(why -> "all load tests failed: " + why));
       if (failure.isPresent()) {
-        return new ExperimentEnd(
-            RunStatus.FAILED, "all load tests failed: " + failure.get(), List.of());
+        return new ExperimentEnd(RunStatus.FAILED, failure.get(), List.of());
       }
       List<String> zones =
           new ZoneLoads(candidates.space().requirement(), trials).notes(tuning.best().finalist());

@@ -1,14 +1,13 @@
 package org.ackmark.bench.watch;
 
-import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A bounded map that evicts the least recently used entry. */
 final class LruMap<K, V> {
-  private final Map<K, V> entries = new LinkedHashMap<>(16, 0.75f, true);
+  private final SequencedMap<K, V> entries = new LinkedHashMap<>(16, 0.75f, true);
   private final int maxEntries;
   private final Consumer<V> forget;
 
@@ -26,9 +25,7 @@ final class LruMap<K, V> {
   V getOrCreate(K key, Function<K, V> create) {
     V value = entries.computeIfAbsent(key, create);
     if (entries.size() > maxEntries) {
-      Iterator<V> byAge = entries.values().iterator();
-      forget.accept(byAge.next());
-      byAge.remove();
+      forget.accept(entries.pollFirstEntry().getValue());
     }
     return value;
   }

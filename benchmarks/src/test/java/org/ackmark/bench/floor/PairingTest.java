@@ -36,10 +36,10 @@ class PairingTest {
   void oneMetricThatIsSortedByAnother() {
     Pairing pairing =
         new Pairing(List.of(new Pair(1, 30, 7, 5, 0), new Pair(3, 10, 9, 4, 0)), List.of());
-    assertEquals(2, pairing.commitsPerSecond().median(), EXACT);
-    assertEquals(20, pairing.floorNs().median(), EXACT);
-    assertEquals(8, pairing.syncsPerCommit().median(), EXACT);
-    assertEquals(4.5, pairing.efficiency().median(), EXACT);
+    assertEquals(2, pairing.quartiles(Pair::commitsPerSecond).median(), EXACT);
+    assertEquals(20, pairing.quartiles(Pair::floorNs).median(), EXACT);
+    assertEquals(8, pairing.quartiles(Pair::syncsPerCommit).median(), EXACT);
+    assertEquals(4.5, pairing.quartiles(Pair::efficiency).median(), EXACT);
   }
 
   /** The device became twice as slow in the middle; the log kept pace with it all the time. */
@@ -52,7 +52,7 @@ class PairingTest {
                 Pair.of(100, 1_000_000_000, 100, 8e6, 1, 0),
                 Pair.of(50, 1_000_000_000, 50, 16e6, 1, 0)),
             List.of());
-    assertEquals(new Quartiles(0.8, 0.8, 0.8), pairing.efficiency());
+    assertEquals(new Quartiles(0.8, 0.8, 0.8), pairing.quartiles(Pair::efficiency));
   }
 
   @Test
@@ -80,6 +80,6 @@ class PairingTest {
     return new Pairing(
             DoubleStream.of(values).mapToObj(value -> new Pair(1, 1, 1, value, 0)).toList(),
             List.of())
-        .efficiency();
+        .quartiles(Pair::efficiency);
   }
 }

@@ -2,6 +2,7 @@ package org.ackmark.bench.load;
 
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.Target;
+import org.ackmark.bench.measure.TestTargets;
 import org.ackmark.bench.measure.WriterGroup;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.latency.LatencyHistogram;
@@ -12,7 +13,8 @@ import org.ackmark.wal.Wal;
 record TestedFlight(InFlight inFlight, WriterGroup group) {
   static TestedFlight on(Wal log, Ticker ticker, ThreadKind kind, int bound) {
     WriterGroup group = new WriterGroup(100, false);
-    Target target = Target.of(Assignment.byHand("group", "none", "data", 100, bound, 0, 0, 0), log);
+    Target target =
+        TestTargets.of(Assignment.byHand("group", "none", "data", 100, bound, 0, 0, 0), log);
     return new TestedFlight(new InFlight(target, group, ticker, kind, bound), group);
   }
 

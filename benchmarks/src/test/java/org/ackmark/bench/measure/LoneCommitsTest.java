@@ -109,7 +109,7 @@ class LoneCommitsTest {
         Assignment.byHand("sync", "none", root.toRealPath().toString(), PAGE_BYTES, 1, 0, 0, 0);
     descriptor("3", Path.of(assignment.log().directory(), "log"), log.mode);
     descriptor("4", Path.of("/another/file"), Mode.DIRECT_DSYNC);
-    try (Target target = Target.of(assignment, new ForeignWal(log, log))) {
+    try (Target target = TestTargets.of(assignment, new ForeignWal(log, log))) {
       return new LoneCommits(target, blocking, log::count, log.writeThrough, root)
           .measure(new Records(PAGE_BYTES, false), () -> {});
     }

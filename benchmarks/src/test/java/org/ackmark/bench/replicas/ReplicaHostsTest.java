@@ -20,8 +20,7 @@ class ReplicaHostsTest {
     return new Described(
         Names.node(id),
         new ControlMessage.Description(version, identity, "disk-" + identity, 0, "{}"),
-        TimeUnit.MILLISECONDS.toNanos(aheadMs),
-        1_000_000);
+        TimeUnit.MILLISECONDS.toNanos(aheadMs));
   }
 
   @Test

@@ -3,6 +3,8 @@ package org.ackmark.bench.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
+import java.util.List;
 import org.ackmark.bench.cli.Program;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,19 +13,30 @@ import org.junit.jupiter.params.provider.CsvSource;
 class JmhByHandIT {
   @ParameterizedTest
   @CsvSource({
-    "TradeoffBenchmark.putAsync, thrpt, 0, ops/s",
-    "TradeoffBenchmark.putAsync, sample, 1, wrong score",
-    "LoopBenchmark, sample, 1, wrong score",
-    "RecoveryBenchmark, avgt, 1, wrong score"
+    "TradeoffBenchmark.putAsync -p copies=2of3 -i 1, 0, ops/s",
+    "TradeoffBenchmark.put$ -p copies=alone -i 1, 0, p0.50",
+    "TradeoffBenchmark.put$ -p copies=7, 1, copies=7",
+    "TradeoffBenchmark.putAsync -bm sample, 1, wrong score",
+    "TradeoffBenchmark.putAsync -opi 1, 1, wrong score",
+    "LoopBenchmark -bm sample, 1, wrong score",
+    "LoopBenchmark -t 2, 1, wrong score",
+    "RecoveryBenchmark -bm avgt, 1, wrong score",
+    "ReopenBenchmark -bs 2, 1, wrong score",
+    "SnapshotBenchmark -i 2, 1, wrong score"
   })
-  void shouldRefuseOnlyAModeThatWouldGiveAWrongScore(
-      String benchmark, String mode, int code, String words) throws Exception {
-    String line =
-        "jmh %s -bm %s -p variant=group -p copies=2of3 -f 0 -wi 0 -i 1 -r 10ms -foe true"
-            .formatted(benchmark, mode);
+  void shouldRefuseOnlyOptionsThatWouldGiveAWrongScore(String options, int code, String words)
+      throws Exception {
+    List<String> before = workspaces();
+    String line = "jmh " + options + " -p variant=group -f 0 -wi 0 -r 10ms -foe true";
     Process jmh = Program.start(line.split(" "));
     String said = Program.rest(jmh);
+
     assertEquals(code, jmh.waitFor(), said);
     assertTrue(said.contains(words), said);
+    assertEquals(before, workspaces());
+  }
+
+  private static List<String> workspaces() {
+    return List.of(new File(".").list((_, name) -> name.startsWith("ackmark-jmh-")));
   }
 }

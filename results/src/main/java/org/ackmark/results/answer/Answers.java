@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Run;
+import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.tradeoff.LossEvidence;
 import org.ackmark.results.tradeoff.PooledTails;
@@ -36,30 +37,26 @@ public record Answers(List<Answer> all, List<String> notes) {
       return NONE; // such a run asks another question
     }
     List<Tradeoffs> tables = Tradeoffs.of(observations, evidence, tails);
-    Answers ofLogs =
-        Tradeoffs.main(tables)
-            .map(main ->
-                new Choices(
-                        run.status(),
-                        run.profile().path("observation").has("sustainNs"),
-                        tables.stream().filter(it -> it.work().equals(main.work())).toList(),
-                        main,
-                        evidence.findings())
-                    .answers())
-            .orElse(NONE);
+    Optional<Tradeoffs> main = Tradeoffs.main(tables);
+    Answers ofLogs = NONE;
+    List<String> notes = new ArrayList<>();
+    if (main.isPresent()) {
+      Work work = main.get().work();
+      List<Tradeoffs> loads = tables.stream().filter(it -> it.work().equals(work)).toList();
+      boolean sustains = run.profile().path("observation").has("sustainNs");
+      ofLogs =
+          new Choices(run.status(), sustains, loads, main.get(), evidence.findings()).answers();
+      if (tables.size() > 1 && !ofLogs.all.isEmpty()) {
+        String load = main.get().load().loadWords();
+        notes.add("These choices are for %s: %s.".formatted(load, work.anywhere().titled(", ")));
+      }
+    }
     List<Answer> all = new ArrayList<>(ofLogs.all);
     all.addAll(
         ZoneAnswers.of(
             observations,
             evidence.replicated(),
             AnswerJudge.of(run.status(), evidence.findings())));
-    List<String> notes = new ArrayList<>();
-    Tradeoffs.main(tables)
-        .filter(_ -> tables.size() > 1 && !ofLogs.all.isEmpty())
-        .ifPresent(main ->
-            notes.add(
-                "These choices are for %s: %s."
-                    .formatted(main.load().loadWords(), main.work().anywhere().titled(", "))));
     all.stream().flatMap(it -> it.doubt().stream()).distinct().forEach(notes::add);
     notes.addAll(ofLogs.notes);
     return new Answers(all, notes);

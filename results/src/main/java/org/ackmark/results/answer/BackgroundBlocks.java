@@ -47,28 +47,18 @@ public record BackgroundBlocks(BackgroundPlace place, List<Block> blocks) {
 
   /** Returns a statistic of each block, sorted; none unless all blocks have it. */
   double[] each(Function<Latency, Long> statistic) {
-    return sorted(blocks, block -> statistic.apply(block.latency));
+    return blocks.stream().anyMatch(block -> statistic.apply(block.latency) == null)
+        ? new double[0]
+        : blocks.stream().mapToDouble(block -> statistic.apply(block.latency)).sorted().toArray();
   }
 
   /** Returns the median over the blocks; null unless all have the value. */
   Double median(Function<Block, Number> value) {
-    return median(blocks, value);
-  }
-
-  static <B> Double median(List<B> blocks, Function<B, Number> value) {
-    double[] all = sorted(blocks, value);
-    return all.length == 0 ? null : Quartiles.of(all).median();
+    return Quartiles.medianOf(blocks, value);
   }
 
   Double medianNs(Function<Latency, Long> statistic) {
     return median(block -> statistic.apply(block.latency));
-  }
-
-  private static <B> double[] sorted(List<B> blocks, Function<B, Number> value) {
-    List<Number> all = blocks.stream().map(value).filter(Objects::nonNull).toList();
-    return all.size() < blocks.size()
-        ? new double[0]
-        : all.stream().mapToDouble(Number::doubleValue).sorted().toArray();
   }
 
   /** Returns what the background I/O did in each block that had any. */

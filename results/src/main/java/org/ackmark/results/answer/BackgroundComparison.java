@@ -16,6 +16,7 @@ import org.ackmark.results.BackgroundUse;
 import org.ackmark.results.Breakdown;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Latency;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
@@ -101,21 +102,19 @@ public record BackgroundComparison(
     Optional<Gap> dropped = SyncDoubts.of(findings).dropped();
     List<BackgroundComparison> all = new ArrayList<>();
     for (List<Observation> alike : Groups.by(observations, Key::of).values()) {
-      alike.stream()
-          .flatMap(each -> each.point().params().value(BackgroundPlace.IO).stream())
-          .distinct()
-          .forEach(io -> {
-            Map<BackgroundPlace, List<Observation>> byPlace = byPlace(alike, io);
-            if (byPlace.containsKey(BackgroundPlace.ALONE)
-                && byPlace.containsKey(BackgroundPlace.BESIDE)) {
-              all.add(
-                  of(
-                      title(alike.getFirst().point()),
-                      io.toString(),
-                      blocks(byPlace),
-                      dropped.or(() -> doubt(byPlace))));
-            }
-          });
+      List<Object> backgrounds =
+          alike.stream()
+              .flatMap(each -> each.point().params().value(BackgroundPlace.IO).stream())
+              .distinct()
+              .toList();
+      for (Object io : backgrounds) {
+        Map<BackgroundPlace, List<Observation>> byPlace = byPlace(alike, io);
+        if (byPlace.containsKey(BackgroundPlace.ALONE)
+            && byPlace.containsKey(BackgroundPlace.BESIDE)) {
+          Optional<Gap> doubt = dropped.or(() -> doubt(byPlace));
+          all.add(of(title(alike.getFirst().point()), io.toString(), blocks(byPlace), doubt));
+        }
+      }
     }
     all.sort(Comparator.comparingDouble(BackgroundComparison::harmNs).reversed());
     return all;
@@ -143,10 +142,9 @@ public record BackgroundComparison(
         blocks.put(
             place,
             all.stream()
-                .filter(each ->
-                    each.cost().commitsPerSecond() != null
-                        && each.latency().maxNs() != null
-                        && each.status() != Status.FAILED)
+                .filter(each -> each.cost().commitsPerSecond() != null)
+                .filter(each -> each.latency().maxNs() != null)
+                .filter(each -> each.status() != Status.FAILED)
                 .map(BackgroundBlocks.Block::of)
                 .toList()));
     return blocks;
@@ -155,23 +153,18 @@ public record BackgroundComparison(
   /** Returns why the figures of these measurements can't be compared; empty if they can. */
   private static Optional<Gap> doubt(Map<BackgroundPlace, List<Observation>> byPlace) {
     List<Observation> all = new TreeMap<>(byPlace).values().stream().flatMap(List::stream).toList();
-    return all.stream()
-        .filter(each -> each.status() == Status.FAILED || each.status() == Status.SKIPPED)
-        .findFirst()
-        .map(each ->
-            new Gap(
-                "a measurement gave no result (" + each.why() + ")",
-                "remove the cause, and measure again"))
-        .or(() ->
-            Gap.unless(
-                all.stream()
-                    .noneMatch(each -> each.metrics().getOrDefault("endedAtBytes", 0.0) > 0),
-                "the log reached its byte limit before the end of a measurement",
-                "raise observation.bytes"))
-        .or(() ->
-            overload(
-                byPlace.get(BackgroundPlace.ALONE).stream()
-                    .anyMatch(each -> each.status() == Status.MISSED)));
+    for (Observation each : all) {
+      if (each.status() == Status.FAILED || each.status() == Status.SKIPPED) {
+        String reason = "a measurement gave no result (" + each.why() + ")";
+        return Optional.of(new Gap(reason, "remove the cause, and measure again"));
+      }
+    }
+    List<Observation> alone = byPlace.get(BackgroundPlace.ALONE);
+    return Gap.unless(
+            all.stream().noneMatch(each -> Metric.ENDED_AT_BYTES.of(each).orElse(0) > 0),
+            "the log reached its byte limit before the end of a measurement",
+            "raise observation.bytes")
+        .or(() -> overload(alone.stream().anyMatch(each -> each.status() == Status.MISSED)));
   }
 
   /** Returns the gap of a log whose backlog, and not the background I/O, sets its times. */
@@ -229,10 +222,7 @@ public record BackgroundComparison(
         place.medianNs(Latency::p99Ns),
         ofUse.apply(use -> use.duringBursts().p50Ns()),
         place.medianNs(Latency::maxNs),
-        place.blocks().stream()
-            .map(block -> block.latency().maxNs())
-            .max(Long::compare)
-            .orElse(null),
+        Latency.longestNs(place.blocks().stream().map(BackgroundBlocks.Block::latency)),
         ofUse.apply(BackgroundUse::bytesPerSecond));
   }
 
@@ -268,19 +258,15 @@ public record BackgroundComparison(
     List<String> notes = new ArrayList<>();
     for (BackgroundBlocks place : places) {
       Double reached = row(place).backgroundBytesPerSecond;
-      place
-          .uses()
-          .findFirst()
-          .filter(use -> reached != null && reached < REACHED * use.targetBytesPerSecond())
-          .ifPresent(use ->
-              notes.add(
-                  "%s the background I/O reached only %s of %s/s."
-                      .formatted(
-                          place.place() == BackgroundPlace.BESIDE
-                              ? "Beside the log"
-                              : "In the second directory",
-                          Quantities.percent(100 * reached / use.targetBytesPerSecond()),
-                          Quantities.size(use.targetBytesPerSecond()))));
+      double target = place.uses().findFirst().map(BackgroundUse::targetBytesPerSecond).orElse(0.0);
+      if (reached != null && reached < REACHED * target) {
+        String where =
+            place.place() == BackgroundPlace.BESIDE ? "Beside the log" : "In the second directory";
+        notes.add(
+            "%s the background I/O reached only %s of %s/s."
+                .formatted(
+                    where, Quantities.percent(100 * reached / target), Quantities.size(target)));
+      }
     }
     return notes;
   }

@@ -3,6 +3,7 @@ package org.ackmark.results.answer;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -151,21 +152,17 @@ record Choices(
 
   private Optional<Choice> choice(Need need, Tradeoffs load) {
     List<Tradeoff> rivals = load.rows().stream().filter(this::counts).filter(need::metBy).toList();
-    return rivals.stream()
-        .max(Comparator.comparingDouble(Tradeoff::perSecond))
-        .map(fastest -> {
-          Tradeoff taken =
-              rivals.stream()
-                  .filter(row -> rivals.stream().noneMatch(rival -> beats(rival, row)))
-                  .min(PREFERRED)
-                  .orElse(fastest);
-          return new Choice(
-              taken,
-              rivals.stream()
-                  .filter(row -> !row.equals(taken) && !beats(taken, row))
-                  .sorted(Comparator.comparingDouble(Tradeoff::perSecond).reversed())
-                  .toList());
-        });
+    if (rivals.isEmpty()) {
+      return Optional.empty();
+    }
+    Comparator<Tradeoff> byRate = Comparator.comparingDouble(Tradeoff::perSecond);
+    Tradeoff taken =
+        rivals.stream()
+            .filter(row -> rivals.stream().noneMatch(rival -> beats(rival, row)))
+            .min(PREFERRED)
+            .orElse(Collections.max(rivals, byRate));
+    Stream<Tradeoff> alike = rivals.stream().filter(it -> !it.equals(taken) && !beats(taken, it));
+    return Optional.of(new Choice(taken, alike.sorted(byRate.reversed()).toList()));
   }
 
   /** Rows that share no valid block are compared like a single block, by their medians. */
@@ -214,25 +211,22 @@ record Choices(
 
   /** Returns what keeps the rates from showing that this row is the one to take. */
   private Optional<Gap> unmeasured(Need need, Tradeoff taken) {
-    return named(row ->
-            need.metBy(row)
-                && isLeftOut(row)
-                && (row.perSecond() == null
-                    || MAX_DISTURBANCE * row.perSecond() > taken.perSecond()))
-        .flatMap(
-            names -> Gap.unless(false, names + " may be faster, but was left out", "run again"))
-        .or(() ->
+    Predicate<Tradeoff> mayBeFaster =
+        row -> row.perSecond() == null || MAX_DISTURBANCE * row.perSecond() > taken.perSecond();
+    return Gap.first(
+        List.of(
+            named(row -> need.metBy(row) && isLeftOut(row) && mayBeFaster.test(row))
+                .map(names -> new Gap(names + " may be faster, but was left out", "run again")),
             Gap.unless(
                 taken.summary().used() > 1,
                 "a choice rests on a single window",
-                "run more blocks on an idle machine"))
-        .or(() ->
+                "run more blocks on an idle machine"),
             Gap.unless(
                 !sustains || taken.ranOnEnd(),
                 "a chosen row has no valid run on end",
                 Optional.ofNullable(taken.sustained())
                     .flatMap(it -> Sustained.doubt(it.window()))
-                    .orElse(Sustained.FILE + " lacks it, or can't be read")));
+                    .orElse(Sustained.FILE + " lacks it, or can't be read"))));
   }
 
   private boolean isLeftOut(Tradeoff row) {
@@ -271,20 +265,15 @@ record Choices(
             Stream.of(first),
             main.rows().stream().filter(Tradeoff::isReference).filter(this::counts))
         .filter(base -> !base.equals(taken))
-        .flatMap(base ->
-            taken
-                .ratioTo(base)
-                .map(ratio ->
-                    ratio.times()
-                        + " "
-                        + (base.equals(first)
-                                && (base.name() + taken.name()).length() > MAX_NAMES_LENGTH
-                            ? "the first"
-                            : base.name() + "'s")
-                        + " rate")
-                .stream())
+        .flatMap(base -> relativeRate(taken, base, base.equals(first)).stream())
         .findFirst()
         .orElse(rate(taken));
+  }
+
+  private static Optional<String> relativeRate(Tradeoff taken, Tradeoff base, boolean isFirst) {
+    boolean tooLong = (base.name() + taken.name()).length() > MAX_NAMES_LENGTH;
+    String whose = isFirst && tooLong ? "the first" : base.name() + "'s";
+    return taken.ratioTo(base).map(ratio -> ratio.times() + " " + whose + " rate");
   }
 
   private String rate(Tradeoff row) {
@@ -317,38 +306,28 @@ record Choices(
         need.machine()
             ? "If the leader's machine fails, writes wait until you start another leader."
             : "",
-        Optional.ofNullable(taken.summary().hosts())
-            .flatMap(hosts ->
-                Replication.of(taken.point())
-                    .flatMap(quorum -> new HostBottleneck(hosts, quorum).slowest()))
-            .orElse(""));
+        HostBottleneck.slowestOf(taken.point(), taken.summary().hosts()).orElse(""));
   }
 
   private static Optional<String> ties(List<Choice> choices) {
     List<String> ties = new ArrayList<>();
-    Groups.by(choices, Choice::taken)
-        .forEach((taken, own) -> {
-          List<Tradeoff> alike = own.stream().flatMap(it -> it.alike.stream()).toList();
-          Stream<Tradeoff> first =
-              Stream.of(choices.getFirst().taken)
-                  .filter(it ->
-                      !it.equals(taken) && !beats(it, taken) && !beats(taken, it)); // its price
-          List<String> others =
-              Stream.concat(alike.stream(), first)
-                  .distinct()
-                  .map(row ->
-                      row.name()
-                          + (alike.contains(row)
-                              ? row.ratioTo(taken)
-                                  .map(ratio -> " (" + ratio.times() + ")")
-                                  .orElse("")
-                              : " (but their guarantees differ)"))
-                  .toList();
-          if (!others.isEmpty()) {
-            ties.add(
-                taken.name() + " is not told apart from " + Phrases.first(MAX_NAMED, ", ", others));
-          }
-        });
+    for (List<Choice> own : Groups.by(choices, Choice::taken).values()) {
+      Tradeoff taken = own.getFirst().taken;
+      List<Tradeoff> alike = own.stream().flatMap(it -> it.alike.stream()).distinct().toList();
+      List<String> others = new ArrayList<>();
+      for (Tradeoff row : alike) {
+        others.add(row.name() + row.ratioTo(taken).map(it -> " (" + it.times() + ")").orElse(""));
+      }
+      Tradeoff first = choices.getFirst().taken; // its price is relative to this one
+      boolean tied = !first.equals(taken) && !beats(first, taken) && !beats(taken, first);
+      if (tied && !alike.contains(first)) {
+        others.add(first.name() + " (but their guarantees differ)");
+      }
+      if (!others.isEmpty()) {
+        String names = Phrases.first(MAX_NAMED, ", ", others);
+        ties.add(taken.name() + " is not told apart from " + names);
+      }
+    }
     return ties.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", ties) + ".");
   }
 

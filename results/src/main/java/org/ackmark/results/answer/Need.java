@@ -43,16 +43,14 @@ record Need(String words, RowLoss power, boolean machine) {
     if (synced.stream().anyMatch(Need::survivesMachine)) {
       needs.add(new Need("To survive a machine loss too", nothing, true));
     }
-    Groups.by(
-            unsynced.stream()
-                .map(row -> row.loses().powerLoss())
-                .filter(loss -> loss.maxNs() != null)
-                .toList(),
-            RowLoss::maxNs)
-        .forEach((ns, losses) ->
-            needs.add(
-                new Need(
-                    "If " + Quantities.exactTime(ns) + " may be lost", losses.getLast(), false)));
+    List<RowLoss> losses = unsynced.stream().map(row -> row.loses().powerLoss()).toList();
+    for (List<RowLoss> alike : Groups.by(losses, RowLoss::maxNs).values()) {
+      RowLoss most = alike.getLast();
+      if (most.maxNs() != null) {
+        String words = "If " + Quantities.exactTime(most.maxNs()) + " may be lost";
+        needs.add(new Need(words, most, false));
+      }
+    }
     if (unsynced.stream().anyMatch(Need::survivesMachine)) {
       needs.add(new Need("To survive only a machine loss", null, true));
     }

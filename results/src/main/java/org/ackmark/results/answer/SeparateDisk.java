@@ -102,29 +102,27 @@ public record SeparateDisk(Conclusion conclusion, String sentence) {
       return oneDisk(alone, beside);
     }
     Optional<Gap> gap =
-        doubt
-            .or(() ->
+        Gap.first(
+            List.of(
+                doubt,
                 Gap.unless(
                     second == null || second.uses().allMatch(use -> use.disks() == disks),
                     "the second directory has moved during the run",
-                    "start a new run"))
-            .or(() ->
+                    "start a new run"),
                 Gap.unless(
                     disks != BackgroundUse.Disks.NO_DISK,
                     "the second directory does not write to a disk",
-                    "choose one that does"))
-            .or(() ->
+                    "choose one that does"),
                 all.stream()
                     .flatMap(BackgroundBlocks::uses)
                     .map(BackgroundUse::problem)
                     .filter(Objects::nonNull)
                     .findFirst()
-                    .map(text -> new Gap(text, "then measure again")))
-            .or(() ->
+                    .map(text -> new Gap(text, "then measure again")),
                 Gap.unless(
                     all.stream().allMatch(it -> it.blocks().size() >= MIN_BLOCKS),
                     "that takes " + MIN_BLOCKS + " measurements in each place",
-                    "complete the run, or give it more blocks"));
+                    "complete the run, or give it more blocks")));
     if (gap.isPresent()) {
       return inconclusive(gap.get());
     }

@@ -2,12 +2,13 @@ package org.ackmark.results.answer;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Breakdown;
+import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.Quartiles;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
@@ -61,13 +62,9 @@ public record SizeLatencies(String title, List<Row> rows) {
     return new Row(
         blocks.getFirst().recordBytes(),
         blocks.stream().mapToLong(Breakdown.OfSize::commits).sum(),
-        BackgroundBlocks.median(blocks, each -> each.latency().p50Ns()),
-        BackgroundBlocks.median(blocks, each -> each.latency().p99Ns()),
-        blocks.stream()
-            .map(each -> each.latency().maxNs())
-            .filter(Objects::nonNull)
-            .max(Long::compare)
-            .orElse(null));
+        Quartiles.medianOf(blocks, each -> each.latency().p50Ns()),
+        Quartiles.medianOf(blocks, each -> each.latency().p99Ns()),
+        Latency.longestNs(blocks.stream().map(Breakdown.OfSize::latency)));
   }
 
   /** Adds the columns of the figures to others. */

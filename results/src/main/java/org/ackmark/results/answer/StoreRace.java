@@ -1,5 +1,6 @@
 package org.ackmark.results.answer;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -187,31 +188,27 @@ public final class StoreRace {
 
   /** Returns how Ackmark's puts compare; empty if nothing with a like guarantee was measured. */
   public Optional<String> answer() {
-    return ownPuts()
-        .flatMap(own -> {
-          Optional<String> toOther =
-              putsOfLargest()
-                  .filter(StoreRace::isForeign)
-                  .max(BEST)
-                  .filter(other -> other.guarantee().compareTo(own.guarantee()) <= 0)
-                  .map(other ->
-                      times(own, other)
-                          + " those of "
-                          + other.variant()
-                          + ", the fastest other store that was measured");
-          Optional<String> toLog =
-              bareLog(own).map(log -> times(own, log) + " the commits of its bare log");
-          return Stream.concat(toOther.stream(), toLog.stream())
-              .reduce((first, second) -> first + ", and " + second)
-              .map(ratios ->
-                  "With %s keys and %s, the store on %s makes %s puts/s: %s."
-                      .formatted(
-                          Quantities.number(keys(own)),
-                          Quantities.count(own.load().writers(), "writer"),
-                          own.variant(),
-                          Quantities.rate(own.perSecond()),
-                          ratios));
-        });
+    return ownPuts().flatMap(this::comparedPuts);
+  }
+
+  private Optional<String> comparedPuts(CandidateLog own) {
+    List<String> ratios = new ArrayList<>();
+    putsOfLargest()
+        .filter(StoreRace::isForeign)
+        .max(BEST)
+        .filter(other -> other.guarantee().compareTo(own.guarantee()) <= 0)
+        .map(other -> times(own, other) + " those of " + other.variant())
+        .ifPresent(it -> ratios.add(it + ", the fastest other store that was measured"));
+    bareLog(own).ifPresent(log -> ratios.add(times(own, log) + " the commits of its bare log"));
+    String sentence =
+        "With %s keys and %s, the store on %s makes %s puts/s: %s."
+            .formatted(
+                Quantities.number(keys(own)),
+                Quantities.count(own.load().writers(), "writer"),
+                own.variant(),
+                Quantities.rate(own.perSecond()),
+                String.join(", and ", ratios));
+    return ratios.isEmpty() ? Optional.empty() : Optional.of(sentence);
   }
 
   private static String times(CandidateLog own, CandidateLog other) {
@@ -223,19 +220,16 @@ public final class StoreRace {
   /** Returns a paragraph on how to read the table, and one on each store in it. */
   public List<String> differences() {
     Map<String, String> others = new TreeMap<>();
-    for (CandidateLog point : points) {
-      point
-          .knob(DIFFERENCES)
-          .ifPresent(text ->
-              others.put(
+    for (CandidateLog point : points.stream().filter(StoreRace::isForeign).toList()) {
+      others.put(
+          point.variant(),
+          "%s (%s; survives: %s): %s Settings: %s."
+              .formatted(
                   point.variant(),
-                  "%s (%s; survives: %s): %s Settings: %s."
-                      .formatted(
-                          point.variant(),
-                          point.knob(ThirdPartyComparison.VERSION).orElse("version unknown"),
-                          point.guarantee().label(),
-                          text,
-                          point.knob(ThirdPartyComparison.SETTINGS).orElse("defaults"))));
+                  point.knob(ThirdPartyComparison.VERSION).orElse("version unknown"),
+                  point.guarantee().label(),
+                  point.knob(DIFFERENCES).orElseThrow(),
+                  point.knob(ThirdPartyComparison.SETTINGS).orElse("defaults")));
     }
     String legend =
         "A scan reads 100 entries. Reopening starts with an empty page cache and ends with the"
@@ -257,12 +251,8 @@ public final class StoreRace {
     }
     Document text = new Document().heading(TITLE);
     answer().ifPresent(text::paragraph);
-    text.line("");
-    text.table(columns());
-    for (String paragraph : differences()) {
-      text.line("");
-      text.paragraph(paragraph);
-    }
+    text.space().table(columns());
+    differences().forEach(paragraph -> text.space().paragraph(paragraph));
     return text;
   }
 }

@@ -123,17 +123,14 @@ public final class ThirdPartyComparison {
   public Optional<Peak> peak() {
     return pairs.stream()
         .max(Comparator.comparingDouble(pair -> pair.other.perSecond()))
-        .map(best ->
-            new Peak(
-                best.other.perSecond(),
-                best.other.point().recordBytes(),
-                Stream.of(
-                        best.rivals.stream(),
-                        pairs.stream().map(Pair::other),
-                        pairs.stream().filter(pair -> pair.other.equals(best.other)).map(Pair::own))
-                    .flatMap(logs -> logs)
-                    .map(CandidateLog::variant)
-                    .collect(Collectors.toUnmodifiableSet())));
+        .map(it -> new Peak(it.other.perSecond(), it.other.point().recordBytes(), logsAt(it)));
+  }
+
+  private Set<String> logsAt(Pair best) {
+    List<CandidateLog> logs = new ArrayList<>(best.rivals);
+    pairs.forEach(pair -> logs.add(pair.other));
+    pairs.stream().filter(pair -> pair.other.equals(best.other)).map(Pair::own).forEach(logs::add);
+    return logs.stream().map(CandidateLog::variant).collect(Collectors.toUnmodifiableSet());
   }
 
   public boolean isEmpty() {

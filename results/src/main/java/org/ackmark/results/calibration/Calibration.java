@@ -9,8 +9,6 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Margins;
-import org.ackmark.results.compare.Rules;
-import org.ackmark.results.stats.Power;
 import org.ackmark.results.verdict.Evidence;
 import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.verdict.Verdict;
@@ -111,15 +109,5 @@ public record Calibration(
             .findFirst()
             .map(entry -> new Margin(entry.marginPercent, source, !entry.usable()))
             .orElse(Margin.DEFAULT);
-  }
-
-  /**
-   * Returns the smallest change, in percent, that this many blocks detect at the standard power.
-   */
-  public double detectablePercent(Entry entry, int blockCount) {
-    double sd = Math.log1p(entry.noiseBoundPercent / 100);
-    double beyondMargin =
-        Power.detectable(sd, blockCount, Rules.STANDARD.confidence(), Rules.STANDARD.power());
-    return 100 * Math.expm1(Math.log1p(entry.marginPercent / 100) + beyondMargin);
   }
 }

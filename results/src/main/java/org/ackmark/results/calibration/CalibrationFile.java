@@ -17,14 +17,10 @@ import org.ackmark.results.json.JsonText;
  * Stores noise calibrations in a directory, with one file per machine and profile, named after the
  * machine fingerprint and profile hash. Files are replaced atomically and synced. Errors are
  * reported as {@link ResultsException}.
+ *
+ * @param folder the directory of the files, which need not exist yet
  */
-public final class CalibrationFile {
-  private final Path folder;
-
-  /** Uses the given directory, which need not exist yet. */
-  public CalibrationFile(Path folder) {
-    this.folder = folder;
-  }
+public record CalibrationFile(Path folder) {
 
   /** Stores a calibration, replacing an older one of the same machine and profile. */
   public Path write(Calibration calibration) {

@@ -14,6 +14,7 @@ import org.ackmark.results.compare.Effect;
 import org.ackmark.results.compare.EffectCells;
 import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Outcome;
+import org.ackmark.results.text.Phrases;
 
 /**
  * The measured change in one benchmark's primary metric, and the outcome to report to CI. To detect
@@ -41,20 +42,14 @@ record EvaluatedEffect(Comparison comparison, Effect effect) {
   /** Returns why there is no verdict, and any caveats; empty if there are none. */
   String remark() {
     Integer more = effect.moreSamples();
-    return Stream.of(
-            effect.note(),
-            widened(),
-            comparison.noVerdict(),
-            vetoed() ? "not confirmed: two copies of the base build also differed" : null,
-            more == null
-                ? null
-                : "about "
-                    + more
-                    + " more "
-                    + (comparison.design() == Design.PAIRED_BLOCKS ? "blocks" : "samples")
-                    + " needed for a verdict")
-        .filter(Objects::nonNull)
-        .collect(Collectors.joining("; "));
+    String unit = comparison.design() == Design.PAIRED_BLOCKS ? "blocks" : "samples";
+    return Phrases.joined(
+        "; ",
+        effect.note(),
+        widened(),
+        comparison.noVerdict(),
+        vetoed() ? "not confirmed: two copies of the base build also differed" : null,
+        more == null ? null : "about " + more + " more " + unit + " needed for a verdict");
   }
 
   String title() {

@@ -1,8 +1,7 @@
 package org.ackmark.results.ci;
 
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -11,6 +10,7 @@ import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.environment.Environment;
+import org.ackmark.results.summary.Groups;
 import org.ackmark.results.verdict.StoredVerdict;
 import org.ackmark.results.verdict.Verdict;
 
@@ -94,11 +94,10 @@ public record GateResult(
     if (guarantee instanceof Verdict.Failed(String why)) {
       return why;
     }
-    Map<Outcome, Integer> counts = new EnumMap<>(Outcome.class);
     List<EvaluatedEffect> judged = worstFirst();
-    judged.forEach(effect -> counts.merge(effect.outcome(), 1, Integer::sum));
     StringJoiner text = new StringJoiner(", ");
-    counts.forEach((outcome, count) -> text.add(count + " " + word(outcome)));
+    Groups.by(judged, EvaluatedEffect::outcome)
+        .forEach((outcome, alike) -> text.add(alike.size() + " " + word(outcome)));
     String sentence =
         judged.isEmpty()
             ? "no benchmark was evaluated"
@@ -133,12 +132,9 @@ public record GateResult(
 
   private static String word(Outcome outcome) {
     return switch (outcome) {
-      case BROKEN -> "broken";
       case FAILED -> "failed or missing";
-      case REGRESSED -> "regressed";
-      case INCONCLUSIVE -> "inconclusive";
-      case IMPROVED -> "improved";
       case SAME -> "the same";
+      case BROKEN, REGRESSED, INCONCLUSIVE, IMPROVED -> outcome.name().toLowerCase(Locale.ROOT);
     };
   }
 }

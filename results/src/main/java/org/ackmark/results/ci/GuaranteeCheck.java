@@ -118,8 +118,7 @@ public record GuaranteeCheck(
     return tests()
         .filter(row -> row.fails() && row.log().variant().equals(log))
         .findFirst()
-        .map(row ->
-            "%s on %s: %s".formatted(row.crashClass().happened(), row.fileSystem(), row.reason()));
+        .map(CrashRow::violation);
   }
 
   private Optional<String> weakened(String log, List<Observation> own) {

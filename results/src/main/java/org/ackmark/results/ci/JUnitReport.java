@@ -27,15 +27,8 @@ import org.ackmark.results.report.svg.Element;
  * <p>The XML satisfies the schemas of both Surefire and Jenkins' xUnit plugin. The {@code time}
  * attribute is always 0, and is written only because the schemas require it.
  */
-public final class JUnitReport {
+public record JUnitReport(GateResult result) {
   private static final String VERDICT = "verdict of all";
-
-  private final GateResult result;
-
-  private JUnitReport(GateResult result) {
-
-    this.result = result;
-  }
 
   public static String render(GateResult result) {
     return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>" + new JUnitReport(result).suite() + "\n";

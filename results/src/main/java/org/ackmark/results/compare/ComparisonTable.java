@@ -37,12 +37,7 @@ public final class ComparisonTable {
     this.brief = !all && judged.size() > (ordered.size() > MAX_ROWS ? 1 : 2);
   }
 
-  /** Returns a summary of one screen, which begins with the largest changes. */
-  public static Document document(Comparison comparison) {
-    return document(comparison, false);
-  }
-
-  /** Returns all rows and notes, or else the summary. */
+  /** Returns all rows and notes, or else a summary of one screen, the largest changes first. */
   public static Document document(Comparison comparison, boolean all) {
     return new ComparisonTable(comparison, all).all();
   }

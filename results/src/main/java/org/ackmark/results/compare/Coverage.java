@@ -3,7 +3,6 @@ package org.ackmark.results.compare;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +11,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.Status;
+import org.ackmark.results.summary.Groups;
 
 /**
  * Tracks which benchmark measurements succeeded, failed or are missing for one of two compared
@@ -21,7 +21,7 @@ final class Coverage {
   private static final List<Status> LACKING = List.of(Status.FAILED, Status.MISSED, Status.SKIPPED);
 
   private final String side;
-  private final Map<Point, List<Observation>> observed = new LinkedHashMap<>();
+  private final Map<Point, List<Observation>> observed;
   private final Map<Point, Integer> present = new HashMap<>();
   private final int whole;
 
@@ -36,16 +36,11 @@ final class Coverage {
       Predicate<Observation> of) {
     this.side = side;
     this.whole = whole.size();
-    blocks.forEach(block ->
-        block.stream()
-            .filter(of)
-            .forEach(o -> observed.computeIfAbsent(o.point(), _ -> new ArrayList<>()).add(o)));
-    whole.forEach(block ->
-        block.stream()
-            .filter(of)
-            .map(Observation::point)
-            .distinct()
-            .forEach(point -> present.merge(point, 1, Integer::sum)));
+    this.observed =
+        Groups.by(blocks.stream().flatMap(List::stream).filter(of).toList(), Observation::point);
+    whole.stream()
+        .flatMap(block -> block.stream().filter(of).map(Observation::point).distinct())
+        .forEach(point -> present.merge(point, 1, Integer::sum));
   }
 
   Set<Point> points() {

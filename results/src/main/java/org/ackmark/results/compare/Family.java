@@ -1,8 +1,8 @@
 package org.ackmark.results.compare;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import org.ackmark.results.GateQuestion;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.stats.Holm;
@@ -36,11 +36,9 @@ final class Family {
 
   List<Effect> judged(List<LogEffect> primaries) {
     double[] adjusted = adjusted(primaries);
-    List<Effect> effects = new ArrayList<>();
-    for (int i = 0; i < adjusted.length; i++) {
-      effects.add(judged(primaries.get(i), adjusted[i], adjusted.length));
-    }
-    return effects;
+    return IntStream.range(0, adjusted.length)
+        .mapToObj(i -> judged(primaries.get(i), adjusted[i], adjusted.length))
+        .toList();
   }
 
   private Effect judged(LogEffect e, double pAdjusted, int family) {

@@ -1,8 +1,7 @@
 package org.ackmark.results.compare;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.ackmark.results.Metric;
+import org.ackmark.results.text.Phrases;
 
 /**
  * The measurements of one benchmark that are missing from a comparison of two builds. If any are
@@ -31,10 +30,7 @@ record Gaps(String failure, String caveat) {
 
   /** Joins the descriptions of the gaps with other sentences; null if there are none. */
   String with(String... others) {
-    String text =
-        Stream.concat(Stream.of(failure, caveat), Stream.of(others))
-            .filter(part -> part != null)
-            .collect(Collectors.joining("; "));
+    String text = Phrases.joined("; ", failure, caveat, Phrases.joined("; ", others));
     return text.isEmpty() ? null : text;
   }
 }

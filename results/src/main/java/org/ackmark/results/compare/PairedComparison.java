@@ -372,14 +372,10 @@ public final class PairedComparison {
     /** Returns a pair for each block in which both arms have a valid observation. */
     List<Pair> pairs(Point point, String base, String candidate) {
       Map<Integer, Observation> others = valid(point, candidate);
-      List<Pair> pairs = new ArrayList<>();
-      valid(point, base)
-          .forEach((block, one) -> {
-            if (others.containsKey(block)) {
-              pairs.add(new Pair(one, others.get(block)));
-            }
-          });
-      return pairs;
+      return valid(point, base).values().stream()
+          .filter(one -> others.containsKey(one.block()))
+          .map(one -> new Pair(one, others.get(one.block())))
+          .toList();
     }
 
     /** Returns the valid observations by block. */

@@ -1,6 +1,5 @@
 package org.ackmark.results.compare;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +14,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Status;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.summary.Groups;
 
 /**
  * Extracts metric values from a set of benchmark runs, for comparison with another set. The values
@@ -86,11 +86,8 @@ final class RunValues {
   }
 
   private static List<List<Observation>> blocks(StoredRun run) {
-    Map<Integer, List<Observation>> blocks = new TreeMap<>();
-    run.observations().stream()
-        .filter(o -> counts(run, o.arm()))
-        .forEach(o -> blocks.computeIfAbsent(o.block(), _ -> new ArrayList<>()).add(o));
-    return List.copyOf(blocks.values());
+    List<Observation> own = run.observations().stream().filter(o -> counts(run, o.arm())).toList();
+    return List.copyOf(new TreeMap<>(Groups.by(own, Observation::block)).values());
   }
 
   private static boolean counts(StoredRun run, String arm) {

@@ -305,13 +305,8 @@ public final class SessionComparison {
 
   private LogEffect effect(
       Point point, Metric metric, double[] before, double[] after, Estimate estimate) {
-    return effect(
-        point,
-        metric,
-        Spread.median(before),
-        Spread.median(after),
-        Math.min(before.length, after.length),
-        estimate);
+    int samples = Math.min(before.length, after.length);
+    return effect(point, metric, Spread.median(before), Spread.median(after), samples, estimate);
   }
 
   LogEffect effect(

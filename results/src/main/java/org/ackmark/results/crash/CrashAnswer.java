@@ -121,8 +121,7 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
     if (known.isPresent()) {
       return "no new flaw showed in %s; %s".formatted(states, known.get());
     }
-    long writes =
-        outcomes().mapToLong(outcome -> outcome.acknowledgedRecords().max()).max().orElse(0);
+    long writes = result.counts(outcome -> outcome.acknowledgedRecords().max()).max().orElse(0);
     boolean uncut = result.rows().stream().noneMatch(row -> row.cutsPower() && row.hasVerdict());
     return "%s kept its guarantee in all %s, after up to %s%s"
         .formatted(
@@ -147,10 +146,6 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
   }
 
   private long sum(ToLongFunction<CrashOutcome> count) {
-    return outcomes().mapToLong(count).sum();
-  }
-
-  private Stream<CrashOutcome> outcomes() {
-    return result.rows().stream().filter(row -> row.outcome() != null).map(CrashRow::outcome);
+    return result.counts(count).sum();
   }
 }

@@ -92,9 +92,7 @@ public record CrashOutcome(
     Checks.atLeast(0, "lateStarts", lateStarts);
     Checks.atLeast(lateStarts, "refusedStarts", refusedStarts);
     Checks.present("recoveryNs", recoveryNs);
-    if (runsLostWhole != null) {
-      Checks.atLeast(0, "runsLostWhole", runsLostWhole);
-    }
+    Checks.atLeast(0, "runsLostWhole", runsLostWhole);
     if ((statesLosing == 0) != (lostRecords.max() == 0)) {
       throw new IllegalArgumentException(
           "statesLosing=" + statesLosing + " with lostRecords.max=" + lostRecords.max());

@@ -3,6 +3,9 @@ package org.ackmark.results.crash;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.ackmark.results.Checks;
 import org.ackmark.results.Observation;
@@ -119,6 +122,11 @@ public record CrashResult(
   /** Returns whether it tested a command with a check, and no log. */
   public boolean hasCheck() {
     return rows.stream().anyMatch(row -> row.log().hasCheck());
+  }
+
+  /** Returns a count of each row that was tested. */
+  LongStream counts(ToLongFunction<CrashOutcome> count) {
+    return rows.stream().map(CrashRow::outcome).filter(Objects::nonNull).mapToLong(count);
   }
 
   /** Replaces {@link #FILE} atomically, redacted and synced. */

@@ -105,16 +105,9 @@ public record CrashRow(
 
   public static CrashRow skipped(
       CrashedLog log, CrashClass crashClass, String fileSystem, String reason) {
+    Gap gap = new Gap(reason, REPEAT);
     return new CrashRow(
-        log,
-        crashClass,
-        fileSystem,
-        CrashVerdict.SKIPPED,
-        reason,
-        new Gap(reason, REPEAT),
-        null,
-        null,
-        null);
+        log, crashClass, fileSystem, CrashVerdict.SKIPPED, reason, gap, null, null, null);
   }
 
   /** Returns a skipped row that needs another remedy than a repeat. */
@@ -135,16 +128,12 @@ public record CrashRow(
   private CrashRow notJudged(String why, Gap missing) {
     return outcome == null
         ? this
-        : new CrashRow(
-            log,
-            crashClass,
-            fileSystem,
-            CrashVerdict.NOT_JUDGED,
-            why,
-            missing,
-            null,
-            outcome,
-            null);
+        : with()
+            .verdict(CrashVerdict.NOT_JUDGED)
+            .reason(why)
+            .gap(missing)
+            .lossProbabilityBound(null)
+            .build();
   }
 
   /** Returns a copy without a verdict if there is a gap. A loss that was found stands. */
@@ -221,6 +210,11 @@ public record CrashRow(
   /** Returns whether it is broken by more than known flaws. */
   public boolean fails() {
     return broken() && knownFlaws == null;
+  }
+
+  /** Says which crash broke the guarantee, and how; only for a {@link #broken} row. */
+  public String violation() {
+    return "%s on %s: %s".formatted(crashClass.happened(), fileSystem, reason);
   }
 
   /** Returns a phrase such as {@code known flaws: power:torn-tail}; there must be one. */

@@ -22,15 +22,14 @@ public final class FailureText {
               + broken.title()
               + (broken.repeated() ? "; the cause is the same" : "");
       text.warning(title);
-      broken
-          .state()
-          .ifPresent(state -> {
-            boolean said = state.diagnosis() == null && title.endsWith(state.found());
-            if (!broken.repeated() && !said) {
-              text.add(listed(GuaranteeViolation.facts(state)));
-            }
-            text.line("  " + state.replay());
-          });
+      if (broken.state().isPresent()) {
+        FailingState state = broken.state().get();
+        boolean said = state.diagnosis() == null && title.endsWith(state.found());
+        if (!broken.repeated() && !said) {
+          text.add(listed(GuaranteeViolation.facts(state)));
+        }
+        text.line("  " + state.replay());
+      }
       text.space();
     }
     if (result.failures().stream().anyMatch(it -> it.group() != null && it.fails())) {

@@ -38,15 +38,9 @@ public record GuaranteeViolation(String title, Optional<FailingState> state, boo
       best.ifPresent(others::remove);
     }
     for (FailingState state : others) {
-      String title =
-          title(
-              result,
-              state.variant(),
-              state.crashClass(),
-              state.fileSystem(),
-              state.group() == null
-                  ? state.found()
-                  : state.fails() ? "a further kind of failure" : "a known flaw");
+      String kind = state.fails() ? "a further kind of failure" : "a known flaw";
+      String lost = state.group() == null ? state.found() : kind;
+      String title = title(result, state.variant(), state.crashClass(), state.fileSystem(), lost);
       all.add(new GuaranteeViolation(title, Optional.of(state), repeats(state, seen)));
     }
     all.sort(

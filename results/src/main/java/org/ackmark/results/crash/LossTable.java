@@ -62,12 +62,7 @@ public final class LossTable {
   }
 
   private String effort() {
-    long states =
-        result.rows().stream()
-            .filter(row -> row.outcome() != null)
-            .mapToLong(row -> row.outcome().statesDistinct())
-            .sum();
-    return Quantities.count(states, "crash state");
+    return Quantities.count(result.counts(CrashOutcome::statesDistinct).sum(), "crash state");
   }
 
   private Document controls() {

@@ -3,10 +3,8 @@ package org.ackmark.results.environment;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.StringJoiner;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import org.ackmark.results.text.Phrases;
 
 /**
  * Describes the benchmark machine as {@code key: value} lines. Host names, paths and serial numbers
@@ -48,15 +46,8 @@ public final class MachineLines {
   }
 
   private static String disk(Device device) {
-    StringJoiner words = new StringJoiner(" ");
-    words.add(device.kind());
-    if (device.model() != null) {
-      words.add(device.model());
-    }
-    if (device.sizeBytes() != null) {
-      words.add(device.sizeBytes() + " bytes");
-    }
-    return words.toString();
+    String size = device.sizeBytes() == null ? null : device.sizeBytes() + " bytes";
+    return Phrases.joined(" ", device.kind(), device.model(), size);
   }
 
   private static String devices(Environment environment, Function<Device, String> fact) {
@@ -68,10 +59,6 @@ public final class MachineLines {
   }
 
   private static <T> String joined(List<T> parts, Function<T, String> fact, String separator) {
-    return parts.stream()
-        .map(fact)
-        .filter(Objects::nonNull)
-        .filter(text -> !text.isEmpty())
-        .collect(Collectors.joining(separator));
+    return Phrases.joined(separator, parts.stream().map(fact).toArray(String[]::new));
   }
 }

@@ -3,9 +3,7 @@ package org.ackmark.results.export;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.ackmark.results.PointName;
 import org.ackmark.results.json.JsonText;
 
@@ -25,10 +23,13 @@ final class GhaExporter {
 
   private GhaExporter() {}
 
+  /** One value as the action reads it. The range is null for a single observation. */
+  private record Entry(String name, String unit, double value, String range, String extra) {}
+
   static List<ExportFile> export(List<ExportedRun> runs) {
     ExportedRun run = runs.getFirst();
-    List<Map<String, Object>> bigger = new ArrayList<>();
-    List<Map<String, Object>> smaller = new ArrayList<>();
+    List<Entry> bigger = new ArrayList<>();
+    List<Entry> smaller = new ArrayList<>();
     for (PointSeries series : run.points()) {
       ExportMetric headline = Headline.of(series.observations().getFirst()).orElseThrow().metric();
       (headline.rate() ? bigger : smaller).add(entry(run, series, headline));
@@ -44,24 +45,20 @@ final class GhaExporter {
   }
 
   /** Returns a document, which has no content without entries: the action rejects an empty list. */
-  private static ExportFile document(String name, List<Map<String, Object>> entries, String kind) {
+  private static ExportFile document(String name, List<Entry> entries, String kind) {
     return entries.isEmpty()
         ? new ExportFile(name, "", "the run has no " + kind + " metric")
         : new ExportFile(name, JsonText.pretty(entries));
   }
 
-  private static Map<String, Object> entry(
-      ExportedRun run, PointSeries series, ExportMetric metric) {
+  private static Entry entry(ExportedRun run, PointSeries series, ExportMetric metric) {
     MedianInterval interval = series.median(metric);
-    Map<String, Object> entry = new LinkedHashMap<>();
-    entry.put("name", PointName.of(series.point()) + "/" + metric.field());
-    entry.put("unit", metric.time() ? "ns" : metric.counted() + "/" + metric.per());
-    entry.put("value", interval.median());
-    if (interval.hasSpread()) {
-      entry.put("range", range(interval));
-    }
-    entry.put("extra", extra(run, series));
-    return entry;
+    return new Entry(
+        PointName.of(series.point()) + "/" + metric.field(),
+        metric.time() ? "ns" : metric.counted() + "/" + metric.per(),
+        interval.median(),
+        interval.hasSpread() ? range(interval) : null,
+        extra(run, series));
   }
 
   private static String range(MedianInterval interval) {

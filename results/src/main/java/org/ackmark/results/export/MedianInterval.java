@@ -26,11 +26,7 @@ record MedianInterval(double median, double low, double high, int values) {
   /** Returns the number of values outside the interval on each side. */
   private static int cut(int count) {
     BinomialDistribution below = BinomialDistribution.of(count, 0.5);
-    int cut = 0;
-    while (below.cumulativeProbability(cut + 1) <= MISSED_ON_EACH_SIDE) {
-      cut++;
-    }
-    return cut;
+    return Math.max(0, below.inverseCumulativeProbability(MISSED_ON_EACH_SIDE) - 1);
   }
 
   /** Returns whether there is more than one value. */

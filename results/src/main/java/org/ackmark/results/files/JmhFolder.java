@@ -37,9 +37,7 @@ public final class JmhFolder {
 
   /** Returns whether a directory holds files of JMH, and is no run of Ackmark. */
   static boolean holdsFiles(Path folder) {
-    return !Files.exists(folder.resolve(RunDirectory.RUN))
-        && !Files.exists(folder.resolve(RunDirectory.OBSERVATIONS))
-        && files(folder).stream().anyMatch(JmhResults::areIn);
+    return !FoundRun.isRun(folder) && files(folder).stream().anyMatch(JmhResults::areIn);
   }
 
   /** CSV beside JSON is taken for a copy that says less. */

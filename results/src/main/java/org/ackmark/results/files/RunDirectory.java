@@ -67,13 +67,6 @@ public final class RunDirectory {
     this.reader = new JsonReader(version);
   }
 
-  /** The complete observations, and whether a crash tore one more. */
-  public record Observations(List<Observation> all, boolean torn) {
-    public Observations {
-      all = List.copyOf(all);
-    }
-  }
-
   /** Returns a name that sorts by time and shows the profile. Later attempts get a number. */
   private static String name(Instant startedAt, String profileName, int attempt) {
     String profile = profileName.replaceAll("[^A-Za-z0-9._-]+", "-");
@@ -290,17 +283,17 @@ public final class RunDirectory {
   }
 
   /** Reads {@code observations.jsonl}; rejects one without a complete observation. */
-  public Observations observations() {
+  public JsonReader.Lines<Observation> observations() {
     JsonReader.Lines<Observation> lines = reader.lines(file(OBSERVATIONS), Observation.class);
-    if (lines.values().isEmpty()) {
+    if (lines.all().isEmpty()) {
       throw new ResultsException(file(OBSERVATIONS), "holds no complete observation");
     }
-    return new Observations(lines.values(), lines.torn());
+    return lines;
   }
 
   /** Reads {@code observations.jsonl}, which may be empty or end in a torn line. */
   public List<Observation> completeObservations() {
-    return reader.lines(file(OBSERVATIONS), Observation.class).values();
+    return reader.lines(file(OBSERVATIONS), Observation.class).all();
   }
 
   /**

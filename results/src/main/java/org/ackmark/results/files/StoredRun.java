@@ -12,6 +12,7 @@ import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 import org.ackmark.results.environment.Environment;
 import org.ackmark.results.jmh.JmhRun;
+import org.ackmark.results.json.JsonReader;
 import org.ackmark.results.json.Redactor;
 
 /**
@@ -81,7 +82,7 @@ public record StoredRun(
       throw new ResultsException(
           directory, "holds only crash results; to measure a driver too, use crash --exec --cost");
     }
-    RunDirectory.Observations observations = files.observations();
+    JsonReader.Lines<Observation> observations = files.observations();
     return new StoredRun(
         directory, files.run(), files.environment(), observations.all(), observations.torn());
   }
@@ -137,9 +138,7 @@ public record StoredRun(
             .filter(o -> o.status() == Status.FAILED || o.status() == Status.MISSED)
             .toList();
     if (failed.isEmpty()) {
-      return run.status() == RunStatus.FAILED
-          ? Optional.of("the run failed: " + run.reason())
-          : Optional.empty();
+      return Optional.ofNullable(failedAsAWhole());
     }
     Observation first = failed.getFirst();
     return Optional.of(

@@ -39,12 +39,8 @@ final class GatedLosses {
       Map<GatedLosses, Nights> night = new LinkedHashMap<>();
       for (GatedLosses each : all) {
         if (each.costs.length - later > Nights.LASTING) {
-          night.put(
-              each,
-              new Nights(
-                  Arrays.copyOf(each.costs, each.costs.length - later),
-                  each.restarts,
-                  Margin.DEFAULT.log()));
+          double[] soFar = Arrays.copyOf(each.costs, each.costs.length - later);
+          night.put(each, new Nights(soFar, each.restarts, Margin.DEFAULT.log()));
         }
       }
       NightlyRule rule = new NightlyRule(night.values());

@@ -30,6 +30,7 @@ import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.environment.Cpu;
 import org.ackmark.results.environment.Environment;
+import org.ackmark.results.environment.EnvironmentBuilder;
 import org.ackmark.results.environment.Fingerprint;
 import org.ackmark.results.environment.Jdk;
 import org.ackmark.results.environment.Kernel;
@@ -141,19 +142,15 @@ public record JmhRun(Run run, List<Observation> observations) {
   public static Environment environment(Run run) {
     JsonNode file = run.profile().path(FILE);
     String version = file.path("jdkVersion").asText(UNKNOWN);
-    return new Environment(
-        UNKNOWN,
-        run.startedAt(),
-        null,
-        new Cpu(UNKNOWN, UNKNOWN, null, null, 1, null, null, null),
-        new Kernel(UNKNOWN, UNKNOWN, null, null, null, null),
-        new Jdk(UNKNOWN, version, file.path("vmName").textValue(), null, null, false),
-        new Memory(0, null),
-        null,
-        List.of(),
-        null,
-        null,
-        null);
+    return EnvironmentBuilder.builder()
+        .fingerprint(UNKNOWN)
+        .takenAt(run.startedAt())
+        .cpu(new Cpu(UNKNOWN, UNKNOWN, null, null, 1, null, null, null))
+        .kernel(new Kernel(UNKNOWN, UNKNOWN, null, null, null, null))
+        .jdk(new Jdk(UNKNOWN, version, file.path("vmName").textValue(), null, null, false))
+        .memory(new Memory(0, null))
+        .targets(List.of())
+        .build();
   }
 
   private static List<ObjectNode> results(Path file) {

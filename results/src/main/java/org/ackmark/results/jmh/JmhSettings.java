@@ -25,18 +25,14 @@ public final class JmhSettings {
   /** Returns phrases such as {@code jdkVersion from 21.0.2 to 25}; none if all is equal. */
   public static List<String> changes(Parameters before, Parameters after) {
     Map<String, String> changes = new LinkedHashMap<>();
-    after
-        .values()
-        .forEach((name, now) -> {
-          String was = before.value(name).orElse(now).toString();
-          if (!was.equals(now.toString())) {
-            changes.put(
-                name,
-                name.equals(ARGUMENTS)
-                    ? arguments(was, now.toString())
-                    : "%s from %s to %s".formatted(name, was, now));
-          }
-        });
+    for (String name : after.values().keySet()) {
+      String now = after.values().get(name).toString();
+      String was = before.value(name).orElse(now).toString();
+      if (!was.equals(now)) {
+        String change = "%s from %s to %s".formatted(name, was, now);
+        changes.put(name, name.equals(ARGUMENTS) ? arguments(was, now) : change);
+      }
+    }
     if (changes.containsKey("jdkVersion")) {
       changes.remove("vmVersion"); // it would say the same
     }

@@ -40,9 +40,9 @@ public final class JsonReader {
   }
 
   /** The lines of a file, and whether the last one was torn. */
-  public record Lines<T>(List<T> values, boolean torn) {
+  public record Lines<T>(List<T> all, boolean torn) {
     public Lines {
-      values = List.copyOf(values);
+      all = List.copyOf(all);
     }
   }
 

@@ -116,18 +116,13 @@ public enum DiskColumn {
   }
 
   private static String replicated(DurableLog log) {
-    return log == null
-        ? null
-        : Replication.of(log.contender().summary().point())
-            .map(on ->
-                "%s/s: %s %s of %s, %s"
-                    .formatted(
-                        Quantities.rate(log.commitsPerSecond()),
-                        log.variant(),
-                        on.writeQuorum(),
-                        on.replicas(),
-                        on.placement()))
-            .orElseThrow();
+    if (log == null) {
+      return null;
+    }
+    Replication on = Replication.of(log.contender().point()).orElseThrow();
+    String rate = Quantities.rate(log.commitsPerSecond());
+    return "%s/s: %s %s of %s, %s"
+        .formatted(rate, log.variant(), on.writeQuorum(), on.replicas(), on.placement());
   }
 
   private static String variant(DurableLog log) {

@@ -66,13 +66,12 @@ public record Machines(List<Group> groups) {
 
   private static Group group(Method method, List<MeasuredDisk> alike, Map<String, Price> prices) {
     String version = mostFrequent(alike.stream().map(MeasuredDisk::version).toList());
-    return new Group(
-        method,
-        alike.stream()
-            .map(disk ->
-                new RankedDisk(
-                    disk, verdict(disk, alike), prices.get(disk.host()), remarks(disk, version)))
-            .toList());
+    List<RankedDisk> ranked = new ArrayList<>();
+    for (MeasuredDisk disk : alike) {
+      Price price = prices.get(disk.host());
+      ranked.add(new RankedDisk(disk, verdict(disk, alike), price, remarks(disk, version)));
+    }
+    return new Group(method, ranked);
   }
 
   public List<RankedDisk> disks() {

@@ -208,11 +208,7 @@ public record MeasuredDisk(
             middle(probes, Latency::p50Ns),
             middle(probes, Latency::p99Ns),
             null,
-            probes.stream()
-                .map(Latency::maxNs)
-                .filter(Objects::nonNull)
-                .max(Comparator.naturalOrder())
-                .orElse(null),
+            Latency.longestNs(probes.stream()),
             "each probe is too short for p99.9");
   }
 
@@ -230,8 +226,7 @@ public record MeasuredDisk(
     return CandidateLog.byPoint(observations).stream()
         .filter(CandidateLog::valid)
         .filter(log -> Work.of(log.summary()).anywhere().equals(work))
-        .filter(log ->
-            Replication.of(log.summary().point()).filter(on -> on.writeQuorum() > 1).isPresent())
+        .filter(log -> Replication.of(log.point()).filter(on -> on.writeQuorum() > 1).isPresent())
         .toList();
   }
 
@@ -244,28 +239,27 @@ public record MeasuredDisk(
   }
 
   private static boolean broken(CandidateLog log, LossEvidence losses) {
-    return losses.alone().broken(log.summary().point().variant()).isPresent()
+    return losses.alone().broken(log.point().variant()).isPresent()
         || losses.of(log.all()).broken();
   }
 
   /** Returns the fastest durable log, preferring valid results to disturbed ones. */
   private static DurableLog fastest(List<CandidateLog> logs, int writers, LossEvidence losses) {
     return logs.stream()
-        .filter(log -> log.summary().point().guarantee() == Guarantee.POWER_LOSS)
-        .filter(log -> log.summary().point().writers() == writers)
+        .filter(log -> log.point().guarantee() == Guarantee.POWER_LOSS)
+        .filter(log -> log.point().writers() == writers)
         .filter(log -> Throughput.of(log.summary()) != null && !broken(log, losses))
         .max(Comparator.comparing(CandidateLog::valid).thenComparingDouble(CandidateLog::perSecond))
-        .map(log ->
-            new DurableLog(
-                log,
-                losses
-                    .alone()
-                    .under(MeasuredLoad.of(log.all().getFirst()))
-                    .of(log.summary().point().variant())
-                    .orElse(null),
-                !losses.replicated().storesOf(log.summary().point()).isEmpty()
-                    && losses.of(log.all()).powerLoss().check() == RowLoss.Check.CONFIRMED))
+        .map(log -> withLoss(log, losses))
         .orElse(null);
+  }
+
+  private static DurableLog withLoss(CandidateLog log, LossEvidence losses) {
+    Losses asMeasured = losses.alone().under(MeasuredLoad.of(log.all().getFirst()));
+    boolean storeKeptAll =
+        !losses.replicated().storesOf(log.point()).isEmpty()
+            && losses.of(log.all()).powerLoss().check() == RowLoss.Check.CONFIRMED;
+    return new DurableLog(log, asMeasured.of(log.point().variant()).orElse(null), storeKeptAll);
   }
 
   private static List<String> remarks(
@@ -285,7 +279,7 @@ public record MeasuredDisk(
     }
     logs.stream()
         .filter(log -> broken(log, losses))
-        .map(log -> log.summary().point().variant())
+        .map(log -> log.point().variant())
         .distinct()
         .forEach(variant -> remarks.add(variant + " lost acknowledged data and is left out"));
     addIfUnreliable(remarks, one, "1 writer");

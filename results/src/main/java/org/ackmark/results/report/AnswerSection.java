@@ -11,8 +11,8 @@ import org.ackmark.results.report.chart.Chart;
 import org.ackmark.results.report.chart.Charts;
 import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.report.view.RunView;
-import org.ackmark.results.report.view.Words;
 import org.ackmark.results.table.WorkingVariants;
+import org.ackmark.results.text.Wrapping;
 import org.ackmark.results.tradeoff.Tradeoff;
 import org.ackmark.results.tradeoff.Tradeoffs;
 
@@ -29,10 +29,10 @@ final class AnswerSection {
       return opening.add(HtmlText.of(WorkingVariants.document(run.observations())));
     }
     new RunNotes(run).alarms().forEach(said -> opening.add(Html.text("p", "alarm", said)));
-    objectives(run).forEach(said -> opening.add(Html.text("p", "found", Words.unbroken(said))));
+    objectives(run).forEach(said -> opening.add(Html.text("p", "found", Wrapping.unbroken(said))));
     if (answers.all().isEmpty() && answers.notes().isEmpty() && run.tuned().isEmpty()) {
       finding(run, lead)
-          .ifPresent(found -> opening.add(Html.text("p", "found", Words.unbroken(found))));
+          .ifPresent(found -> opening.add(Html.text("p", "found", Wrapping.unbroken(found))));
     }
     // Without a recommendation the notes give the reason, which a reader needs before any chart.
     if (answers.all().isEmpty()) {
@@ -45,16 +45,13 @@ final class AnswerSection {
         list.add(
             Element.of("li")
                 .add(TradeoffPicture.badge(i))
-                .text(Words.unbroken(answers.all().get(i).line())));
+                .text(Wrapping.unbroken(answers.all().get(i).line())));
       }
       opening.add(list);
       answers.notes().forEach(note -> opening.add(Html.text("p", "quiet", note)));
       Tradeoffs.main(run.tradeoffs()).filter(table -> table.operation().equals("put")).stream()
           .flatMap(table -> table.rows().stream())
-          .filter(row ->
-              answers.all().stream()
-                  .flatMap(answer -> answer.picks().stream().limit(1))
-                  .anyMatch(pick -> pick.variant().equals(row.name())))
+          .filter(row -> answers.advised().contains(row.name()))
           .forEach(row -> javaLines(run, row).ifPresent(opening::add));
     }
     return opening;

@@ -17,7 +17,6 @@ import org.ackmark.results.text.Columns;
 final class ChartSection<P> {
   private static final double BROAD = 1040;
   private static final double HALF = 510;
-  private static final double NARROW = 360;
 
   private final Chart<P> chart;
   private final List<String> names;
@@ -70,17 +69,14 @@ final class ChartSection<P> {
   }
 
   private Element figure(List<P> panels, String id, double broad, Element caption) {
-    return Element.of("figure")
-        .add(drawn(panels, id + "-b", broad, "broad"))
-        .add(drawn(panels, id + "-n", NARROW, "narrow"))
+    return Html.figure(broad, (width, size) -> drawn(panels, id + "-" + size.charAt(0), width))
         .add(caption);
   }
 
-  private Element drawn(List<P> panels, String id, double width, String cssClass) {
+  private Element drawn(List<P> panels, String id, double width) {
     Canvas canvas = new Canvas(width, names);
     chart.draw(panels, ofAllRuns, canvas);
-    return Element.of("div", "drawn " + cssClass)
-        .add(canvas.drawing(id, chart.message(panels), chart.reading));
+    return canvas.drawing(id, chart.message(panels), chart.reading);
   }
 
   private Element numbers(List<P> panels) {

@@ -45,13 +45,10 @@ final class Differences {
 
   private static List<List<String>> rows(RunView left, RunView right) {
     List<List<String>> rows = new ArrayList<>();
-    left.environment()
-        .ifPresent(base ->
-            right
-                .environment()
-                .ifPresent(candidate ->
-                    EnvironmentDifference.between(base, candidate)
-                        .forEach(d -> rows.add(List.of(d.fact(), d.base(), d.candidate())))));
+    if (left.environment().isPresent() && right.environment().isPresent()) {
+      EnvironmentDifference.between(left.environment().get(), right.environment().get())
+          .forEach(d -> rows.add(List.of(d.fact(), d.base(), d.candidate())));
+    }
     SortedMap<String, String> a = facts(left.run());
     SortedMap<String, String> b = facts(right.run());
     TreeSet<String> names = new TreeSet<>(a.keySet());

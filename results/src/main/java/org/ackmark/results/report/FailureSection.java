@@ -19,7 +19,6 @@ import org.ackmark.results.text.Document;
  */
 final class FailureSection {
   private static final double BROAD = 1040;
-  private static final double NARROW = 360;
 
   private FailureSection() {}
 
@@ -50,15 +49,14 @@ final class FailureSection {
   private static void draw(Element section, String id, Timeline timeline) {
     TimelineDrawing drawing = new TimelineDrawing(timeline);
     String name = "The events before the crash";
-    Element figure = Element.of("figure");
-    for (double width : new double[] {BROAD, NARROW}) {
-      Canvas canvas = new Canvas(width, List.of());
-      drawing.draw(canvas);
-      String size = canvas.broad() ? "broad" : "narrow";
-      figure.add(
-          Element.of("div", "drawn " + size)
-              .add(canvas.drawing(id + "-" + size, name, TimelineDrawing.READING)));
-    }
+    Element figure =
+        Html.figure(
+            BROAD,
+            (width, size) -> {
+              Canvas canvas = new Canvas(width, List.of());
+              drawing.draw(canvas);
+              return canvas.drawing(id + "-" + size, name, TimelineDrawing.READING);
+            });
     Element table =
         HtmlText.table(name + ", " + id, List.of("time", "where", "event", "fate"), drawing.rows());
     section

@@ -4,10 +4,13 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.report.view.RunView;
-import org.ackmark.results.report.view.Words;
+import org.ackmark.results.text.Wrapping;
 
 /** Builds common HTML elements for reports, such as sections and links. */
 final class Html {
+  /** The width of a drawing on a phone. */
+  private static final double NARROW = 360;
+
   private Html() {}
 
   static Element text(String name, String text) {
@@ -32,7 +35,7 @@ final class Html {
                 .with("id", id + "-h")
                 .add(text("span", "kicker", kicker))
                 .text(" ")
-                .add(text("span", Words.unbroken(heading))));
+                .add(text("span", Wrapping.unbroken(heading))));
   }
 
   static Element folded(String summary, Element content) {
@@ -42,6 +45,17 @@ final class Html {
   /** Folds a section away under a title. Unlike other folded content, it is printed. */
   static Element chapter(String title, Element section) {
     return folded(title, section).also("chapter");
+  }
+
+  /**
+   * Returns a figure that is drawn twice; the style sheet shows the drawing that fits the screen.
+   *
+   * @param drawing draws for a width and its name, "broad" or "narrow"
+   */
+  static Element figure(double broad, BiFunction<Double, String, Element> drawing) {
+    return Element.of("figure")
+        .add(Element.of("div", "drawn broad").add(drawing.apply(broad, "broad")))
+        .add(Element.of("div", "drawn narrow").add(drawing.apply(NARROW, "narrow")));
   }
 
   static Element facts() {

@@ -3,7 +3,6 @@ package org.ackmark.results.report;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Replication;
 
@@ -55,13 +54,12 @@ public final class JavaLines {
       return Optional.empty();
     }
     StringBuilder settings = new StringBuilder();
-    new TreeMap<>(knobs.values())
-        .forEach((name, value) -> {
-          String text = value.toString().toLowerCase(Locale.ROOT).replace('_', '-');
-          if (!DEFAULTS.contains(name + "=" + text)) {
-            settings.append(",\n    Map.entry(\"%s\", \"%s\")".formatted(name, text));
-          }
-        });
+    for (var knob : knobs.values().entrySet()) {
+      String text = knob.getValue().toString().toLowerCase(Locale.ROOT).replace('_', '-');
+      if (!DEFAULTS.contains(knob.getKey() + "=" + text)) {
+        settings.append(",\n    Map.entry(\"%s\", \"%s\")".formatted(knob.getKey(), text));
+      }
+    }
     String options =
         settings.isEmpty()
             ? "Variant." + variant.toUpperCase(Locale.ROOT).replace('-', '_')

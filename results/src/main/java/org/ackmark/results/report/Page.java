@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
@@ -27,6 +26,7 @@ import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.report.view.Words;
 import org.ackmark.results.table.ResultTable;
 import org.ackmark.results.text.Document;
+import org.ackmark.results.text.Wrapping;
 import org.ackmark.results.tradeoff.Tradeoff;
 import org.ackmark.results.tradeoff.Tradeoffs;
 
@@ -42,7 +42,7 @@ public final class Page {
   private final List<RunSections> contents;
 
   /** The rows of each run's picture, in the order of the runs. */
-  private final List<Optional<Tradeoffs>> pictured;
+  private final List<Optional<Tradeoffs>> pictured = new ArrayList<>();
 
   /** The section on key-value stores, which opens a single run that has no picture. */
   private final Optional<Element> stores;
@@ -55,12 +55,10 @@ public final class Page {
     this.runs = List.copyOf(runs);
     this.file = file;
     this.contents = runs.stream().map(RunSections::of).toList();
-    this.pictured =
-        IntStream.range(0, runs.size())
-            .mapToObj(i ->
-                Tradeoffs.main(contents.get(i).tradeoffs())
-                    .filter(_ -> TradeoffPicture.suits(runs.get(i))))
-            .toList();
+    for (int i = 0; i < runs.size(); i++) {
+      boolean suits = TradeoffPicture.suits(runs.get(i));
+      pictured.add(suits ? Tradeoffs.main(contents.get(i).tradeoffs()) : Optional.empty());
+    }
     Optional<RunView> single =
         Optional.of(runs.getFirst()).filter(run -> runs.size() == 1 && run.run().claimsFigures());
     this.stores = single.filter(_ -> pictured.getFirst().isEmpty()).flatMap(Page::stores);
@@ -84,7 +82,7 @@ public final class Page {
         runs.size() == 1
             ? headline.orElse("What an acknowledged write costs here")
             : "Two runs side by side";
-    return PageFrame.header(Words.unbroken(heading))
+    return PageFrame.header(Wrapping.unbroken(heading))
         .also("run")
         .add(Html.beside(runs, false, (run, i) -> opening(run, pictured.get(i), answers.get(i))));
   }
@@ -202,16 +200,9 @@ public final class Page {
   }
 
   /** The origin of a run: command, seed, versions, and links to the raw files. */
-  private static final class Provenance {
+  private record Provenance(Path page) {
     /** Reports are not listed among the raw files. */
     private static final String REPORTS = ".html";
-
-    private final Path page;
-
-    /** Makes links relative to {@code page}. */
-    Provenance(Path page) {
-      this.page = page;
-    }
 
     Element of(RunView view) {
       Run run = view.run();
@@ -264,6 +255,7 @@ public final class Page {
       return list;
     }
 
+    /** Returns a link that is relative to the page. */
     private String link(Path file) {
       Path from = page.toAbsolutePath().normalize().getParent();
       Path relative = from.relativize(file.toAbsolutePath().normalize());

@@ -21,16 +21,10 @@ import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.report.view.Words;
 
 /** Describes in a few sentences what a benchmark run measured and how reliable its results are. */
-final class RunNotes {
+record RunNotes(RunView view) {
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("d MMMM uuuu, HH:mm 'UTC'", Locale.ENGLISH)
           .withZone(ZoneOffset.UTC);
-
-  private final RunView view;
-
-  RunNotes(RunView view) {
-    this.view = view;
-  }
 
   /** Returns the run's status in a word or two, for the top of the report. */
   String word() {

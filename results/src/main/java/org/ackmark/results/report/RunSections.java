@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.ackmark.results.Fault;
 import org.ackmark.results.Labelled;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
 import org.ackmark.results.Run;
 import org.ackmark.results.answer.Answers;
 import org.ackmark.results.answer.BackgroundComparison;
@@ -13,7 +14,6 @@ import org.ackmark.results.answer.SizeLatencies;
 import org.ackmark.results.answer.StoreComparison;
 import org.ackmark.results.answer.StoreRace;
 import org.ackmark.results.answer.ThirdPartyComparison;
-import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.table.LoadTable;
 import org.ackmark.results.table.OpenLoadTable;
@@ -63,9 +63,7 @@ public record RunSections(
   }
 
   static RunSections of(RunView view) {
-    LossEvidence evidence = new LossEvidence(view.losses(), view.replicaLosses(), view.findings());
-    return new RunSections(
-        view.run(), view.observations(), evidence, view.tradeoffs(), view.answers());
+    return of(view.run(), view.observations(), view.evidence(), view.path());
   }
 
   public ThirdPartyComparison rivals() {
@@ -120,15 +118,14 @@ public record RunSections(
 
   /** Offered rates, faults and the reopening of a store have sections of their own on a page. */
   private static boolean showsCapacity(Tradeoffs table) {
-    return !table.work().benchmark().equals(PointResult.OFFERED_LOAD)
+    return !table.work().benchmark().equals(Point.LOAD)
         && Fault.of(table.load()).isEmpty()
         && table.rows().stream()
             .noneMatch(row -> row.summary().metrics().containsKey(StoreRace.REOPEN_NS));
   }
 
   boolean isOffered() {
-    return observations.stream()
-        .anyMatch(it -> it.point().benchmark().equals(PointResult.OFFERED_LOAD));
+    return observations.stream().anyMatch(it -> it.point().benchmark().equals(Point.LOAD));
   }
 
   /** Another section sums up a race, whose table has a row for each tuning under each load. */

@@ -20,6 +20,7 @@ import org.ackmark.results.stats.PairedRatio;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.table.MachineNotes;
 import org.ackmark.results.text.Phrases;
+import org.ackmark.results.text.Wrapping;
 import org.ackmark.results.tradeoff.RowLoss;
 import org.ackmark.results.tradeoff.RowNames;
 import org.ackmark.results.tradeoff.Tradeoff;
@@ -66,17 +67,15 @@ final class TradeoffPicture {
 
   Element figure() {
     Element grid = Element.of("table").add(head());
-    Groups.by(table.rows(), Tradeoff::copies)
-        .forEach((copies, rows) -> {
-          Element body = Element.of("tbody");
-          if (names.replicated()) {
-            String title =
-                Replication.of(rows.getFirst().point()).isEmpty() ? copies : copies + " replicas";
-            body.add(
-                Element.of("tr", "copies").add(Html.text("th", title).with("scope", "rowgroup")));
-          }
-          grid.add(body.add(rows.stream().map(this::row).toList()));
-        });
+    for (List<Tradeoff> rows : Groups.by(table.rows(), Tradeoff::copies).values()) {
+      Element body = Element.of("tbody");
+      if (names.replicated()) {
+        boolean alone = Replication.of(rows.getFirst().point()).isEmpty();
+        String title = rows.getFirst().copies() + (alone ? "" : " replicas");
+        body.add(Element.of("tr", "copies").add(Html.text("th", title).with("scope", "rowgroup")));
+      }
+      grid.add(body.add(rows.stream().map(this::row).toList()));
+    }
     Element caption = Html.text("figcaption", reading());
     MachineNotes.of(table.rows()).forEach(note -> caption.text(" " + note));
     for (int i = 0; i < footnotes.size(); i++) {
@@ -193,7 +192,7 @@ final class TradeoffPicture {
   /** Only a tested loss gets the colour of its extent. */
   private Element loss(String label, RowLoss loss) {
     Labelled kind = loss.check() == RowLoss.Check.CONFIRMED ? loss.extent() : loss.check();
-    Element text = Html.text("span", Words.unbroken(label).replace("/", "/\u200b"));
+    Element text = Html.text("span", Wrapping.unbroken(label).replace("/", "/\u200b"));
     if (loss.caveat() != null) {
       text.add(footnote(loss.caveat()));
     }
@@ -217,10 +216,7 @@ final class TradeoffPicture {
     boolean bounded =
         table.rows().stream()
             .flatMap(row -> row.loses().all().stream())
-            .anyMatch(loss ->
-                loss.check() == RowLoss.Check.CONFIRMED
-                    && loss.maxNs() != null
-                    && loss.maxCommits() != null);
+            .anyMatch(RowLoss::confirmsBothLimits);
     return Phrases.joined(
         " ",
         Phrases.joined(", ", table.load().loadWords(), table.work().records())

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.report.svg.Element;
-import org.ackmark.results.report.view.Words;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
+import org.ackmark.results.text.Wrapping;
 import org.ackmark.results.watch.Conclusions;
 import org.ackmark.results.watch.Renames;
 import org.ackmark.results.watch.SlowCall;
@@ -58,7 +58,8 @@ final class WatchPage {
         .lostEvents()
         .ifPresent(lost -> header.add(warning("Trace events were lost", List.of(lost))));
     Element conclusions = Element.of("div", "conclusions");
-    Conclusions.of(result).forEach(text -> conclusions.add(Html.text("p", Words.unbroken(text))));
+    Conclusions.of(result)
+        .forEach(text -> conclusions.add(Html.text("p", Wrapping.unbroken(text))));
     conclusions.add(Html.text("p", words.verdict()));
     header.add(conclusions);
     List<String> failures = words.failures();

@@ -1,6 +1,7 @@
 package org.ackmark.results.report;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import org.ackmark.results.report.svg.LinearScale;
 import org.ackmark.results.report.svg.LogScale;
 import org.ackmark.results.report.svg.SeriesStyle;
 import org.ackmark.results.report.svg.SvgPath;
-import org.ackmark.results.report.view.Words;
+import org.ackmark.results.text.Wrapping;
 import org.ackmark.results.watch.FileFamily;
 import org.ackmark.results.watch.FileFamily.Step;
 import org.ackmark.results.watch.SlowCall;
@@ -32,7 +33,6 @@ import org.ackmark.results.watch.WatchWords;
 final class WatchTimeline {
   private static final int MAX_FAMILIES = 4;
   private static final double BROAD = 1180;
-  private static final double NARROW = 360;
   private static final double LEFT = 62;
   private static final double RIGHT = 14;
   private static final double TITLE = 22;
@@ -79,14 +79,13 @@ final class WatchTimeline {
             + " slowest calls, which are listed below.";
     String heading = "Syncs, writes and the slowest calls over time";
     Element figure =
-        Element.of("figure")
-            .add(drawn(BROAD, "broad", heading, reading))
-            .add(drawn(NARROW, "narrow", heading, reading))
-            .add(Html.text("figcaption", Words.unbroken(reading)));
+        Html.figure(
+            BROAD, (width, size) -> drawn(width).drawing("timeline-" + size, heading, reading));
+    figure.add(Html.text("figcaption", Wrapping.unbroken(reading)));
     return Optional.of(Html.section("timeline", "Timeline", heading).add(figure));
   }
 
-  private Element drawn(double width, String cssClass, String title, String description) {
+  private Canvas drawn(double width) {
     Canvas canvas = new Canvas(width, List.of());
     families.forEach(family -> family(canvas, family));
     List<Integer> others =
@@ -95,8 +94,7 @@ final class WatchTimeline {
       canvas.title(canvas.strip(TITLE), "Slow calls on other files");
       times(canvas, List.of(), others);
     }
-    return Element.of("div", "drawn " + cssClass)
-        .add(canvas.drawing("timeline-" + cssClass, title, description));
+    return canvas;
   }
 
   /** Returns the indexes of the slowest calls that are wanted, the earliest first. */
@@ -157,10 +155,7 @@ final class WatchTimeline {
       double[] rates,
       int base,
       DoubleFunction<String> text) {
-    double most = 0;
-    for (double rate : rates) {
-      most = Math.max(most, rate);
-    }
+    double most = Arrays.stream(rates).reduce(0, Math::max);
     double unit = 1;
     while (base > 1 && most >= unit * base) {
       unit *= base;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.ackmark.results.Checks;
 import org.apache.commons.statistics.distribution.TDistribution;
@@ -87,7 +88,7 @@ public final class ChangePoints {
   public static List<ChangePoint> at(double[] series, NavigableSet<Integer> indexes) {
     List<ChangePoint> points = new ArrayList<>();
     for (int index : indexes) {
-      int from = before(indexes, index);
+      int from = Objects.requireNonNullElse(indexes.lower(index), 0);
       points.add(tested(series, from, index, after(indexes, index, series.length)));
     }
     return points;
@@ -113,14 +114,8 @@ public final class ChangePoints {
     }
   }
 
-  private static int before(NavigableSet<Integer> indexes, int index) {
-    Integer before = indexes.lower(index);
-    return before == null ? 0 : before;
-  }
-
   private static int after(NavigableSet<Integer> indexes, int index, int end) {
-    Integer after = indexes.higher(index);
-    return after == null ? end : after;
+    return Objects.requireNonNullElse(indexes.higher(index), end);
   }
 
   /** Returns the index of the point to remove next; negative if all may stay. */

@@ -10,12 +10,8 @@ import java.util.Arrays;
 record PowerOfTwoScale(int exponent) {
 
   static PowerOfTwoScale of(double[]... samples) {
-    double greatest = 0;
-    for (double[] sample : samples) {
-      for (double value : sample) {
-        greatest = Math.max(greatest, Math.abs(value));
-      }
-    }
+    double greatest =
+        Arrays.stream(samples).flatMapToDouble(Arrays::stream).map(Math::abs).max().orElse(0);
     return new PowerOfTwoScale(Math.getExponent(greatest));
   }
 

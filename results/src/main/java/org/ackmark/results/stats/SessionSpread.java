@@ -46,15 +46,12 @@ public final class SessionSpread {
   public static double pValue(double[] baseSessions, double[] candidateSessions) {
     check(baseSessions, candidateSessions);
     PowerOfTwoScale scale = PowerOfTwoScale.of(baseSessions, candidateSessions);
-    return compared(scale.down(baseSessions), scale.down(candidateSessions)).pValue();
+    Comparison scaled = compared(scale.down(baseSessions), scale.down(candidateSessions));
+    return Student.pValue(scaled.difference, scaled.error, scaled.degrees);
   }
 
   /** A difference of means with its standard error and degrees of freedom. */
-  private record Comparison(double difference, double error, int degrees) {
-    double pValue() {
-      return Student.pValue(difference, error, degrees);
-    }
-  }
+  private record Comparison(double difference, double error, int degrees) {}
 
   private static void check(double[] baseSessions, double[] candidateSessions) {
     Checks.values("baseSessions", baseSessions, MIN_BASE_SESSIONS);

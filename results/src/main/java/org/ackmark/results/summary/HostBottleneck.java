@@ -9,6 +9,7 @@ import org.ackmark.results.HostUse;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Limit.Cause;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 
@@ -59,6 +60,13 @@ public final class HostBottleneck {
         ? Optional.empty()
         : Replication.of(measured.point())
             .flatMap(quorum -> new HostBottleneck(measured.hosts(), quorum).limit(p50Ns));
+  }
+
+  /** Returns {@link #slowest} for a replicated point; {@code hosts} is null if it had none. */
+  public static Optional<String> slowestOf(Point point, List<HostUse> hosts) {
+    return hosts == null
+        ? Optional.empty()
+        : Replication.of(point).flatMap(quorum -> new HostBottleneck(hosts, quorum).slowest());
   }
 
   private double responseNs(HostUse host) {

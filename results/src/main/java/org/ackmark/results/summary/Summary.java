@@ -168,7 +168,7 @@ public record Summary(
         medianLong(parts, Latency::p95Ns),
         medianLong(parts, Latency::p99Ns),
         medianLong(parts, Latency::p999Ns),
-        parts.stream().map(Latency::maxNs).filter(Objects::nonNull).max(Long::compare).orElse(null),
+        Latency.longestNs(parts.stream()),
         skipped(parts));
   }
 
@@ -183,34 +183,18 @@ public record Summary(
   private static SortedMap<String, Double> metrics(List<Observation> used) {
     SortedMap<String, Double> medians = new TreeMap<>();
     for (String name : used.isEmpty() ? Set.<String>of() : used.getFirst().metrics().keySet()) {
-      medians.computeIfAbsent(name, _ -> median(used, it -> it.metrics().get(name)));
+      medians.computeIfAbsent(name, _ -> Quartiles.medianOf(used, it -> it.metrics().get(name)));
     }
     return medians;
   }
 
-  /**
-   * Returns the median of a field; null if any value lacks it, as the rest would be a biased
-   * sample.
-   */
-  private static <T> Double median(List<T> values, Function<T, ? extends Number> field) {
-    double[] present =
-        values.stream()
-            .map(field)
-            .filter(Objects::nonNull)
-            .mapToDouble(Number::doubleValue)
-            .toArray();
-    return present.length == 0 || present.length < values.size()
-        ? null
-        : Quartiles.of(present).median();
-  }
-
   private static Double median(List<Observation> used, Metric metric) {
-    return median(used, it -> metric.of(it).stream().boxed().findAny().orElse(null));
+    return Quartiles.medianOf(used, it -> metric.of(it).stream().boxed().findAny().orElse(null));
   }
 
   /** Returns the median of a field, rounded to a whole number. */
   private static <T> Long medianLong(List<T> values, Function<T, Long> field) {
-    Double median = median(values, field);
+    Double median = Quartiles.medianOf(values, field);
     return median == null ? null : Math.round(median);
   }
 }

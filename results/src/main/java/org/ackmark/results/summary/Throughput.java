@@ -16,9 +16,6 @@ import org.ackmark.results.stats.PairedRatio;
 public final class Throughput {
   public static final String COMMITS = "commits/s";
 
-  public static final String GETS = Metric.GETS_PER_SECOND.unit();
-  public static final String SCANS = Metric.SCANS_PER_SECOND.unit();
-
   private Throughput() {}
 
   /** Returns the throughput of a point; null if it was not measured. */
@@ -62,6 +59,7 @@ public final class Throughput {
     if (!ofReads(summary)) {
       return COMMITS;
     }
-    return summary.metrics().containsKey(Metric.SCANS_PER_SECOND.label()) ? SCANS : GETS;
+    boolean scans = summary.metrics().containsKey(Metric.SCANS_PER_SECOND.label());
+    return (scans ? Metric.SCANS_PER_SECOND : Metric.GETS_PER_SECOND).unit();
   }
 }

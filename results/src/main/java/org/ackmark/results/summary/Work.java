@@ -28,15 +28,13 @@ public record Work(String benchmark, int recordBytes, Parameters params) {
 
   /** Returns this work without the placement of replicas and the links between them. */
   public Work anywhere() {
-    return new Work(
-        benchmark,
-        recordBytes,
-        params.without(
-            List.of(
-                Replication.PLACEMENT,
-                "emulatedDelayNs",
-                "emulatedLossPercent",
-                "linkBytesPerSecond")));
+    return without(
+        Replication.PLACEMENT, "emulatedDelayNs", "emulatedLossPercent", "linkBytesPerSecond");
+  }
+
+  /** Returns the same work without these parameters. */
+  public Work without(String... names) {
+    return new Work(benchmark, recordBytes, params.without(List.of(names)));
   }
 
   /** Returns its description, with the separator between the parts. */

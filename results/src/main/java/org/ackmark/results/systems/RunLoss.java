@@ -2,6 +2,7 @@ package org.ackmark.results.systems;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.ackmark.results.Checks;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashRow;
@@ -56,14 +57,9 @@ public record RunLoss(
 
   /** Sums the rows of one run, one for each kind of crash. At least one must have an outcome. */
   public static RunLoss of(Instant endedAt, List<CrashRow> rows) {
-    RunLoss sum = null;
-    for (CrashRow row : rows) {
-      if (row.outcome() != null) {
-        RunLoss next = of(endedAt, row.outcome());
-        sum = sum == null ? next : sum.and(next);
-      }
-    }
-    return Checks.present("outcome", sum);
+    Stream<RunLoss> tested =
+        rows.stream().filter(row -> row.outcome() != null).map(row -> of(endedAt, row.outcome()));
+    return Checks.present("outcome", tested.reduce(RunLoss::and).orElse(null));
   }
 
   private static RunLoss of(Instant endedAt, CrashOutcome outcome) {

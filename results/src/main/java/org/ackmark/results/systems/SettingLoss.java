@@ -54,15 +54,6 @@ public record SettingLoss(
   /** The minimum number of states for a run without a loss to count. */
   public static final int STATES = 10;
 
-  public static final String NONE = LossLabels.NONE;
-
-  public static final String ALL_OF_THE_RUN = LossLabels.ALL_OF_THE_RUN;
-
-  /** No limit is documented, and the runs could not show one. */
-  public static final String UNBOUNDED = LossLabels.UNBOUNDED;
-
-  public static final String TOO_FEW = LossLabels.TOO_FEW;
-
   public static final String DAMAGED = "damaged";
 
   public static final String NO_START = "no start";
@@ -102,15 +93,12 @@ public record SettingLoss(
   /** Returns a copy with one more run. Only the first few failures are kept. */
   public SettingLoss with(
       String ackmark, List<CrashControl> controls, RunLoss run, List<FailingState> failures) {
-    List<RunLoss> runs = new ArrayList<>(this.runs);
-    runs.add(run);
-    List<FailingState> kept = new ArrayList<>(this.failures);
-    kept.addAll(failures);
+    Stream<FailingState> all = Stream.concat(this.failures.stream(), failures.stream());
     return with()
         .ackmark(ackmark)
         .controls(controls)
-        .runs(runs)
-        .failures(kept.subList(0, Math.min(MAX_FAILURES, kept.size())))
+        .runs(Stream.concat(runs.stream(), Stream.of(run)).toList())
+        .failures(all.limit(MAX_FAILURES).toList())
         .build();
   }
 
@@ -164,7 +152,7 @@ public record SettingLoss(
   /** Returns the worst loss in a word or two. */
   public String words() {
     if (lostNothing()) {
-      return withoutLoss().passed() ? NONE : TOO_FEW;
+      return withoutLoss().passed() ? LossLabels.NONE : LossLabels.TOO_FEW;
     }
     if (max(RunLoss::wrong) > 0) {
       return DAMAGED;
@@ -181,10 +169,10 @@ public record SettingLoss(
    */
   private String amount() {
     if (runs.stream().anyMatch(run -> Boolean.TRUE.equals(run.lostWhole()))) {
-      return ALL_OF_THE_RUN;
+      return LossLabels.ALL_OF_THE_RUN;
     }
     if (!documented.bound().isLimited() && runs.stream().anyMatch(run -> run.lostWhole() == null)) {
-      return UNBOUNDED;
+      return LossLabels.UNBOUNDED; // no limit is documented, and the runs could not show one
     }
     return isTimed()
         ? LossLabels.timeSpan(
@@ -220,8 +208,8 @@ public record SettingLoss(
   private String worstLoss() {
     String amount = amount();
     return switch (amount) {
-      case ALL_OF_THE_RUN -> "at worst, most or all commits";
-      case UNBOUNDED -> "with no known limit";
+      case LossLabels.ALL_OF_THE_RUN -> "at worst, most or all commits";
+      case LossLabels.UNBOUNDED -> "with no known limit";
       default -> "at worst " + amount + (isTimed() ? " of commits" : "");
     };
   }

@@ -150,8 +150,8 @@ public final class SystemsTable {
   private static String lost(SettingLoss loss) {
     String words = loss.words();
     return switch (words) {
-      case SettingLoss.ALL_OF_THE_RUN -> LossLabels.ALL_OF_RUN; // three must fit side by side
-      case SettingLoss.TOO_FEW, SettingLoss.UNBOUNDED -> words;
+      case LossLabels.ALL_OF_THE_RUN -> LossLabels.ALL_OF_RUN; // three must fit side by side
+      case LossLabels.TOO_FEW, LossLabels.UNBOUNDED -> words;
       default -> words + (loss.isFull() ? "" : UNFINISHED);
     };
   }
@@ -225,13 +225,13 @@ public final class SystemsTable {
               + " Each cell shows the worst result on any tested file system.");
     }
     define(
-        SettingLoss.NONE,
+        LossLabels.NONE,
         "No loss in at least %s crash states from %s runs. After n such runs, the chance of loss per run is below 3/n, with 95 %% confidence."
             .formatted(CrashOutcome.MIN_STATES, CrashOutcome.MIN_RUNS));
     defineIfShown(
-        SettingLoss.TOO_FEW, "No loss so far, but too few crashes were tested to be sure.");
+        LossLabels.TOO_FEW, "No loss so far, but too few crashes were tested to be sure.");
     defineIfShown(LossLabels.ALL_OF_RUN, LossLabels.ALL_OF_RUN_MEANING);
-    defineIfShown(SettingLoss.UNBOUNDED, "The system lost commits, and no limit is documented.");
+    defineIfShown(LossLabels.UNBOUNDED, "The system lost commits, and no limit is documented.");
     defineIfShown(
         SettingLoss.TORN,
         "All acknowledged commits survived, but so did part of an unacknowledged write: a partial"
@@ -332,7 +332,7 @@ public final class SystemsTable {
   private static String qualified(MeasuredSetting setting, String cell) {
     return setting.knownLoss() == null
         ? cell
-        : cell.replaceFirst("^" + SettingLoss.NONE, "$0" + KNOWN);
+        : cell.replaceFirst("^" + LossLabels.NONE, "$0" + KNOWN);
   }
 
   private static String version(MeasuredSetting setting) {

@@ -64,9 +64,7 @@ public record LoadTable(List<Observation> trials) {
   }
 
   static long rate(Observation trial) {
-    return trial.point().params().value("ratePerSecond").orElse(0) instanceof Number rate
-        ? rate.longValue()
-        : 0;
+    return (long) trial.point().offeredPerSecond();
   }
 
   private static String name(Observation trial) {
@@ -80,15 +78,8 @@ public record LoadTable(List<Observation> trials) {
     if (!broken && CountedSyncs.applyTo(point)) {
       String promises = "promises to survive " + point.guarantee().label();
       boolean thirdParty =
-          trials.stream()
-              .anyMatch(it ->
-                  MeasuredLoad.of(it).thirdParty()
-                      || it.metrics().containsKey(Metric.OWN_SYNCS.label()));
-      boolean counted =
-          trials.stream()
-              .anyMatch(it ->
-                  Metric.DEVICE_SYNCS_PER_COMMIT.of(it).isPresent()
-                      || Metric.LONE_SYNCED_SHARE.of(it).isPresent());
+          has(Metric.OWN_SYNCS) || trials.stream().anyMatch(it -> MeasuredLoad.of(it).thirdParty());
+      boolean counted = has(Metric.DEVICE_SYNCS_PER_COMMIT) || has(Metric.LONE_SYNCED_SHARE);
       boolean passed =
           trials.stream()
               .filter(it -> it.cost().commits() != null)
@@ -101,6 +92,10 @@ public record LoadTable(List<Observation> trials) {
       }
     }
     return (broken ? "is BROKEN: it does not survive " : "survives ") + point.guarantee().label();
+  }
+
+  private boolean has(Metric metric) {
+    return trials.stream().anyMatch(it -> metric.of(it).isPresent());
   }
 
   /** Returns the workload, a row for each rate, and the hosts at the highest. */
@@ -142,9 +137,7 @@ public record LoadTable(List<Observation> trials) {
         .max(Comparator.comparingLong(LoadTable::rate))
         .ifPresent(at -> {
           text.add(HostTable.document(perSecond(at), at.hosts(), at.limit()));
-          Replication.of(at.point())
-              .flatMap(quorum -> new HostBottleneck(at.hosts(), quorum).slowest())
-              .ifPresent(text::paragraph);
+          HostBottleneck.slowestOf(at.point(), at.hosts()).ifPresent(text::paragraph);
         });
     return text;
   }

@@ -6,8 +6,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.Observation;
-import org.ackmark.results.crash.Losses;
-import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.summary.DiskSpread;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Document;
@@ -31,21 +29,7 @@ public record ResultTable(List<Tradeoffs> tradeoffs, boolean isBrief) {
 
   /** Returns the whole table of observations that have no crash tests and no histograms. */
   public static ResultTable of(List<Observation> observations) {
-    return of(observations, Losses.unknown());
-  }
-
-  /** Returns the whole table with the losses of single logs. */
-  public static ResultTable of(List<Observation> observations, Losses losses) {
-    return new ResultTable(
-        Tradeoffs.of(
-            observations,
-            new LossEvidence(losses, ReplicaLosses.NONE, List.of()),
-            PooledTails.NONE),
-        false);
-  }
-
-  public ResultTable brief() {
-    return new ResultTable(tradeoffs, true);
+    return new ResultTable(Tradeoffs.of(observations, LossEvidence.NONE, PooledTails.NONE), false);
   }
 
   /** Returns the table as text, with a final line end. */

@@ -92,11 +92,7 @@ final class Section {
   }
 
   private Work placeless() {
-    Work work = loads.getFirst().work();
-    return new Work(
-        work.benchmark(),
-        work.recordBytes(),
-        work.params().without(List.of(Replication.PLACEMENT)));
+    return loads.getFirst().work().without(Replication.PLACEMENT);
   }
 
   private String title(Work work) {
@@ -146,10 +142,7 @@ final class Section {
     Document text = new Document(2).table(table);
     rows.stream()
         .map(row -> row.loses().powerLoss())
-        .filter(loss ->
-            loss.check() == RowLoss.Check.CONFIRMED
-                && loss.maxNs() != null
-                && loss.maxCommits() != null)
+        .filter(RowLoss::confirmsBothLimits)
         .findFirst()
         .ifPresent(loss ->
             text.faint(

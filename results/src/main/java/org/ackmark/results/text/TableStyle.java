@@ -1,6 +1,7 @@
 package org.ackmark.results.text;
 
 import java.util.List;
+import org.ackmark.results.Checks;
 
 /**
  * The capabilities of a terminal.
@@ -14,9 +15,7 @@ public record TableStyle(boolean colour, boolean unicode, int width) {
   private static final int MIN_WIDTH = 60;
 
   public TableStyle {
-    if (width < MIN_WIDTH) {
-      throw new IllegalArgumentException("width=" + width + ", must be at least " + MIN_WIDTH);
-    }
+    Checks.atLeast(MIN_WIDTH, "width", width);
   }
 
   /** Returns a style without colour, for files and pipes. */

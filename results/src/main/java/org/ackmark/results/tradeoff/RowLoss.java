@@ -58,6 +58,11 @@ public record RowLoss(
     return extent == Extent.NONE && check != Check.BROKEN && check != Check.FLAWED;
   }
 
+  /** Returns whether the loss is confirmed, and limited both in time and in commits. */
+  public boolean confirmsBothLimits() {
+    return check == Check.CONFIRMED && maxNs != null && maxCommits != null;
+  }
+
   /** Returns the text of its cell, such as {@code none} or {@code 20 ms/4096}. */
   public String label() {
     return switch (check) {

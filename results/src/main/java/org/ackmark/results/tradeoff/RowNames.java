@@ -25,19 +25,17 @@ public record RowNames(List<Point> points) {
 
   /** Returns the protocol, read quorum, level and zones, unless they go without saying. */
   public String mode(Point point) {
-    return Replication.of(point)
-        .map(on ->
-            Phrases.joined(
-                " ",
-                Replication.protocolOf(point).replaceFirst("^(log|ratis|etcd)\\b,? ?", ""),
-                on.protocol().equals(point.variant())
-                        || on.readQuorum() + on.writeQuorum() == on.replicas() + 1
-                    ? ""
-                    : "R=" + on.readQuorum(),
-                on.protocol().equals(point.variant()) || hasOwnLevel(point)
-                    ? ""
-                    : on.level().toLowerCase(Locale.ROOT)))
-        .orElse("");
+    Replication on = Replication.of(point).orElse(null);
+    if (on == null) {
+      return "";
+    }
+    boolean engine = on.protocol().equals(point.variant());
+    boolean usualReads = on.readQuorum() + on.writeQuorum() == on.replicas() + 1;
+    return Phrases.joined(
+        " ",
+        Replication.protocolOf(point).replaceFirst("^(log|ratis|etcd)\\b,? ?", ""),
+        engine || usualReads ? "" : "R=" + on.readQuorum(),
+        engine || hasOwnLevel(point) ? "" : on.level().toLowerCase(Locale.ROOT));
   }
 
   /** Returns whether the variant is also a row alone, and all its rows have that guarantee. */

@@ -119,12 +119,7 @@ final class RowTests {
             return with(claim, Check.FLAWED, states, row.knownFlawsInWords());
           }
           if (row.broken()) {
-            return with(
-                claim,
-                Check.BROKEN,
-                states,
-                "%s on %s: %s"
-                    .formatted(row.crashClass().happened(), row.fileSystem(), row.reason()));
+            return with(claim, Check.BROKEN, states, row.violation());
           }
           boolean untimed = claim.maxNs() != null && row.crashClass() == CrashClass.SIMULATED;
           return with(claim, Check.CONFIRMED, states, untimed ? TIME_UNTESTED : claim.caveat())

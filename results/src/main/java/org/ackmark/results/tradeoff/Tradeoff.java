@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.ackmark.results.Cost;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Status;
@@ -53,30 +54,27 @@ public record Tradeoff(
                     || it.block() >= early.get().block()
                     || it.status() == Status.FAILED)
             .toList();
-    Summary summary = tails.summary(lasting);
 
     Tradeoff row =
-        new Tradeoff(
-            point.variant(),
-            summary,
-            lasting,
-            false,
-            null,
-            null,
-            evidence.of(all),
-            run,
-            early.orElse(null));
+        TradeoffBuilder.builder()
+            .name(point.variant())
+            .summary(tails.summary(lasting))
+            .observations(lasting)
+            .loses(evidence.of(all))
+            .sustained(run)
+            .fall(early.orElse(null))
+            .build();
     if (!row.ranOnEnd() || windows(lasting).isEmpty()) {
       return row;
     }
-    return Fall.onEnd(windows(lasting), run)
-        .map(fall ->
-            row.withFall(fall)
-                .withSummary(
-                    summary
-                        .withLatency(run.window().latency())
-                        .withCost(summary.cost().withCommitsPerSecond(fall.toPerSecond()))))
-        .orElse(row);
+    return Fall.onEnd(windows(lasting), run).map(row::after).orElse(row);
+  }
+
+  /** Returns the row with the rate and latency that it had after a fall on end. */
+  private Tradeoff after(Fall late) {
+    Cost cost = summary.cost().withCommitsPerSecond(late.toPerSecond());
+    Summary slower = summary.withCost(cost).withLatency(sustained.window().latency());
+    return withFall(late).withSummary(slower);
   }
 
   /** Compared builds share a fall, and an offered load has the rates that it was given. */

@@ -10,13 +10,7 @@ import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.tune.TunedSetting.Time;
 
 /** Formats a tuning result as sentences for both the terminal and the HTML report. Immutable. */
-public final class TuneWords {
-
-  private final TuneResult result;
-
-  public TuneWords(TuneResult result) {
-    this.result = result;
-  }
+public record TuneWords(TuneResult result) {
 
   public String answer() {
     TunedSetting best = result.best();
@@ -33,7 +27,7 @@ public final class TuneWords {
                   result.crash(),
                   best.knownFlaws() != null
                       ? "keeps its guarantee only apart from " + best.knownFlaws()
-                      : best.losesNothing()
+                      : best.mayLose().isNothing()
                           ? "loses nothing"
                           : "may lose " + best.mayLose().inWords(),
                   best.lossKnown());

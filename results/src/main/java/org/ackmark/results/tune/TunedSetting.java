@@ -116,10 +116,6 @@ public record TunedSetting(
     return p99Ns == null ? List.of() : List.of(new Time("p99", p99Ns, p99LowNs, p99HighNs));
   }
 
-  public boolean losesNothing() {
-    return mayLose().isNothing();
-  }
-
   /** Returns the largest loss that the setting's guarantee allows. */
   public LossBound mayLose() {
     return LossBound.of(mayLoseNs, mayLoseBytes);

@@ -22,6 +22,11 @@ public record Gap(String reason, String remedy) {
     return present ? Optional.empty() : Optional.of(new Gap(reason, remedy));
   }
 
+  /** Returns the first gap that these checks found. */
+  public static Optional<Gap> first(List<Optional<Gap>> checks) {
+    return checks.stream().flatMap(Optional::stream).findFirst();
+  }
+
   public String text() {
     return reason + "; " + remedy;
   }

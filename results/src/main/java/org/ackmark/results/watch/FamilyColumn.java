@@ -1,8 +1,6 @@
 package org.ackmark.results.watch;
 
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.ackmark.results.Latency;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.verdict.Verdict;
@@ -52,12 +50,12 @@ public enum FamilyColumn {
       case SYNC_BYTES -> family.syncBytes();
       case UNSYNCED -> showsUnsynced(result, family) ? family.unsynced().longestNs() : null;
       case WRITTEN -> family.writtenBytes();
-      case WRITE_P50 -> time(family.writes(), Latency::p50Ns);
-      case WRITE_P99 -> time(family.writes(), Latency::p99Ns);
-      case WRITE_MAX -> time(family.writes(), Latency::maxNs);
-      case SYNC_P50 -> time(family.syncs(), Latency::p50Ns);
-      case SYNC_P99 -> time(family.syncs(), Latency::p99Ns);
-      case SYNC_MAX -> time(family.syncs(), Latency::maxNs);
+      case WRITE_P50 -> family.writes().latency().p50Ns();
+      case WRITE_P99 -> family.writes().latency().p99Ns();
+      case WRITE_MAX -> family.writes().latency().maxNs();
+      case SYNC_P50 -> family.syncs().latency().p50Ns();
+      case SYNC_P99 -> family.syncs().latency().p99Ns();
+      case SYNC_MAX -> family.syncs().latency().maxNs();
     };
   }
 
@@ -73,10 +71,6 @@ public enum FamilyColumn {
       case WRITE_P50, WRITE_P99, WRITE_MAX -> time(value, family.writes());
       case SYNC_P50, SYNC_P99, SYNC_MAX -> time(value, family.syncs());
     };
-  }
-
-  private static Long time(Calls calls, Function<Latency, Long> percentile) {
-    return percentile.apply(calls.latency());
   }
 
   private static String time(Number ns, Calls calls) {

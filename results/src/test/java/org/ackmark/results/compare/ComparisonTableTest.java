@@ -46,6 +46,6 @@ class ComparisonTableTest {
             new Change(Runs.BASE, 1),
             new Change(Runs.CANDIDATE, factor));
     Comparison comparison = PairedComparison.of(run, Runs.CANDIDATE, TEN);
-    return ComparisonTable.document(comparison).render(new TableStyle(false, true, width));
+    return ComparisonTable.document(comparison, false).render(new TableStyle(false, true, width));
   }
 }

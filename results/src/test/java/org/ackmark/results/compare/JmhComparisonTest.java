@@ -37,7 +37,9 @@ class JmhComparisonTest {
   }
 
   private static String text(Comparison comparison) {
-    return ComparisonTable.document(comparison).render(TableStyle.plain()).replaceAll("\\s+", " ");
+    return ComparisonTable.document(comparison, false)
+        .render(TableStyle.plain())
+        .replaceAll("\\s+", " ");
   }
 
   @ParameterizedTest
@@ -201,7 +203,8 @@ class JmhComparisonTest {
   @Test
   void shouldNotBuryTheLargestLossInALongTable() {
     Comparison many = oneFork(200, 0.1, 2);
-    List<String> lines = ComparisonTable.document(many).lines(new TableStyle(false, true, 80));
+    List<String> lines =
+        ComparisonTable.document(many, false).lines(new TableStyle(false, true, 80));
     assertTrue(lines.size() <= 30, String.join("\n", lines));
     String text = text(many);
     assertEquals(text.indexOf("Maps.case"), text.indexOf("Maps.case199"), text);

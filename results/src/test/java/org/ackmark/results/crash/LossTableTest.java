@@ -12,6 +12,9 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Samples;
 import org.ackmark.results.table.ResultTable;
 import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.tradeoff.LossEvidence;
+import org.ackmark.results.tradeoff.PooledTails;
+import org.ackmark.results.tradeoff.Tradeoffs;
 import org.junit.jupiter.api.Test;
 
 class LossTableTest {
@@ -208,8 +211,7 @@ class LossTableTest {
 
   @Test
   void shouldShowLossesBesideCostsAndStrikeOutWhatBreaksItsPromise() {
-    String shown =
-        ResultTable.of(costs(), new Losses(List.of(result()))).render(TableStyle.plain());
+    String shown = costTable(result()).render(TableStyle.plain());
     for (String row :
         List.of(
             "  sync +2,710 .* none +none",
@@ -231,7 +233,7 @@ class LossTableTest {
 
   private static String groupRow(CrashOutcome outcome) {
     CrashResult result = CrashSamples.result(CrashRow.of(GROUP, CrashClass.POWER, "ext4", outcome));
-    return ResultTable.of(costs(), new Losses(List.of(result)))
+    return costTable(result)
         .render(TableStyle.plain())
         .lines()
         .filter(line -> line.substring(Math.min(2, line.length())).startsWith("group "))
@@ -279,5 +281,11 @@ class LossTableTest {
             "blocking commits, 8 in flight, records up to 1 KiB, but no roll to a new file was seen"
                 + " in 200 MiB of b"),
         CoverageText.of(List.of(power, power.named("b").withOutcome(narrow))));
+  }
+
+  private static ResultTable costTable(CrashResult result) {
+    LossEvidence evidence =
+        new LossEvidence(new Losses(List.of(result)), ReplicaLosses.NONE, List.of());
+    return new ResultTable(Tradeoffs.of(costs(), evidence, PooledTails.NONE), false);
   }
 }

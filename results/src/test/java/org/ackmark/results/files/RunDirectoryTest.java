@@ -20,6 +20,7 @@ import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Samples;
 import org.ackmark.results.jmh.JmhResults;
+import org.ackmark.results.json.JsonReader;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.latency.HistogramFiles;
 import org.ackmark.results.latency.LatencyHistogram;
@@ -50,7 +51,7 @@ class RunDirectoryTest {
     assertEquals(findings, opened.findings());
     assertEquals(probe, opened.probe());
     assertEquals(
-        new RunDirectory.Observations(List.of(Samples.full(), Samples.full()), false),
+        new JsonReader.Lines<Observation>(List.of(Samples.full(), Samples.full()), false),
         opened.observations());
   }
 
@@ -140,7 +141,7 @@ class RunDirectoryTest {
     Files.writeString(
         directory.file("observations.jsonl"), "{\"benchmark\":\"com", StandardOpenOption.APPEND);
     assertEquals(
-        new RunDirectory.Observations(List.of(Samples.full()), true), directory.observations());
+        new JsonReader.Lines<Observation>(List.of(Samples.full()), true), directory.observations());
   }
 
   @Test

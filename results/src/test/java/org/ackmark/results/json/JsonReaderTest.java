@@ -189,7 +189,7 @@ class JsonReaderTest {
   void shouldSkipFieldsThatANewerMinorVersionAdded() {
     JsonReader newer = new JsonReader(SchemaVersion.parse("1.9"));
     Path file = file(LINE.replace("\"writers\":64", "\"writers\":64,\"added\":{\"x\":1}"));
-    assertEquals(List.of(Samples.full()), newer.lines(file, Observation.class).values());
+    assertEquals(List.of(Samples.full()), newer.lines(file, Observation.class).all());
   }
 
   @Test
@@ -198,7 +198,7 @@ class JsonReaderTest {
     for (int length = 1; length < LINE.length() - 1; length++) {
       Path file = file(LINE + LINE.substring(0, length));
       JsonReader.Lines<Observation> lines = READER.lines(file, Observation.class);
-      assertEquals(1, lines.values().size(), "length=" + length);
+      assertEquals(1, lines.all().size(), "length=" + length);
       assertTrue(lines.torn(), "length=" + length);
     }
   }
@@ -207,7 +207,7 @@ class JsonReaderTest {
   @Tag("deep")
   void shouldLeaveOutALastLineThatNeverReachedTheDevice() {
     JsonReader.Lines<Observation> lines = READER.lines(file(LINE + "\0\0\0"), Observation.class);
-    assertEquals(1, lines.values().size());
+    assertEquals(1, lines.all().size());
     assertTrue(lines.torn());
   }
 
@@ -215,7 +215,7 @@ class JsonReaderTest {
   void shouldKeepALastLineThatLacksOnlyItsEnd() {
     JsonReader.Lines<Observation> lines =
         READER.lines(file(LINE + LINE.strip()), Observation.class);
-    assertEquals(2, lines.values().size());
+    assertEquals(2, lines.all().size());
     assertFalse(lines.torn());
   }
 

@@ -17,7 +17,7 @@ import org.ackmark.results.answer.Answer;
 import org.ackmark.results.answer.Answers;
 import org.ackmark.results.report.view.RunReader;
 import org.ackmark.results.report.view.RunView;
-import org.ackmark.results.report.view.Words;
+import org.ackmark.results.text.Wrapping;
 import org.ackmark.results.tradeoff.StoreRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +29,7 @@ class TradeoffPictureTest {
   @Test
   void shouldNotDisagreeWithTheHeadlineOrTheAdvice() {
     Path run = TwelveRows.at(folder.resolve("run"));
-    Answers answers = RunReader.read(run).answers();
+    Answers answers = RunSections.of(RunReader.read(run)).answers();
     ParsedPage page = ParsedPage.of(run);
 
     Set<String> advised =
@@ -42,7 +42,7 @@ class TradeoffPictureTest {
     assertEquals(advised, Set.copyOf(page.rowsMarked("picked")));
     answers.all().forEach(answer -> assertTrue(page.unfolded().contains(answer.line())));
     assertEquals(
-        Words.unbroken(answers.headline().orElseThrow()),
+        Wrapping.unbroken(answers.headline().orElseThrow()),
         page.byId("results").orElseThrow().getTextContent());
   }
 
@@ -101,7 +101,8 @@ class TradeoffPictureTest {
                     .knobs(Parameters.of(Map.of("spareSegments", 2L)))
                     .ok()));
     RunView view = RunReader.read(run.written(RunStatus.COMPLETE, null));
-    String html = AnswerSection.of(view, view.answers(), Optional.empty()).toString();
+    String html =
+        AnswerSection.of(view, RunSections.of(view).answers(), Optional.empty()).toString();
     assertTrue(html.contains("Variant.GROUP") && !html.contains("Variant.SYNC"), html);
   }
 }

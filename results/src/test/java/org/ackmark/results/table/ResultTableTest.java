@@ -74,8 +74,7 @@ public class ResultTableTest {
             214 MiB of 256 MiB
         """;
     String shown =
-        ResultTable.of(some, new Losses(List.of(CrashSamples.simulated())))
-            .brief()
+        briefTable(some, new Losses(List.of(CrashSamples.simulated())))
             .render(TableStyle.plain().withWidth(80));
     assertEquals(text, shown);
   }
@@ -104,7 +103,8 @@ public class ResultTableTest {
         text.contains(
             "bottleneck of sync (writers 1): the device's sync time. It took 5 ms. Share syncs."),
         text);
-    assertFalse(ResultTable.of(blocks).brief().render(TableStyle.plain()).contains("bottleneck"));
+    assertFalse(
+        briefTable(blocks, Losses.unknown()).render(TableStyle.plain()).contains("bottleneck"));
   }
 
   private static String briefTable(double deviceBytes) {
@@ -114,7 +114,7 @@ public class ResultTableTest {
                 Costs.withUsage(
                     Costs.of(600, 1_000_000_000, 600, 600, 600 * 1_064), deviceBytes, 9e4))
             .ok();
-    return ResultTable.of(List.of(lone)).brief().render(TableStyle.plain());
+    return briefTable(List.of(lone), Losses.unknown()).render(TableStyle.plain());
   }
 
   @Test
@@ -308,5 +308,10 @@ public class ResultTableTest {
         .cost(Costs.with(Samples.cost(rate, 1), null, efficiency, null))
         .latency(new Latency(p50Ns, p50Ns * 2, null, p50Ns * 9, "5,420 values; p99.9 needs 10,000"))
         .ok();
+  }
+
+  private static ResultTable briefTable(List<Observation> observations, Losses losses) {
+    LossEvidence evidence = new LossEvidence(losses, ReplicaLosses.NONE, List.of());
+    return new ResultTable(Tradeoffs.of(observations, evidence, PooledTails.NONE), true);
   }
 }

@@ -266,16 +266,12 @@ public final class CauseAnalysis {
         .filter(call -> call.kind() == FileCall.Kind.MAP && contrast.isMended(call.file()))
         .filter(map -> findings.stream().noneMatch(f -> f.call().file() == map.file()))
         .findFirst()
-        .ifPresent(map ->
-            findings.add(
-                new Finding(
-                    Mistake.TORN,
-                    map,
-                    List.of(),
-                    "only some of the memory-mapped writes to %s reached the disk"
-                        .formatted(Sentences.quoted(map.path())),
-                    false,
-                    false)));
+        .ifPresent(map -> {
+          String sentence =
+              "only some of the memory-mapped writes to %s reached the disk"
+                  .formatted(Sentences.quoted(map.path()));
+          findings.add(new Finding(Mistake.TORN, map, List.of(), sentence, false, false));
+        });
     return findings;
   }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.io.function.IOFunction;
 
 /**
  * The disk image that a simulated crash leaves behind. {@link CauseAnalysis} mounts the image to
@@ -12,12 +13,6 @@ import java.util.Optional;
 public interface Crash {
   /** A write of the device, or a part of one. */
   record Write(long atNs, long offset, long lengthBytes) {}
-
-  /** An action on the files of a mounted crash state. */
-  @FunctionalInterface
-  interface Visit<T> {
-    T at(Path directory) throws IOException;
-  }
 
   long cutNs();
 
@@ -37,7 +32,7 @@ public interface Crash {
    * Mounts the state for a visit, whose changes are discarded. Returns nothing if the file system
    * can't be mounted.
    */
-  <T> Optional<T> mount(Visit<T> visit) throws IOException;
+  <T> Optional<T> mount(IOFunction<Path, T> visit) throws IOException;
 
   /** Lets the program recover the mounted state, and returns whether it kept its guarantee. */
   boolean passes(Path directory) throws IOException;

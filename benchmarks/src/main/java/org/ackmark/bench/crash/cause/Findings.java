@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.crash.cause.Finding.Mistake;
 import org.ackmark.bench.crash.cause.MissingSync.Words;
@@ -61,12 +62,10 @@ final class Findings {
   List<Finding> all(Predicate<FileCall> dropped) {
     // The calls that would have completed the interrupted operation are missing, too.
     long endNs = operations.after(cutNs).map(Ack::ackedNs).orElse(Long.MAX_VALUE);
-    Map<Long, List<Change>> byFile = new LinkedHashMap<>();
-    for (Change change : model.changes(0, endNs)) {
-      if (damage.lacks(change)) {
-        byFile.computeIfAbsent(change.file(), _ -> new ArrayList<>()).add(change);
-      }
-    }
+    Map<Long, List<Change>> byFile =
+        model.changes(0, endNs).stream()
+            .filter(damage::lacks)
+            .collect(Collectors.groupingBy(Change::file, LinkedHashMap::new, Collectors.toList()));
     List<Finding> findings = new ArrayList<>();
     byFile.values().stream()
         .sorted(Comparator.comparingLong(this::distance))
@@ -209,13 +208,11 @@ final class Findings {
         .reduce((_, last) -> last)
         .filter(_ -> write.is(Kind.WRITE))
         .map(cut ->
-            finding(
-                Mistake.REWRITTEN,
-                write,
-                Words.of(
-                    "%s was truncated by %s and rewritten in place: the old content was destroyed before the new content was durable"
-                        .formatted(quoted(write.name()), quoted(cut.call().name())),
-                    cut.call())));
+            Words.of(
+                "%s was truncated by %s and rewritten in place: the old content was destroyed before the new content was durable"
+                    .formatted(quoted(write.name()), quoted(cut.call().name())),
+                cut.call()))
+        .map(words -> finding(Mistake.REWRITTEN, write, words));
   }
 
   private Optional<Finding> removed(Change change) {
@@ -223,23 +220,8 @@ final class Findings {
     return kept(beganNs, cutNs)
         .filter(other -> other.file() != change.file() && destroysOldData(other, beganNs))
         .findFirst()
-        .map(other ->
-            finding(
-                Mistake.REMOVED_EARLY,
-                change,
-                Words.of(
-                    "%s was %s before %s was %s"
-                        .formatted(
-                            quoted(other.call().path()),
-                            other.shortens()
-                                ? "truncated"
-                                : other.is(Kind.RENAME) ? "moved away" : "removed",
-                            change.isOfName()
-                                ? Sentences.change(change)
-                                : (change.name().equals(other.call().path()) ? "the new " : "")
-                                    + quoted(change.name()),
-                            change.isOfName() ? "durable" : "synced"),
-                    other.call())));
+        .map(other -> Words.of(Sentences.removedEarly(other, change), other.call()))
+        .map(words -> finding(Mistake.REMOVED_EARLY, change, words));
   }
 
   private boolean destroysOldData(Change change, long beganNs) {
@@ -264,13 +246,11 @@ final class Findings {
         .filter(later -> later.file() != change.file() || !later.isOfName())
         .reduce((mark, next) -> mark.publishes() ? mark : next) // a rename usually commits
         .map(later ->
-            finding(
-                Mistake.REORDERED,
-                change,
-                Words.of(
-                    "no sync came between %s and %s, and only the second reached the disk"
-                        .formatted(Sentences.change(change), Sentences.change(later)),
-                    later.call())));
+            Words.of(
+                "no sync came between %s and %s, and only the second reached the disk"
+                    .formatted(Sentences.change(change), Sentences.change(later)),
+                later.call()))
+        .map(words -> finding(Mistake.REORDERED, change, words));
   }
 
   Optional<Finding> torn(Change write) {
@@ -303,16 +283,14 @@ final class Findings {
         kept(operations.beganBefore(change.startNs()), change.startNs())
             .reduce((_, last) -> last)
             .map(earlier ->
-                finding(
-                    Mistake.HALF_DONE,
-                    change,
-                    Words.of(
-                        change.startNs() < cutNs
-                            ? "%s reached the disk, but the next change (%s) did not; the two are not atomic"
-                                .formatted(Sentences.change(earlier), Sentences.change(change))
-                            : "the crash came between %s and %s, and recovery does not handle this intermediate state; a sync would not help"
-                                .formatted(Sentences.change(earlier), Sentences.change(change)),
-                        earlier.call())));
+                Words.of(
+                    change.startNs() < cutNs
+                        ? "%s reached the disk, but the next change (%s) did not; the two are not atomic"
+                            .formatted(Sentences.change(earlier), Sentences.change(change))
+                        : "the crash came between %s and %s, and recovery does not handle this intermediate state; a sync would not help"
+                            .formatted(Sentences.change(earlier), Sentences.change(change)),
+                    earlier.call()))
+            .map(words -> finding(Mistake.HALF_DONE, change, words));
     if (change.startNs() >= cutNs) {
       return half.filter(_ -> isNext(change));
     }

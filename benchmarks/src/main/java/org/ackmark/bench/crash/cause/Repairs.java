@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.commons.io.function.IOFunction;
 
 /**
  * Tests a possible cause by experiment: copies files from another state of the run into the failing
@@ -20,22 +21,19 @@ record Repairs(CallModel model, Crash crash) {
   /** Returns whether the state passes once a torn overwrite is lost as a whole. */
   boolean passesWithout(Change write) throws IOException {
     byte[] old = read(crash.at(write.startNs()), Set.of(write.name())).get(write.name());
-    return old != null
-        && old.length >= write.end()
-        && crash
-            .mount(directory -> {
-              if (!ReadFiles.staysInside(directory, write.name())
-                  || !Files.isRegularFile(directory.resolve(write.name()))) {
-                return false;
-              }
-              try (var file =
-                  new RandomAccessFile(directory.resolve(write.name()).toFile(), "rw")) {
-                file.seek(write.offset());
-                file.write(old, (int) write.offset(), (int) write.call().length());
-              }
-              return crash.passes(directory);
-            })
-            .orElse(false);
+    IOFunction<Path, Boolean> undone =
+        directory -> {
+          Path path = directory.resolve(write.name());
+          if (!ReadFiles.staysInside(directory, write.name()) || !Files.isRegularFile(path)) {
+            return false;
+          }
+          try (var file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.seek(write.offset());
+            file.write(old, (int) write.offset(), (int) write.call().length());
+          }
+          return crash.passes(directory);
+        };
+    return old != null && old.length >= write.end() && crash.mount(undone).orElse(false);
   }
 
   /**

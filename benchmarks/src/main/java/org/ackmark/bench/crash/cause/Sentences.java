@@ -56,6 +56,15 @@ final class Sentences {
             quoted(call.newPath()));
   }
 
+  static String removedEarly(Change removal, Change lost) {
+    String path = removal.call().path();
+    String gone = removal.is(FileCall.Kind.RENAME) ? "moved away" : "removed";
+    String file = (lost.name().equals(path) ? "the new " : "") + quoted(lost.name());
+    String safe = lost.isOfName() ? change(lost) + " was durable" : file + " was synced";
+    return "%s was %s before %s"
+        .formatted(quoted(path), removal.shortens() ? "truncated" : gone, safe);
+  }
+
   static String bytes(long count) {
     return count == 1 ? "1 byte" : count + " bytes";
   }

@@ -50,9 +50,8 @@ record UnseenWrites(CallModel model, LostChanges damage, Ack lost, LongPredicate
     boolean idle =
         mapped.stream().noneMatch(matters::test)
             && model.changes(lost.beganNs(), lost.ackedNs()).stream()
-                .noneMatch(change -> change.is(Kind.WRITE) && matters.test(change.file()))
-            && model.changes(lost.beganNs(), lost.ackedNs()).stream()
-                .noneMatch(change -> damage.lacks(change) && matters.test(change.file()));
+                .filter(change -> change.is(Kind.WRITE) || damage.lacks(change))
+                .noneMatch(change -> matters.test(change.file()));
     findings.addAll(late(idle));
     if (idle) {
       emptySync(findings).ifPresent(findings::add);

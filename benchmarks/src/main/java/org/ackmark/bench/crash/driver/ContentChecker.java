@@ -76,20 +76,15 @@ final class ContentChecker {
     for (Map.Entry<String, String> each : content.values().entrySet()) {
       String key = each.getKey();
       if (!versions.containsKey(key)) {
-        return Optional.of(
-            finding(
-                0,
-                ContentFault.PHANTOM,
-                "key %s exists after recovery, but was never written"
-                    .formatted(Words.shortened(key))));
+        String detail =
+            "key %s exists after recovery, but was never written".formatted(Words.shortened(key));
+        return Optional.of(finding(0, ContentFault.PHANTOM, detail));
       }
       if (newest(key, versions.get(key).size()) == GONE) {
-        return Optional.of(
-            finding(
-                0,
-                ContentFault.WRONG_BYTES,
-                "key %s holds %s, which was never written to it"
-                    .formatted(Words.shortened(key), Words.shortened(each.getValue()))));
+        String detail =
+            "key %s holds %s, which was never written to it"
+                .formatted(Words.shortened(key), Words.shortened(each.getValue()));
+        return Optional.of(finding(0, ContentFault.WRONG_BYTES, detail));
       }
     }
     versions.forEach((key, all) -> present.put(key, newest(key, all.size())));

@@ -20,6 +20,7 @@ import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.FailingState;
+import org.ackmark.results.crash.FailingStateBuilder;
 import org.ackmark.results.verdict.Gap;
 
 /**
@@ -191,17 +192,14 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
   }
 
   private FailingState failing(Driver driver, StateVerdict verdict, String position) {
-    return new FailingState(
-        driver.label(),
-        CrashClass.KILL,
-        fileSystem,
-        verdict.found().detail() + (position.isEmpty() ? "" : "; it was killed " + position),
-        verdict.found().lsn() + 1,
-        "after %s acknowledged operations".formatted(verdict.ackedLsn()),
-        null,
-        null,
-        driver.again(CrashClass.KILL),
-        null,
-        null);
+    return FailingStateBuilder.builder()
+        .variant(driver.label())
+        .crashClass(CrashClass.KILL)
+        .fileSystem(fileSystem)
+        .found(verdict.found().detail() + (position.isEmpty() ? "" : "; it was killed " + position))
+        .lsn(verdict.found().lsn() + 1)
+        .position("after %s acknowledged operations".formatted(verdict.ackedLsn()))
+        .replay(driver.again(CrashClass.KILL))
+        .build();
   }
 }

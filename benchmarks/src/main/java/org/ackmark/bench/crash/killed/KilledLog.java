@@ -194,11 +194,8 @@ final class KilledLog implements VictimListener {
    * failed without a crash is a finding, and a new one begins.
    */
   void awaitRecovered(HangTimer timer) throws IOException, InterruptedException {
-    while (!recovered.await(
-        POLL_INTERVAL_MS,
-        TimeUnit
-            .MILLISECONDS)) { // The I/O of the process is no sign of progress, because other logs
-      // share it.
+    while (!recovered.await(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
+      // The I/O of the process is no sign of progress, because other logs share it.
       if (timer.isOver(tree -> tree.offsetsIn(folder.toAbsolutePath()).hashCode())) {
         throw new IOException(
             "the recovery of %s made no progress for %s"
@@ -207,8 +204,8 @@ final class KilledLog implements VictimListener {
     }
     if (failure != null) {
       RecoveryFinding found =
-          new RecoveryFinding(
-              0, ContentFault.REFUSED, "the log failed without a crash: " + failure, 0);
+          RecoveryFinding.refused("the log failed without a crash: " + failure, 0)
+              .withError(failure);
       failure = null;
       incarnations = 0;
       record(

@@ -50,15 +50,7 @@ final class VictimPipe {
   }
 
   void found(int log, RecoveryFinding found) {
-    String detail = cut(found.detail());
-    RecoveryFinding sent =
-        new RecoveryFinding(
-            found.lsn(),
-            found.fault(),
-            detail,
-            found.recoveryNs(),
-            found.nextLsn(),
-            found.absent());
+    RecoveryFinding sent = found.withDetail(cut(found.detail()));
     send(Kind.FOUND, log, out -> RecordCodec.write(sent, out));
   }
 

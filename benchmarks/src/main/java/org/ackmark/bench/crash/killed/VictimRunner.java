@@ -9,7 +9,6 @@ import java.util.function.BooleanSupplier;
 import org.ackmark.bench.crash.lab.BenchmarkLoad;
 import org.ackmark.bench.crash.lab.HangTimer;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
-import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.RunningProgram;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.input.Quantity;
@@ -108,7 +107,7 @@ public final class VictimRunner implements AutoCloseable {
 
     /** Returns the failure as the finding of a log that refused to open. */
     public RecoveryFinding found() {
-      return new RecoveryFinding(0, ContentFault.REFUSED, getMessage(), 0);
+      return RecoveryFinding.refused(getMessage(), 0).withError(error);
     }
   }
 

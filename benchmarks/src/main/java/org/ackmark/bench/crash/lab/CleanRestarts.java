@@ -68,12 +68,10 @@ public final class CleanRestarts {
       }
     }
     for (CrashTally row : rows.values()) {
-      tested
-          .get(log)
-          .forEach(it -> {
-            row.addUncounted(it.verdict);
-            row.blame(it.group);
-          });
+      for (Failure failure : tested.get(log)) {
+        row.addUncounted(failure.verdict);
+        row.blame(failure.group);
+      }
     }
   }
 
@@ -95,8 +93,8 @@ public final class CleanRestarts {
       AtomicLong acknowledged = new AtomicLong();
       RecoveryFinding written = write(log, folder, script, wanted, acknowledged);
       long records = acknowledged.get();
-      if (!written
-          .valid()) { // it may have a limit on its size, but must keep what it has acknowledged
+      if (!written.valid()) {
+        // it may have a limit on its size, but must keep what it has acknowledged
         notes.warnOnce(
             log.label() + " was restarted with fewer records than planned, because it failed",
             written.detail());
@@ -115,15 +113,8 @@ public final class CleanRestarts {
         var _ = write(log, folder, script, wanted, acknowledged); // a recovery changes the files
         SavedState state =
             new SavedState(log, script, records, "after a clean restart, " + found.detail());
-        saved
-            .of(group)
-            .add(
-                state,
-                SavedState.Contents.of(folder),
-                crash,
-                fileSystem,
-                found,
-                "after it was closed");
+        SavedState.Contents files = SavedState.Contents.of(folder);
+        saved.of(group).add(state, files, crash, fileSystem, found, "after it was closed");
       }
     }
     saved.kept().forEach(notes::add);

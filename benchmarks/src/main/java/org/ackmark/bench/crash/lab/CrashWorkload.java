@@ -23,9 +23,8 @@ import org.ackmark.wal.Level;
  * tail is truncated while commits are in flight. A seed determines all choices. Single use.
  */
 public final class CrashWorkload {
-  private static final int[] OTHER_LEVEL_IN = {
-    12, 1_000
-  }; // records; with few waits, many unsynced records accumulate
+  // in records; with few waits, many unsynced records accumulate
+  private static final int[] OTHER_LEVEL_IN = {12, 1_000};
   private static final int NO_WAIT_IN = 16;
   private static final int PAUSE_IN = 150;
   private static final int CUT_IN = 50;

@@ -11,6 +11,7 @@ import org.ackmark.bench.crash.lab.SavedState.Contents;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.FailingState;
+import org.ackmark.results.crash.FailingStateBuilder;
 
 /**
  * Saves the files of the first few crashes in which a log violated its durability guarantee, for
@@ -74,18 +75,15 @@ public final class Failures {
       return;
     }
     kept.add(
-        new FailingState(
-            label,
-            crashClass,
-            fileSystem,
-            state.found(),
-            found.lsn() + 1,
-            position,
-            null,
-            null,
-            ReplayCommand.of(place),
-            null,
-            null));
+        FailingStateBuilder.builder()
+            .variant(label)
+            .crashClass(crashClass)
+            .fileSystem(fileSystem)
+            .found(state.found())
+            .lsn(found.lsn() + 1)
+            .position(position)
+            .replay(ReplayCommand.of(place))
+            .build());
   }
 
   /** Returns the stored states. Throws if one of them could not be written. */

@@ -1,7 +1,6 @@
 package org.ackmark.bench.crash.lab;
 
 import java.io.IOException;
-import java.util.List;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 
 /** Thrown if the content of a log differs from what was written. */
@@ -25,6 +24,6 @@ final class FaultException extends IOException {
   }
 
   RecoveryFinding finding(long recoveryNs) {
-    return new RecoveryFinding(validLsn, fault, getMessage(), recoveryNs, nextLsn, List.of());
+    return new RecoveryFinding(validLsn, fault, getMessage(), recoveryNs).withNextLsn(nextLsn);
   }
 }

@@ -88,7 +88,7 @@ final class NumberedCheck implements RecordVisitor {
     long last = Math.max(0, seen.length() - 1);
     List<Long> absent =
         LongStream.range(1, last).filter(number -> !seen.get((int) number)).boxed().toList();
-    return new RecoveryFinding(last, ContentFault.NONE, "", recoveryNs, null, absent);
+    return RecoveryFinding.valid(last, recoveryNs).withAbsent(absent);
   }
 
   private void excuseRemoved() {

@@ -56,8 +56,6 @@ public record ProcessTree(List<Path> processes) {
   }
 
   private Stream<Path> entries(String name) {
-    return processes.stream()
-        .map(process -> process.resolve(name))
-        .flatMap(directory -> KernelFiles.names(directory).stream().map(directory::resolve));
+    return processes.stream().flatMap(process -> KernelFiles.entries(process.resolve(name)));
   }
 }

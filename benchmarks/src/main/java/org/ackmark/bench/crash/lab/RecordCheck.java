@@ -25,11 +25,11 @@ final class RecordCheck implements RecordVisitor {
   static void all(Wal log, RecordScript script, long lastLsn) throws IOException {
     RecordCheck check = new RecordCheck(script, log.firstLsn());
     log.replay(log.firstLsn(), check);
-    if (check.lastLsn() != lastLsn) {
+    if (check.lastLsn != lastLsn) {
       throw new FaultException(
           ContentFault.HOLE,
           "the log reports last lsn=%s, but replay ends at lsn=%s"
-              .formatted(lastLsn, check.lastLsn()));
+              .formatted(lastLsn, check.lastLsn));
     }
   }
 
@@ -49,10 +49,6 @@ final class RecordCheck implements RecordVisitor {
         throw e;
       } // else it was truncated before the replay began
     }
-  }
-
-  long lastLsn() {
-    return lastLsn;
   }
 
   @Override

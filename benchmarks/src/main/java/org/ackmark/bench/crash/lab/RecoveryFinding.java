@@ -1,5 +1,6 @@
 package org.ackmark.bench.crash.lab;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,24 +19,37 @@ import org.apache.commons.io.function.IOFunction;
  * @param nextLsn the record with which one replay went on after a hole; null otherwise
  * @param absent the numbered records below {@code lsn} that are missing, which is no fault because
  *     their appends overlapped with later ones
+ * @param error the log's own words, if {@code detail} says more; null otherwise
+ * @param isOfNextCommit whether the fault showed only after a sound recovery and one more commit
  */
+@RecordBuilder
 public record RecoveryFinding(
-    long lsn, ContentFault fault, String detail, long recoveryNs, Long nextLsn, List<Long> absent) {
-  private static final String OUT_OF_MEMORY = "the recovery ran out of memory: ";
-
-  private static final String OF_NEXT_COMMIT =
-      "the log recovered, but after one more commit and a clean restart: ";
+    long lsn,
+    ContentFault fault,
+    String detail,
+    long recoveryNs,
+    Long nextLsn,
+    List<Long> absent,
+    String error,
+    boolean ranOutOfMemory,
+    boolean isOfNextCommit)
+    implements RecoveryFindingBuilder.With {
 
   public RecoveryFinding {
     absent = List.copyOf(absent);
   }
 
   public RecoveryFinding(long lsn, ContentFault fault, String detail, long recoveryNs) {
-    this(lsn, fault, detail, recoveryNs, null, List.of());
+    this(lsn, fault, detail, recoveryNs, null, List.of(), null, false, false);
   }
 
   public static RecoveryFinding valid(long lsn, long recoveryNs) {
     return new RecoveryFinding(lsn, ContentFault.NONE, "", recoveryNs);
+  }
+
+  /** Returns the finding for a log that failed with an error. */
+  public static RecoveryFinding refused(String error, long recoveryNs) {
+    return new RecoveryFinding(0, ContentFault.REFUSED, error, recoveryNs);
   }
 
   /**
@@ -49,11 +63,11 @@ public record RecoveryFinding(
     } catch (FaultException e) {
       return e.finding(System.nanoTime() - startNs);
     } catch (OutOfMemoryError e) {
-      return new RecoveryFinding(
-          0, ContentFault.REFUSED, OUT_OF_MEMORY + e.getMessage(), System.nanoTime() - startNs);
+      return refused(
+              "the recovery ran out of memory: " + e.getMessage(), System.nanoTime() - startNs)
+          .withRanOutOfMemory(true);
     } catch (IOException | RuntimeException | Error e) {
-      return new RecoveryFinding(
-          0, ContentFault.REFUSED, Reason.of(e), System.nanoTime() - startNs);
+      return refused(Reason.of(e), System.nanoTime() - startNs);
     }
   }
 
@@ -61,20 +75,14 @@ public record RecoveryFinding(
     return fault == ContentFault.NONE;
   }
 
-  public boolean ranOutOfMemory() {
-    return detail.contains(OUT_OF_MEMORY);
-  }
-
   /**
    * Returns this fault as one that showed only after a sound recovery of that duration, and one
    * more commit.
    */
   RecoveryFinding ofNextCommit(long firstNs) {
-    return new RecoveryFinding(0, fault, OF_NEXT_COMMIT + detail, firstNs);
-  }
-
-  boolean isOfNextCommit() {
-    return detail.startsWith(OF_NEXT_COMMIT);
+    String text = "the log recovered, but after one more commit and a clean restart: " + detail;
+    return new RecoveryFinding(
+        0, fault, text, firstNs, null, List.of(), null, ranOutOfMemory, true);
   }
 
   public boolean holds(long number) {
@@ -83,8 +91,7 @@ public record RecoveryFinding(
 
   /** Returns a copy that names files without their directory, which exists only during the test. */
   RecoveryFinding within(Path directory) {
-    return new RecoveryFinding(
-        lsn, fault, detail.replace(directory + "/", ""), recoveryNs, nextLsn, absent);
+    return withDetail(detail.replace(directory + "/", ""));
   }
 
   /** Returns a copy that reports a hole, described by {@code detail}. */
@@ -98,7 +105,7 @@ public record RecoveryFinding(
    */
   public RecoveryFinding after(long acknowledgedLsn) {
     return fault == ContentFault.WRONG_BYTES && lsn >= acknowledgedLsn
-        ? new RecoveryFinding(lsn, ContentFault.TORN_TAIL, detail, recoveryNs)
+        ? withFault(ContentFault.TORN_TAIL).withNextLsn(null)
         : this;
   }
 
@@ -108,7 +115,7 @@ public record RecoveryFinding(
    */
   public RecoveryFinding withGapAfter(long neededLsn) {
     return fault == ContentFault.HOLE && nextLsn != null && lsn >= neededLsn
-        ? new RecoveryFinding(lsn, ContentFault.TORN_TAIL, detail, recoveryNs)
+        ? withFault(ContentFault.TORN_TAIL).withNextLsn(null)
         : this;
   }
 

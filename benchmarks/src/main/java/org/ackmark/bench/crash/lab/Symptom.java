@@ -2,6 +2,7 @@ package org.ackmark.bench.crash.lab;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -43,7 +44,8 @@ public record Symptom(String kind, List<String> circumstances) {
     String what =
         switch (found.fault()) {
           case NONE, HOLE -> "missing-records";
-          case REFUSED -> "error/" + words(found.detail());
+          case REFUSED ->
+              "error/" + words(Objects.requireNonNullElse(found.error(), found.detail()));
           case LATE -> "timeout";
           case PHANTOM -> "phantom-record";
           case WRONG_BYTES -> "corrupt-record";
@@ -54,13 +56,9 @@ public record Symptom(String kind, List<String> circumstances) {
         : new Symptom(test + ":" + what, List.of());
   }
 
-  /** Leaves out paths and numbers, and what the test itself has said before the log's error. */
+  /** Leaves out paths and numbers. */
   private static String words(String error) {
-    return Stream.of(
-            error
-                .replaceFirst("^the log failed[a-z ]*: ", "")
-                .toLowerCase(Locale.ROOT)
-                .split("\\s+"))
+    return Stream.of(error.toLowerCase(Locale.ROOT).split("\\s+"))
         .filter(word -> !word.matches(".*[0-9/].*"))
         .map(word -> word.replaceAll(".*\\.(?=[a-z])|[^a-z]", ""))
         .filter(word -> !word.isEmpty())

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.ackmark.bench.machine.device.PagedImage;
 import org.ackmark.results.stats.Bisection;
 
@@ -75,17 +76,19 @@ final class BlockTrace {
 
   /** Returns the indexes of the writes among the events {@code from} to {@code cut}. */
   List<Integer> writes(int from, int cut) {
-    List<Integer> pending = new ArrayList<>();
-    for (int i = from; i < cut; i++) {
-      if (events.get(i) instanceof DeviceEvent.Write) {
-        pending.add(i);
-      }
-    }
-    return pending;
+    return IntStream.range(from, cut)
+        .filter(i -> events.get(i) instanceof DeviceEvent.Write)
+        .boxed()
+        .toList();
   }
 
   DeviceEvent.Write write(int event) {
     return (DeviceEvent.Write) events.get(event);
+  }
+
+  /** Returns the total length of the {@link #writes} in a range, with those of zeros. */
+  long writtenBytes(int from, int cut) {
+    return writes(from, cut).stream().mapToLong(event -> write(event).lengthBytes()).sum();
   }
 
   Fragment whole(int event) {
@@ -114,13 +117,7 @@ final class BlockTrace {
 
   /** Returns a trace with only what a crash depends on: the events {@code from} to {@code cut}. */
   BlockTrace part(int from, int cut) {
-    List<DeviceEvent> part = new ArrayList<>();
-    for (DeviceEvent event : events.subList(from, cut)) {
-      part.add(
-          event instanceof DeviceEvent.Flush flush
-              ? new DeviceEvent.Flush(flush.atNs(), 0)
-              : event);
-    }
+    List<DeviceEvent> part = coveringAtMost(0, events.subList(from, cut));
     part.add(new DeviceEvent.Cut(atNs(cut)));
     return new BlockTrace(new TracePlayer(this).medium(from), part);
   }
@@ -130,13 +127,16 @@ final class BlockTrace {
    * on.
    */
   BlockTrace lyingFrom(int from) {
-    List<DeviceEvent> lies = new ArrayList<>();
-    for (DeviceEvent event : events) {
-      lies.add(
-          event instanceof DeviceEvent.Flush flush
-              ? new DeviceEvent.Flush(flush.atNs(), Math.min(flush.covered(), from))
-              : event);
-    }
-    return new BlockTrace(base, lies);
+    return new BlockTrace(base, coveringAtMost(from, events));
+  }
+
+  /** Returns a modifiable copy in which no flush covers more than {@code max} events. */
+  private static List<DeviceEvent> coveringAtMost(int max, List<DeviceEvent> events) {
+    List<DeviceEvent> copy = new ArrayList<>(events);
+    copy.replaceAll(event ->
+        event instanceof DeviceEvent.Flush flush
+            ? new DeviceEvent.Flush(flush.atNs(), Math.min(flush.covered(), max))
+            : event);
+    return copy;
   }
 }

@@ -1,6 +1,7 @@
 package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -8,6 +9,7 @@ import org.ackmark.bench.crash.killed.AcknowledgementTimes;
 import org.ackmark.bench.crash.killed.VictimRunner;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.killed.VictimRunner.LogFailedException;
+import org.ackmark.bench.crash.killed.VictimRunner.Supervision;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.SmallLog;
@@ -110,17 +112,10 @@ record ControlCrashes(PowerHarness harness, SplittableRandom random) {
       long stoppedNs;
       try (MountedFileSystem volume =
           testedFs.mount(device.path(), harness.folder().resolve("stopped"))) {
+        Path directory = volume.folder().resolve(TestedFileSystem.DIRECTORY);
+        VictimRunner victims = harness.recorder().victims;
         stoppedNs =
-            harness
-                .recorder()
-                .victims
-                .run(
-                    subject,
-                    volume.folder().resolve(TestedFileSystem.DIRECTORY),
-                    acks,
-                    SHORT_LOAD,
-                    VictimRunner.Supervision.NONE,
-                    volume::shutDown);
+            victims.run(subject, directory, acks, SHORT_LOAD, Supervision.NONE, volume::shutDown);
       }
       BlockTrace trace = new BlockTrace(device.contents(), List.of(new DeviceEvent.Cut(stoppedNs)));
       return new RecordedRun(subject, testedFs, acks, trace);

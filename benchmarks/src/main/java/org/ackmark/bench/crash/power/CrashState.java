@@ -42,7 +42,11 @@ record CrashState(Shape shape, int from, int cut, List<Fragment> dropped) {
 
   /** Returns the state at the end of a trace, in which the device has kept all writes. */
   static CrashState atEnd(BlockTrace trace, Shape shape) {
-    int cut = trace.events().size() - 1;
+    return at(trace, trace.events().size() - 1, shape);
+  }
+
+  /** Returns the state that keeps every write before an event. */
+  static CrashState at(BlockTrace trace, int cut, Shape shape) {
     return new CrashState(shape, trace.durable(cut), cut, List.of());
   }
 

@@ -58,11 +58,9 @@ record DeviceErrorTrials(
         subject.isOurs()
             ? new RecordScript(random.nextLong(), VALUE_BYTES)
             : RecordScript.ofNumbered(random.nextLong(), VALUE_BYTES, VALUE_BYTES);
+    Surroundings failing = new Surroundings.Failing(defect);
     RecordedRun run =
-        harness
-            .recorder()
-            .record(
-                SmallLog.of(subject), on, script, 0, load, new Surroundings.Failing(defect), null);
+        harness.recorder().record(SmallLog.of(subject), on, script, 0, load, failing, null);
     List<StateSelection.Chosen> all =
         StateSelection.of(run.trace(), 10 * STATES, random.nextLong());
     AtomicInteger broken = new AtomicInteger();

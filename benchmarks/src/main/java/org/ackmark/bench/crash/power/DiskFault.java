@@ -50,5 +50,7 @@ interface DiskFault {
   }
 
   /** Returns the states to check, in order. The trace ends after the file system's unmount. */
-  List<CrashState> states(BlockTrace trace);
+  default List<CrashState> states(BlockTrace trace) {
+    return List.of(CrashState.atEnd(trace, CrashState.Shape.UNMOUNTED));
+  }
 }

@@ -15,7 +15,6 @@ import org.ackmark.bench.crash.driver.WatchedDriver;
 import org.ackmark.bench.crash.lab.WakeUpDelay;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.pause.CallGate;
-import org.ackmark.bench.machine.trace.CallTracer;
 import org.ackmark.bench.machine.trace.DirectoryListing;
 import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.RecordedCalls;
@@ -31,8 +30,7 @@ import org.ackmark.results.crash.CrashedLog;
  */
 record DriverRuns(
     RehearsedDriver rehearsed,
-    Recorder recorder,
-    CallTracer tracer,
+    PowerHarness harness,
     TestedFileSystem prepared,
     DirectoryListing preparedFiles,
     Map<String, String> held,
@@ -47,33 +45,26 @@ record DriverRuns(
     AtomicReference<Driver.Prepared> made = new AtomicReference<>();
     AtomicReference<DirectoryListing> files = new AtomicReference<>();
     TestedFileSystem prepared =
-        harness
-            .testedFs()
-            .changed(
-                harness.folder().resolve("prepared"),
-                volume -> {
-                  Path directory = volume.resolve(TestedFileSystem.DIRECTORY);
-                  explained(directory, () -> made.set(driver.prepare(directory)));
-                  files.set(DirectoryListing.of(directory));
-                });
+        changed(
+            harness.testedFs(),
+            harness.folder().resolve("prepared"),
+            directory -> {
+              made.set(driver.prepare(directory));
+              files.set(DirectoryListing.of(directory));
+            });
+    Path copy = harness.folder().resolve("rehearsed");
     RehearsedDriver rehearsed =
-        made.get()
-            .driver()
-            .rehearse(action ->
-                prepared.changed(
-                    harness.folder().resolve("rehearsed"),
-                    volume -> {
-                      Path directory = volume.resolve(TestedFileSystem.DIRECTORY);
-                      explained(directory, () -> action.on(directory));
-                    }));
+        made.get().driver().rehearse(action -> changed(prepared, copy, action));
     return new DriverRuns(
-        rehearsed,
-        harness.recorder(),
-        harness.tracer(),
-        prepared,
-        files.get(),
-        made.get().held(),
-        new AtomicInteger());
+        rehearsed, harness, prepared, files.get(), made.get().held(), new AtomicInteger());
+  }
+
+  /** Returns a copy of a file system after a call of the driver in its test directory. */
+  private static TestedFileSystem changed(
+      TestedFileSystem before, Path folder, Tasks.Action<Path> call)
+      throws IOException, InterruptedException {
+    Path directory = folder.resolve(TestedFileSystem.DIRECTORY);
+    return before.changed(folder, _ -> explained(directory, () -> call.on(directory)));
   }
 
   /** Makes a call, and adds advice to its error if the driver's disk is full. */
@@ -153,16 +144,14 @@ record DriverRuns(
   DriverRun record(Activity activity) throws IOException, InterruptedException {
     OperationHistory history = new OperationHistory(held);
     AtomicReference<RecordedCalls> calls = new AtomicReference<>();
+    Recorder.Work recordedWork =
+        (directory, recording) -> {
+          Traced traced =
+              work -> calls.set(harness.tracer().record(directory, preparedFiles, work));
+          activity.run(directory, recording, history, traced);
+        };
     try (WakeUpDelay late = new WakeUpDelay()) {
-      BlockTrace trace =
-          recorder.record(
-              prepared,
-              (directory, recording) ->
-                  activity.run(
-                      directory,
-                      recording,
-                      history,
-                      work -> calls.set(tracer.record(directory, preparedFiles, work))));
+      BlockTrace trace = harness.recorder().record(prepared, recordedWork);
       return new DriverRun(driver(), prepared, held, history, late.delays(), trace, calls.get());
     }
   }

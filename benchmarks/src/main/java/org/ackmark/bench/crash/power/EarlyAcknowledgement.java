@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.bench.crash.killed.AcknowledgementTimes;
 import org.ackmark.bench.crash.lab.Commit;
@@ -130,8 +129,7 @@ final class EarlyAcknowledgement {
             .distinct()
             .sorted()
             .toList();
-    int count = Math.min(MAX_STATES, all.size());
-    return IntStream.range(0, count).mapToObj(i -> all.get(all.size() * i / count));
+    return StateSelection.spread(MAX_STATES, all).stream();
   }
 
   /**

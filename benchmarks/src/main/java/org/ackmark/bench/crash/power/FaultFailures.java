@@ -11,7 +11,7 @@ import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.Diagnosis;
-import org.ackmark.results.crash.FailingState;
+import org.ackmark.results.crash.FailingStateBuilder;
 
 /**
  * Saves the disk state when a log or program violates its guarantee after an injected disk fault.
@@ -47,28 +47,22 @@ final class FaultFailures implements DiskFaultTrial.Listener {
     String when = reset ? "after a machine reset at the end of the stall" : "after remounting";
     String sentence = "%s; %s: %s".formatted(judged.story(), when, verdict.text());
     StateVerdict told =
-        new StateVerdict(
-            new RecoveryFinding(found.lsn(), found.fault(), sentence, found.recoveryNs()),
-            verdict.ackedLsn(),
-            verdict.loss());
+        new StateVerdict(found.withDetail(sentence), verdict.ackedLsn(), verdict.loss());
     Diagnosis why = run.diagnoseOrSayWhyNot(judged.state(), verdict, lane);
     // The command for a run that is too large to keep names the class of its state.
     String replay =
         run.keep(judged.state(), told, why, Files.createDirectories(folder).resolve(name))
             .replaceFirst("^ackmark crash --class \\w+", "ackmark crash --class " + fault.label());
     notes.add(
-        new FailingState(
-                label,
-                fault,
-                fileSystem,
-                sentence,
-                found.valid() ? found.lsn() + 1 : null,
-                when,
-                null,
-                null,
-                replay,
-                null,
-                null)
-            .with(why));
+        FailingStateBuilder.builder()
+            .variant(label)
+            .crashClass(fault)
+            .fileSystem(fileSystem)
+            .found(sentence)
+            .lsn(found.valid() ? found.lsn() + 1 : null)
+            .position(when)
+            .replay(replay)
+            .diagnosis(why)
+            .build());
   }
 }

@@ -33,8 +33,7 @@ record FaultTiming(
   static FaultTiming of(BlockTrace trace, long acknowledgements, long stallNs) {
     int events = trace.events().size() - 1;
     long writes = trace.writes(0, events).size();
-    long bytes =
-        trace.writes(0, events).stream().mapToLong(i -> trace.write(i).lengthBytes()).sum();
+    long bytes = trace.writtenBytes(0, events);
     return new FaultTiming(acknowledgements, writes, events - writes, bytes, stallNs);
   }
 

@@ -42,16 +42,11 @@ final class FlushEpoch {
 
   /** Returns the epochs of a trace in which data could be lost. */
   static List<FlushEpoch> of(BlockTrace trace) {
-    List<FlushEpoch> epochs = new ArrayList<>();
-    for (int i = 0; i < trace.events().size(); i++) {
-      if (!(trace.events().get(i) instanceof DeviceEvent.Write)) {
-        FlushEpoch epoch = new FlushEpoch(trace, i);
-        if (!epoch.pending.isEmpty()) {
-          epochs.add(epoch);
-        }
-      }
-    }
-    return epochs;
+    return IntStream.range(0, trace.events().size())
+        .filter(i -> !(trace.events().get(i) instanceof DeviceEvent.Write))
+        .mapToObj(i -> new FlushEpoch(trace, i))
+        .filter(epoch -> !epoch.pending.isEmpty())
+        .toList();
   }
 
   /** Returns the crash that loses everything that may be lost. */

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
-import java.util.stream.IntStream;
 import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.FileCall.Flag;
 
@@ -54,7 +53,7 @@ final class FuaCrashes {
     int from = trace.firstAfter(call.startNs());
     int end = trace.firstAfter(call.endNs());
     List<Integer> writes = trace.writes(from, end);
-    if (writes.stream().mapToLong(i -> trace.write(i).lengthBytes()).sum() != call.length()) {
+    if (trace.writtenBytes(from, end) != call.length()) {
       return; // the journal was written, too, or another thread wrote meanwhile
     }
     if (!call.has(Flag.SYNCED)) {
@@ -92,9 +91,7 @@ final class FuaCrashes {
         firstUnsynced = i;
       }
     }
-    int count = Math.min(MAX_STATES, places.size());
-    return IntStream.range(0, count)
-        .mapToObj(i -> places.get(places.size() * i / count))
+    return StateSelection.spread(MAX_STATES, places).stream()
         .flatMap(place -> suspect(place.from, place.cut, place.synced).stream())
         .toList();
   }

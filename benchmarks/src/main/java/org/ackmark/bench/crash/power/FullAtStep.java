@@ -149,11 +149,6 @@ final class FullAtStep implements DiskFault {
     return Optional.ofNullable(struck);
   }
 
-  @Override
-  public List<CrashState> states(BlockTrace trace) {
-    return List.of(CrashState.atEnd(trace, CrashState.Shape.UNMOUNTED));
-  }
-
   /** Returns true: not every step needs space. */
   @Override
   public boolean mayPassUnnoticed() {

@@ -2,7 +2,6 @@ package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.crash.lab.RunningProgram;
 
@@ -95,10 +94,5 @@ final class FullDisk implements DiskFault {
   @Override
   public boolean mayPassUnnoticed() {
     return true;
-  }
-
-  @Override
-  public List<CrashState> states(BlockTrace trace) {
-    return List.of(CrashState.atEnd(trace, CrashState.Shape.UNMOUNTED));
   }
 }

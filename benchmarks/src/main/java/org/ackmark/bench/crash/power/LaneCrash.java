@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.crash.cause.Crash;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.results.crash.CrashClass;
+import org.apache.commons.io.function.IOFunction;
 
 /**
  * Mounts a post-crash disk image on an in-memory device ({@link RecoveryLane}), so that the cause
@@ -79,7 +80,7 @@ final class LaneCrash implements Crash {
   }
 
   @Override
-  public <T> Optional<T> mount(Visit<T> visit) throws IOException {
+  public <T> Optional<T> mount(IOFunction<Path, T> visit) throws IOException {
     try {
       return Optional.of(lane.visit(player.image(state), visit));
     } catch (RecoveryLane.UnmountableException e) {

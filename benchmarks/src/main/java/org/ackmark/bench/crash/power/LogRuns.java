@@ -75,9 +75,8 @@ final class LogRuns implements FaultedRuns {
 
   @Override
   public boolean hasUntriedKind() {
-    return subject.isOurs()
-        ? rounds == 0 || (rounds == 1 && untried.contains(RunKind.CALLBACKS))
-        : rounds == 0 || (rounds == 1 && !untried.isEmpty());
+    boolean left = subject.isOurs() ? untried.contains(RunKind.CALLBACKS) : !untried.isEmpty();
+    return rounds == 0 || (rounds == 1 && left);
   }
 
   @Override
@@ -179,16 +178,10 @@ final class LogRuns implements FaultedRuns {
 
   private RecordedRun record(Start start, Load load, Surroundings surroundings)
       throws IOException, InterruptedException {
+    Recorder.Tracer tracer = tracer(start.disk);
     return harness
         .recorder()
-        .record(
-            subject,
-            start.disk,
-            start.script,
-            start.heldLsn,
-            load,
-            surroundings,
-            tracer(start.disk));
+        .record(subject, start.disk, start.script, start.heldLsn, load, surroundings, tracer);
   }
 
   private Recorder.Tracer tracer(TestedFileSystem disk) throws IOException {
@@ -208,15 +201,10 @@ final class LogRuns implements FaultedRuns {
   public CrashableRun through(FaultInjection course) throws IOException, InterruptedException {
     runs++;
     storeRuns += isTurnOfStore() ? 1 : 0;
+    TestedFileSystem disk = harness.testedFs();
     return harness
         .recorder()
-        .record(
-            subject,
-            harness.testedFs(),
-            faultedScript(),
-            faultedLoad(),
-            course,
-            tracer(harness.testedFs()));
+        .record(subject, disk, faultedScript(), faultedLoad(), course, tracer(disk));
   }
 
   private RecordScript faultedScript() {
@@ -226,14 +214,9 @@ final class LogRuns implements FaultedRuns {
   }
 
   private Load faultedLoad() {
-    return isTurnOfStore()
-        ? storeLoad()
-        : new Load(
-            RECORDS,
-            1,
-            runs % 2 == 0 && waitsForDevice() ? 64 : 8,
-            0,
-            waitsForDevice() ? 0 : PACE_NS);
+    int outstanding = runs % 2 == 0 && waitsForDevice() ? 64 : 8;
+    long paceNs = waitsForDevice() ? 0 : PACE_NS;
+    return isTurnOfStore() ? storeLoad() : new Load(RECORDS, 1, outstanding, 0, paceNs);
   }
 
   private RecordScript storeScript() {

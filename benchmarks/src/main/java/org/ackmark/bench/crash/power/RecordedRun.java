@@ -1,5 +1,6 @@
 package org.ackmark.bench.crash.power;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import org.ackmark.wal.Guarantee;
  * @param rolls the first record after each roll; null if they are unknown
  * @param chosen further crashes to test; the next run may continue from the last of them
  */
+@RecordBuilder
 record RecordedRun(
     TestedLog subject,
     TestedFileSystem testedFs,
@@ -41,7 +43,7 @@ record RecordedRun(
     List<Long> rolls,
     List<CrashState> chosen,
     RecordedCalls calls)
-    implements CrashableRun {
+    implements CrashableRun, RecordedRunBuilder.With {
   static final RecordedCalls UNTRACED =
       RecordedCalls.none("system calls are not traced in a control test");
 
@@ -66,24 +68,15 @@ record RecordedRun(
             .map(all -> all.stream().filter(number -> number > heldLsn).toList())
             .orElse(null);
     List<CrashState> states = new ArrayList<>();
-    atNs.stream()
-        .map(trace::firstAfter)
-        .forEach(cut ->
-            states.add(
-                new CrashState(CrashState.Shape.PREFIX, trace.durable(cut), cut, List.of())));
+    for (long ns : atNs) {
+      states.add(CrashState.at(trace, trace.firstAfter(ns), CrashState.Shape.PREFIX));
+    }
     states.add(CrashState.atEnd(trace, CrashState.Shape.KEPT));
-    return new RecordedRun(subject, testedFs, acks, trace, own, states, calls);
+    return withRolls(own).withChosen(states);
   }
 
   RecordedRun continuedFrom(CrashState state) {
-    return new RecordedRun(
-        subject,
-        testedFs,
-        acks,
-        trace,
-        rolls,
-        Stream.concat(chosen.stream(), Stream.of(state)).toList(),
-        calls);
+    return withChosen(Stream.concat(chosen.stream(), Stream.of(state)).toList());
   }
 
   int rollCount() {

@@ -2,7 +2,6 @@ package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.ackmark.bench.crash.killed.AcknowledgementTimes;
 import org.ackmark.bench.crash.killed.VictimRunner;
@@ -98,7 +97,7 @@ final class Recorder implements AutoCloseable {
                 acks.setDelays(late.delays());
               }
             });
-    return new RecordedRun(subject, testedFs, acks, trace, null, List.of(), calls.get());
+    return new RecordedRun(subject, testedFs, acks, trace).withCalls(calls.get());
   }
 
   /** Records a new log that is taken through a fault, until its file system is unmounted. */
@@ -131,7 +130,7 @@ final class Recorder implements AutoCloseable {
                         course.ended(log);
                       }));
             });
-    return new RecordedRun(subject, testedFs, acks, trace, null, List.of(), calls.get());
+    return new RecordedRun(subject, testedFs, acks, trace).withCalls(calls.get());
   }
 
   /** The work of other processes in a directory until the power is cut. */

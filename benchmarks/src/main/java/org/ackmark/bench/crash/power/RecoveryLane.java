@@ -10,7 +10,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import org.ackmark.bench.crash.cause.Crash.Visit;
 import org.ackmark.bench.crash.killed.SmallDiskException;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
@@ -22,6 +21,7 @@ import org.ackmark.bench.machine.device.MemoryDevice;
 import org.ackmark.bench.machine.device.MountedFileSystem;
 import org.ackmark.bench.machine.device.PagedImage;
 import org.ackmark.wal.Variant;
+import org.apache.commons.io.function.IOFunction;
 
 /**
  * An in-memory block device on which post-crash disk images are mounted and recovered, one at a
@@ -105,8 +105,7 @@ final class RecoveryLane implements AutoCloseable {
   }
 
   private static RecoveryFinding refusal(UnmountableException e, long startNs) {
-    return new RecoveryFinding(
-        0, ContentFault.REFUSED, e.getMessage(), System.nanoTime() - startNs);
+    return RecoveryFinding.refused(e.getMessage(), System.nanoTime() - startNs);
   }
 
   RecoveryFinding inspect(PagedImage state, TestedLog subject, RecordScript script)
@@ -124,12 +123,12 @@ final class RecoveryLane implements AutoCloseable {
   }
 
   /** Mounts a state, and unmounts it after the visit. */
-  <T> T visit(PagedImage state, Visit<T> visit) throws IOException {
+  <T> T visit(PagedImage state, IOFunction<Path, T> visit) throws IOException {
     device.load(state);
     MountedFileSystem volume = mount();
     try (Closeable _ = () -> unmount(volume)) {
       Files.deleteIfExists(volume.folder().resolve(TestedFileSystem.FILLER));
-      return visit.at(volume.folder().resolve(TestedFileSystem.DIRECTORY));
+      return visit.apply(volume.folder().resolve(TestedFileSystem.DIRECTORY));
     }
   }
 

@@ -107,10 +107,7 @@ final class RecoveryLanes implements AutoCloseable {
 
   /** Estimates a lane's memory: the state, and as much as the run wrote, for its recovery. */
   private static long neededBytes(BlockTrace trace) {
-    long written =
-        trace.events().stream()
-            .mapToLong(event -> event instanceof DeviceEvent.Write write ? write.lengthBytes() : 0)
-            .sum();
+    long written = trace.writtenBytes(0, trace.events().size());
     return Math.min(trace.base().sizeBytes(), trace.sizeBytes() + written);
   }
 

@@ -258,11 +258,8 @@ public record Reproducer(Note note, BlockTrace trace) {
       return found.withHole(verdict.text());
     }
     return found.detail().isEmpty()
-        ? new RecoveryFinding(
-            found.lsn(),
-            found.fault(),
-            "all %s acknowledged operations are present".formatted(verdict.ackedLsn()),
-            found.recoveryNs())
+        ? found.withDetail(
+            "all %s acknowledged operations are present".formatted(verdict.ackedLsn()))
         : found;
   }
 

@@ -35,18 +35,12 @@ final class Rolls {
     for (Path file : DirectoryTrees.files(directory)) {
       first(file).ifPresent(firsts::add);
     }
-    return firsts.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            firsts.stream()
-                .filter(record ->
-                    !script
-                        .resumptions()
-                        .contains(record.after())) // a new file at each start is no roll
-                .map(NumberedRecord::number)
-                .distinct()
-                .sorted()
-                .toList());
+    if (firsts.isEmpty()) {
+      return Optional.empty();
+    }
+    // a new file at each start is no roll
+    firsts.removeIf(record -> script.resumptions().contains(record.after()));
+    return Optional.of(firsts.stream().map(NumberedRecord::number).distinct().sorted().toList());
   }
 
   private static Optional<NumberedRecord> first(Path file) throws IOException {

@@ -3,6 +3,7 @@ package org.ackmark.bench.crash.power;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.commons.io.function.IOPredicate;
 
 /**
  * Finds a minimal set of items that causes a failure, by delta debugging (Zeller and Hildebrandt,
@@ -11,17 +12,13 @@ import java.util.List;
 final class Shrinking {
   private Shrinking() {}
 
-  @FunctionalInterface
-  interface Trial<T> {
-    boolean fails(List<T> items) throws IOException;
-  }
-
   /**
    * Returns a part of {@code items} that still causes the failure, but no longer does without any
    * one of its items. After {@code trials} trials, returns the smallest part so far.
    */
-  static <T> List<T> smallest(List<T> items, int trials, Trial<T> trial) throws IOException {
-    if (items.isEmpty() || trial.fails(List.of())) {
+  static <T> List<T> smallest(List<T> items, int trials, IOPredicate<List<T>> fails)
+      throws IOException {
+    if (items.isEmpty() || fails.test(List.of())) {
       return List.of();
     }
     List<T> failing = items;
@@ -31,7 +28,7 @@ final class Shrinking {
       int before = failing.size();
       for (int i = 0; i < parts && failing.size() == before && left > 0; i++, left--) {
         List<T> rest = without(failing, i, parts);
-        if (trial.fails(rest)) {
+        if (fails.test(rest)) {
           failing = rest;
           parts = Math.max(2, parts - 1);
         }

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,6 +18,7 @@ import org.ackmark.bench.machine.device.PagedImage;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.Diagnosis;
 import org.ackmark.results.crash.FailingState;
+import org.ackmark.results.crash.FailingStateBuilder;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.Shell;
 import org.ackmark.wal.Variant;
@@ -149,18 +149,14 @@ final class SmallestFailures {
     String repeat =
         "ackmark crash --class %s --fs %s --size %s %s %s"
             .formatted(kind.label(), fileSystem, size, option, Shell.word(log));
-    return new FailingState(
-        log,
-        kind,
-        fileSystem,
-        failure.getMessage(),
-        null,
-        "before any crash",
-        null,
-        null,
-        repeat,
-        null,
-        null);
+    return FailingStateBuilder.builder()
+        .variant(log)
+        .crashClass(kind)
+        .fileSystem(fileSystem)
+        .found(failure.getMessage())
+        .position("before any crash")
+        .replay(repeat)
+        .build();
   }
 
   private static CrashState shrunk(
@@ -195,23 +191,19 @@ final class SmallestFailures {
     BlockTrace trace = run.trace();
     int pending = trace.writes(state.from(), state.cut()).size();
     long hit = state.dropped().stream().map(Fragment::event).distinct().count();
-    return new FailingState(
-        run.log().variant(),
-        state.crashClass(),
-        run.testedFs().type().text(),
-        verdict.text(),
-        verdict.found().valid() ? verdict.found().lsn() + 1 : null,
-        String.format(
-            Locale.ROOT,
-            "before device event %d of %d, %d records acknowledged",
-            state.cut(),
-            trace.events().size(),
-            verdict.ackedLsn()),
-        "%s of %s unflushed writes intact".formatted(pending - hit, pending),
-        dropped(trace, state),
-        replay,
-        null,
-        null);
+    return FailingStateBuilder.builder()
+        .variant(run.log().variant())
+        .crashClass(state.crashClass())
+        .fileSystem(run.testedFs().type().text())
+        .found(verdict.text())
+        .lsn(verdict.found().valid() ? verdict.found().lsn() + 1 : null)
+        .position(
+            "before device event %s of %s, %s records acknowledged"
+                .formatted(state.cut(), trace.events().size(), verdict.ackedLsn()))
+        .kept("%s of %s unflushed writes intact".formatted(pending - hit, pending))
+        .dropped(dropped(trace, state))
+        .replay(replay)
+        .build();
   }
 
   private static String dropped(BlockTrace trace, CrashState state) {

@@ -82,9 +82,8 @@ final class Stall implements DiskFault {
 
   @Override
   public synchronized List<CrashState> states(BlockTrace trace) {
-    int cut = trace.firstAfter(endNs);
     return List.of(
-        new CrashState(CrashState.Shape.KEPT, trace.durable(cut), cut, List.of()),
+        CrashState.at(trace, trace.firstAfter(endNs), CrashState.Shape.KEPT),
         CrashState.atEnd(trace, CrashState.Shape.UNMOUNTED));
   }
 }

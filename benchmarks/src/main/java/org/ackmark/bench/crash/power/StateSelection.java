@@ -31,21 +31,14 @@ final class StateSelection {
 
   /** Returns at most {@code count} states, in the order of their cuts. */
   static List<Chosen> of(BlockTrace trace, int count, long seed) {
-    return spreadOver(trace, count, epoch -> epoch.states(seed));
+    return ofShapes(trace, count, seed, Set.of(CrashState.Shape.values()));
   }
 
   /** Like {@link #of}, but returns only states of these shapes. */
   static List<Chosen> ofShapes(
       BlockTrace trace, int count, long seed, Set<CrashState.Shape> shapes) {
-    return spreadOver(
-        trace,
-        count,
-        epoch ->
-            epoch.states(seed).stream().filter(state -> shapes.contains(state.shape())).toList());
-  }
-
-  private static List<Chosen> spreadOver(
-      BlockTrace trace, int count, Function<FlushEpoch, List<CrashState>> candidates) {
+    Function<FlushEpoch, List<CrashState>> candidates =
+        epoch -> epoch.states(seed).stream().filter(it -> shapes.contains(it.shape())).toList();
     List<FlushEpoch> epochs = FlushEpoch.of(trace);
     long all = epochs.stream().mapToLong(epoch -> candidates.apply(epoch).size()).sum();
     Fingerprint fingerprint = new Fingerprint(trace);
@@ -87,7 +80,7 @@ final class StateSelection {
       }
       before = acknowledged;
     }
-    List<CrashState> chosen = new ArrayList<>(spread(after));
+    List<CrashState> chosen = new ArrayList<>(spread(MAX_SUSPICIOUS, after));
     CrashState last = new FlushEpoch(trace, trace.events().size() - 1).dropped();
     chosen.add(new CrashState(CrashState.Shape.KEPT, last.from(), last.cut(), List.of()));
     chosen.add(last);
@@ -108,13 +101,14 @@ final class StateSelection {
                 epoch.cut() < last && acknowledgedAt.applyAsLong(trace.atNs(epoch.cut())) == 0)
             .map(FlushEpoch::dropped)
             .toList();
-    List<CrashState> chosen = new ArrayList<>(spread(starting));
+    List<CrashState> chosen = new ArrayList<>(spread(MAX_SUSPICIOUS, starting));
     chosen.addAll(afterAcknowledgements(trace, acknowledgedAt));
     return chosen;
   }
 
-  private static List<CrashState> spread(List<CrashState> all) {
-    int count = Math.min(MAX_SUSPICIOUS, all.size());
+  /** Returns at most {@code max} items, at even distances. */
+  static <T> List<T> spread(int max, List<T> all) {
+    int count = Math.min(max, all.size());
     return IntStream.range(0, count).mapToObj(i -> all.get(all.size() * i / count)).toList();
   }
 

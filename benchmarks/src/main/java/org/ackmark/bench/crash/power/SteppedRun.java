@@ -47,7 +47,7 @@ record SteppedRun(DriverRun run, List<CrashState> states, Optional<Gap> gap) {
         syncedNs.stream()
             .map(trace::firstAfter)
             .distinct()
-            .map(cut -> new CrashState(CrashState.Shape.KEPT, trace.durable(cut), cut, List.of()))
+            .map(cut -> CrashState.at(trace, cut, CrashState.Shape.KEPT))
             .toList();
 
     return new SteppedRun(run.pausedFor(pausedNs.get()), states, gap.get());

@@ -11,6 +11,7 @@ import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashControl;
 import org.ackmark.results.crash.FailingState;
+import org.ackmark.results.crash.FailingStateBuilder;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.wal.Guarantee;
@@ -67,18 +68,15 @@ record FaultLab(long seed) implements Lab<TestedLog> {
   }
 
   private FailingState failure(FaultTrial.Result result) {
-    return new FailingState(
-        result.log(),
-        CrashClass.SIMULATED,
-        SimulatedLab.FILE_SYSTEM,
-        result.seen(),
-        result.verdict().found().lsn() + 1,
-        result.fault().label(),
-        null,
-        null,
-        "ackmark crash --class simulated --variant " + result.log() + " --seed " + seed,
-        null,
-        null);
+    return FailingStateBuilder.builder()
+        .variant(result.log())
+        .crashClass(CrashClass.SIMULATED)
+        .fileSystem(SimulatedLab.FILE_SYSTEM)
+        .found(result.seen())
+        .lsn(result.verdict().found().lsn() + 1)
+        .position(result.fault().label())
+        .replay("ackmark crash --class simulated --variant " + result.log() + " --seed " + seed)
+        .build();
   }
 
   private static List<FaultTrial.Result> of(FaultScenario fault, List<FaultTrial.Result> results) {

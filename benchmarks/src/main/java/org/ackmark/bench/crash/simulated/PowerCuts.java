@@ -26,17 +26,9 @@ import org.ackmark.results.crash.LogInRun;
  * show only the newest result, so repeating the simulation could hide a more thorough result or a
  * known durability violation.
  */
-public final class PowerCuts {
+public record PowerCuts(Recording recording, Lab<TestedLog> lab) {
   /** The directory, in a run, of the states in which a log broke its guarantee. */
   public static final String FAILED = "failed";
-
-  private final Recording recording;
-  private final Lab<TestedLog> lab;
-
-  public PowerCuts(Recording recording, Lab<TestedLog> lab) {
-    this.recording = recording;
-    this.lab = lab;
-  }
 
   /**
    * Simulates each built-in log with this budget, and stores the results in the run. Blocks

@@ -34,9 +34,8 @@ record RecordSizes(
 
   private static final int INCARNATIONS = 3;
   private static final int RECORDS = 160; // some segments; more tests find more than longer ones
-  private static final int[] VALUE_BYTES = {
-    64, 64, 400
-  }; // 400 soon fills the buffer and the segments
+  // 400 soon fills the buffer and the segments
+  private static final int[] VALUE_BYTES = {64, 64, 400};
 
   /** Returns a random scale for a log from {@link SimulatedLab#small}. */
   static RecordSizes any(TestedLog small, SplittableRandom random) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.ackmark.wal.format.BadHeaderException;
 import org.ackmark.wal.format.EntryType;
 import org.ackmark.wal.format.SegmentHeader;
@@ -89,11 +90,6 @@ final class SegmentEntries {
   }
 
   boolean hold(long lsn, long lastLsn) {
-    for (long each = lsn + 1; each <= lastLsn; each++) {
-      if (!records.contains(each)) {
-        return false;
-      }
-    }
-    return true;
+    return LongStream.rangeClosed(lsn + 1, lastLsn).allMatch(records::contains);
   }
 }

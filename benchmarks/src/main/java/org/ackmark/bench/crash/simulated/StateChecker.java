@@ -96,13 +96,8 @@ final class StateChecker {
    * Records a log that failed on a disk without faults, which is as bad as one that does not open.
    */
   void addFailure(CrashedDisk state, IOException failure) {
-    RecoveryFinding found =
-        new RecoveryFinding(
-            0,
-            ContentFault.REFUSED,
-            "the log failed although no disk fault was injected: " + failure.getMessage(),
-            0);
-    addFault(state, found);
+    String error = "the log failed although no disk fault was injected: " + failure.getMessage();
+    addFault(state, RecoveryFinding.refused(error, 0).withError(failure.getMessage()));
   }
 
   private void addFault(CrashedDisk state, RecoveryFinding found) {

@@ -243,13 +243,10 @@ final class StoreLoad {
         Stream.of(laggards, failing, order)
             .flatMap(List::stream)
             .distinct()
-            .forEach(it ->
-                rebooted.put(
-                    it,
-                    disks
-                        .get(it)
-                        .crashLosingAll(
-                            failing.contains(it) ? CrashClass.POWER : CrashClass.PROCESS)));
+            .forEach(it -> {
+              CrashClass crash = failing.contains(it) ? CrashClass.POWER : CrashClass.PROCESS;
+              rebooted.put(it, disks.get(it).crashLosingAll(crash));
+            });
         crashes.add(new StoreCrash(Failure.MACHINE, needed, rebooted));
       }
     }

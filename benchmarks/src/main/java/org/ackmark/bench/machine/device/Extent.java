@@ -40,8 +40,7 @@ public record Extent(long fileOffset, long deviceOffset, long lengthBytes, boole
    * @throws IOException if the file can't be opened, or its file system does not report extents
    */
   public static List<Extent> of(Path file) throws IOException {
-    int fd = SystemCalls.open(file.toString(), SystemCalls.O_RDONLY);
-    SystemCalls.checked(fd, "open " + file);
+    int fd = SystemCalls.openOrThrow(file.toString(), SystemCalls.O_RDONLY);
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment map = arena.allocate(HEADER_BYTES + (long) BATCH * EXTENT_BYTES, Long.BYTES);
       List<Extent> extents = new ArrayList<>();

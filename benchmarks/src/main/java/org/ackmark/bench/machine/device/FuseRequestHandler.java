@@ -170,9 +170,7 @@ final class FuseRequestHandler {
   /** Writes a {@code struct fuse_attr}. */
   private void attributes(long node, ByteBuffer answer, int at) throws IOException {
     long size = node == ROOT ? 0 : images.at(node).sizeBytes();
-    for (int i = 0; i < ATTRIBUTES_BYTES; i += 8) {
-      answer.putLong(at + i, 0);
-    }
+    answer.put(at, new byte[ATTRIBUTES_BYTES]);
     answer.putLong(at, node);
     answer.putLong(at + 8, size);
     answer.putLong(at + 16, size / 512);
@@ -199,8 +197,6 @@ final class FuseRequestHandler {
   }
 
   private static void clear(ByteBuffer answer, int length) {
-    for (int i = 0; i < length; i += 8) {
-      answer.putLong(ANSWER_BODY + i, 0);
-    }
+    answer.put(ANSWER_BODY, new byte[length]);
   }
 }

@@ -50,8 +50,7 @@ final class FuseServer implements AutoCloseable {
    * Mounts {@code images} at a new directory. The mount table shows {@code source} as its source.
    */
   static FuseServer mount(String source, Path folder, Images images) throws IOException {
-    int fd = SystemCalls.open("/dev/fuse", SystemCalls.O_RDWR);
-    SystemCalls.checked(fd, "open /dev/fuse");
+    int fd = SystemCalls.openOrThrow("/dev/fuse", SystemCalls.O_RDWR);
     Files.createDirectories(folder);
     String options =
         "fd=" + fd + ",rootmode=40000,user_id=0,group_id=0,max_read=" + FuseFormat.DATA_BYTES;

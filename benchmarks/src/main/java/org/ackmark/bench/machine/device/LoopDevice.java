@@ -64,14 +64,14 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
   }
 
   static LoopDevice over(int backingFd, int flags, Configuration configuration) throws IOException {
-    int control = open("/dev/loop-control");
+    int control = SystemCalls.openOrThrow("/dev/loop-control", SystemCalls.O_RDWR);
     try {
       for (int i = 0; i < TRIES; i++) {
         long number =
             SystemCalls.checked(
                 SystemCalls.ioctl(control, LOOP_CTL_GET_FREE, 0), "get a free loop device");
         Path path = node(number);
-        int fd = open(path.toString());
+        int fd = SystemCalls.openOrThrow(path.toString(), SystemCalls.O_RDWR);
         int result = configuration.of(fd, backingFd, flags | AUTOCLEAR);
         if (result == 0) {
           return new LoopDevice(path, fd);
@@ -173,11 +173,6 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
       SystemCalls.ioctl(fd, LOOP_CLR_FD, 0);
     }
     return result;
-  }
-
-  private static int open(String path) throws IOException {
-    int fd = SystemCalls.open(path, SystemCalls.O_RDWR);
-    return (int) SystemCalls.checked(fd, "open " + path);
   }
 
   /**

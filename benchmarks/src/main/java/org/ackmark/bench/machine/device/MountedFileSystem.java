@@ -103,8 +103,7 @@ public final class MountedFileSystem implements AutoCloseable {
    * @throws IOException on btrfs, which does not support it
    */
   public void shutDown() throws IOException {
-    int fd = SystemCalls.open(folder.toString(), SystemCalls.O_RDONLY);
-    SystemCalls.checked(fd, "open " + folder);
+    int fd = SystemCalls.openOrThrow(folder.toString(), SystemCalls.O_RDONLY);
     try (Arena arena = Arena.ofConfined()) {
       long flags = arena.allocateFrom(JAVA_INT, NO_LOG_FLUSH).address();
       SystemCalls.checked(SystemCalls.ioctl(fd, SHUTDOWN, flags), "shut down " + folder);

@@ -125,6 +125,10 @@ public final class SystemCalls {
     return (int) call(OPEN, path, flags | O_CLOEXEC, 0);
   }
 
+  static int openOrThrow(String path, int flags) throws IOException {
+    return (int) checked(open(path, flags), "open " + path);
+  }
+
   public static int close(int fd) {
     return (int) call(CLOSE, fd);
   }

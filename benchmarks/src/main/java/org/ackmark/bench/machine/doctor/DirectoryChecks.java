@@ -41,13 +41,11 @@ final class DirectoryChecks {
   }
 
   private static Symptom room(ExaminedMachine s) {
-    Optional<DirectoryException> small = s.unusable().filter(e -> e.reason() == Reason.TOO_SMALL);
-    return small
+    String needed = Quantities.size(s.options().requiredBytes()) + " needed";
+    return s.unusable()
+        .filter(e -> e.reason() == Reason.TOO_SMALL)
         .map(e -> refusal("not enough disk space for the run", e))
-        .orElseGet(() -> {
-          String needed = Quantities.size(s.options().requiredBytes()) + " needed";
-          return Symptom.fine("enough disk space for the run", needed);
-        });
+        .orElse(Symptom.fine("enough disk space for the run", needed));
   }
 
   private static Symptom refusal(String title, DirectoryException e) {

@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.results.environment.NetworkInterface;
 
@@ -32,9 +32,8 @@ final class NetworkChecks {
     return s.machine().networkInterfaces().stream().filter(NetworkInterface::physical).toList();
   }
 
-  private static List<NetworkInterface> physical(
-      ExaminedMachine s, Predicate<NetworkInterface> which) {
-    return physical(s).stream().filter(which).toList();
+  private static Stream<NetworkInterface> notDown(ExaminedMachine s) {
+    return physical(s).stream().filter(each -> !isDown(each));
   }
 
   private static String names(List<NetworkInterface> interfaces) {
@@ -81,7 +80,7 @@ final class NetworkChecks {
 
   private static Symptom fast(ExaminedMachine s) {
     List<NetworkInterface> half =
-        physical(s, each -> !isDown(each) && "half".equals(each.link().duplex()));
+        notDown(s).filter(each -> "half".equals(each.link().duplex())).toList();
     if (!half.isEmpty()) {
       return Symptom.warning(
           "a link is half duplex: requests and replies collide",
@@ -89,8 +88,7 @@ final class NetworkChecks {
           "enable auto-negotiation at both ends, or set both to full duplex");
     }
     List<NetworkInterface> slow =
-        physical(
-            s, each -> !isDown(each) && each.speedMbps() != null && each.speedMbps() < MIN_MBPS);
+        notDown(s).filter(each -> each.speedMbps() != null && each.speedMbps() < MIN_MBPS).toList();
     return slow.isEmpty()
         ? Symptom.fine("link speed", "no link reports less than " + MIN_MBPS + " Mbit/s")
         : Symptom.warning(
@@ -113,9 +111,7 @@ final class NetworkChecks {
 
   private static Symptom packets(ExaminedMachine s) {
     List<NetworkInterface> small =
-        physical(
-            s,
-            each -> !isDown(each) && each.mtuBytes() != null && each.mtuBytes() < USUAL_MTU_BYTES);
+        notDown(s).filter(it -> it.mtuBytes() != null && it.mtuBytes() < USUAL_MTU_BYTES).toList();
     long loopback = s.number("loopbackMtuBytes").orElse(0L);
     if (loopback > 0 && loopback < LOOPBACK_MTU_BYTES) {
       return Symptom.note(

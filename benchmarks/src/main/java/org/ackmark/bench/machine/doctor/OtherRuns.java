@@ -78,10 +78,8 @@ final class OtherRuns {
    * the same inode, and another user's descriptors can't be read.
    */
   private static boolean mayHaveOpen(long pid, Path file, KernelFiles files) {
-    Path descriptors = files.proc().resolve(pid + "/fd");
-    List<String> open = KernelFiles.names(descriptors);
-    return open.isEmpty()
-        || open.stream().anyMatch(each -> isSame(descriptors.resolve(each), file));
+    List<Path> open = KernelFiles.entries(files.proc().resolve(pid + "/fd")).toList();
+    return open.isEmpty() || open.stream().anyMatch(descriptor -> isSame(descriptor, file));
   }
 
   private static boolean isSame(Path descriptor, Path file) {

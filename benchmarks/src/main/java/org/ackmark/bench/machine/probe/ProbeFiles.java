@@ -2,8 +2,6 @@ package org.ackmark.bench.machine.probe;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.machine.PageCache;
 import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
@@ -135,9 +133,7 @@ final class ProbeFiles implements AutoCloseable {
   }
 
   private void deleteAll() throws IOException {
-    List<String> ours = new ArrayList<>(disk.list());
-    ours.removeIf(name -> !name.startsWith(prefix));
-    for (String name : ours) {
+    for (String name : disk.list().stream().filter(each -> each.startsWith(prefix)).toList()) {
       disk.delete(name);
     }
     disk.sync();

@@ -1,5 +1,6 @@
 package org.ackmark.bench.machine.probe;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
 import org.ackmark.bench.scenario.Bursts;
 import org.ackmark.bench.scenario.SizeMix;
@@ -21,6 +22,7 @@ import org.ackmark.wal.io.FileMethod;
  * @param threads number of writer threads, each with its own file
  * @param variation how its steps differ in size and over time
  */
+@RecordBuilder
 public record WriteStream(
     FileMethod method,
     Blocks blocks,
@@ -30,7 +32,8 @@ public record WriteStream(
     long fourthBytes,
     long writes,
     int threads,
-    Variation variation) {
+    Variation variation)
+    implements WriteStreamBuilder.With {
   /** The number of steps after which their sizes repeat. */
   public static final int CYCLE = 4;
 
@@ -68,16 +71,10 @@ public record WriteStream(
   /** Returns the same bytes per second in steps that are {@code factor} times as large. */
   public WriteStream grouped(int factor) {
     long bytes = Math.round(meanBytes() * factor);
-    return new WriteStream(
-        method,
-        blocks,
-        synced,
-        stepsPerSecond / factor,
-        bytes,
-        bytes,
-        writes,
-        threads,
-        Variation.NONE);
+    return withStepsPerSecond(stepsPerSecond / factor)
+        .withUsualBytes(bytes)
+        .withFourthBytes(bytes)
+        .withVariation(Variation.NONE);
   }
 
   /** Returns the size of all its files that exist at the same time. */

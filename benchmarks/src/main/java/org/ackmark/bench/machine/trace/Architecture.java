@@ -3,22 +3,18 @@ package org.ackmark.bench.machine.trace;
 import java.util.Map;
 import java.util.Optional;
 
-/** The system call numbers and open flags that differ between CPU architectures. */
-enum Architecture {
-  X86_64(1, 18, 0x4000, 0x10000),
-  ARM64(64, 68, 0x10000, 0x4000);
-
-  @SuppressWarnings("ImmutableEnumChecker") // the map is unmodifiable
-  private final Map<Long, String> callsWithBytes;
-
-  private final int direct;
-  private final int directory;
-
-  Architecture(long write, long pwrite, int direct, int directory) {
-    this.callsWithBytes = Map.of(write, "write", pwrite, "pwrite64");
-    this.direct = direct;
-    this.directory = directory;
-  }
+/**
+ * The system call numbers and open flags that differ between CPU architectures.
+ *
+ * @param callsWithBytes the calls whose own events would hold the bytes that are written, by number
+ * @param direct {@code O_DIRECT}
+ * @param directory {@code O_DIRECTORY}
+ */
+record Architecture(Map<Long, String> callsWithBytes, int direct, int directory) {
+  static final Architecture X86_64 =
+      new Architecture(Map.of(1L, "write", 18L, "pwrite64"), 0x4000, 0x10000);
+  static final Architecture ARM64 =
+      new Architecture(Map.of(64L, "write", 68L, "pwrite64"), 0x10000, 0x4000);
 
   /** Returns the architecture for an {@code os.arch} value; empty if it is unsupported. */
   static Optional<Architecture> named(String name) {
@@ -27,20 +23,5 @@ enum Architecture {
       case "aarch64" -> Optional.of(ARM64);
       default -> Optional.empty();
     };
-  }
-
-  /** Returns the calls whose own events would hold the bytes that are written, by number. */
-  Map<Long, String> callsWithBytes() {
-    return callsWithBytes;
-  }
-
-  /** Returns {@code O_DIRECT}. */
-  int direct() {
-    return direct;
-  }
-
-  /** Returns {@code O_DIRECTORY}. */
-  int directory() {
-    return directory;
   }
 }

@@ -88,11 +88,8 @@ final class CpuBuffers {
   private long sum(Pattern counters, Path cpu) throws IOException {
     try (InputStream stats = new FileInputStream(cpu.resolve("stats").toFile())) {
       int length = Math.max(0, stats.read(page)); // a second read would see other numbers
-      long sum = 0;
-      for (Matcher m = counters.matcher(new String(page, 0, length, US_ASCII)); m.find(); ) {
-        sum += Long.parseLong(m.group(1));
-      }
-      return sum;
+      Matcher found = counters.matcher(new String(page, 0, length, US_ASCII));
+      return found.results().mapToLong(counter -> Long.parseLong(counter.group(1))).sum();
     }
   }
 }

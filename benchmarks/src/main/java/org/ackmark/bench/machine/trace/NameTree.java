@@ -1,9 +1,8 @@
 package org.ackmark.bench.machine.trace;
 
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import org.ackmark.bench.machine.trace.Name.Place;
 
@@ -28,7 +27,8 @@ final class NameTree {
 
   private final int maxNames;
   private final Examiner examiner; // null if there is none
-  private final Map<Place, Name> names = new LinkedHashMap<>(16, 0.75f, true); // by last use
+  // ordered by last use
+  private final SequencedMap<Place, Name> names = new LinkedHashMap<>(16, 0.75f, true);
   private final Set<Place> vacated = new LinkedHashSet<>(); // oldest first; only with an examiner
   private final Name root = new Name(null, "/", new Inode(1));
   private final Name output = new Name(null, "", new Inode(0));
@@ -249,9 +249,7 @@ final class NameTree {
     names.put(name.place, name);
     vacated.remove(name.place);
     if (names.size() > maxNames) {
-      Iterator<Name> byAge = names.values().iterator();
-      Name oldest = byAge.next();
-      byAge.remove();
+      Name oldest = names.pollFirstEntry().getValue();
       oldest.folder().inode.complete = false;
       forgotten += oldest.inode.reported ? 1 : 0;
     }

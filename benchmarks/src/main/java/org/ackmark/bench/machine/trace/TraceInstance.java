@@ -43,7 +43,7 @@ final class TraceInstance implements AutoCloseable {
   private final Map<String, EventFormat> events = new LinkedHashMap<>();
   private final Path folder;
   private final Optional<InstanceRemover> remover;
-  private final List<Path> cpus = new ArrayList<>();
+  private final List<Path> cpus;
   private final CpuBuffers buffers;
   private OutputStream lifeline; // null until the instance is configured
   private int followed; // the thread whose children are traced; 0 if there is none
@@ -64,8 +64,7 @@ final class TraceInstance implements AutoCloseable {
     PageDecoder decoder = new PageDecoder(events.values(), architecture);
     folder = tracefs.newInstance();
     remover = InstanceRemover.start(folder);
-    Path perCpu = folder.resolve("per_cpu");
-    KernelFiles.names(perCpu).forEach(name -> cpus.add(perCpu.resolve(name)));
+    cpus = KernelFiles.entries(folder.resolve("per_cpu")).toList();
     buffers = new CpuBuffers(cpus, decoder, MAX_HELD_EVENTS);
   }
 

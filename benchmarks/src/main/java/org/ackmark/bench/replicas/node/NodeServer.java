@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +26,7 @@ import org.ackmark.quorum.net.Service;
 import org.ackmark.quorum.register.RegisterCodec;
 import org.ackmark.quorum.tcp.Admission;
 import org.ackmark.quorum.tcp.Incidents;
+import org.ackmark.quorum.tcp.Secret;
 import org.ackmark.quorum.tcp.TcpNetwork;
 import org.ackmark.quorum.tcp.TcpOptions;
 import org.ackmark.results.environment.Environment;
@@ -198,5 +200,14 @@ public final class NodeServer implements AutoCloseable {
     byte[] random = new byte[32];
     new SecureRandom().nextBytes(random);
     return HexFormat.of().formatHex(random);
+  }
+
+  /** Reads the secret from a file or, if that is null, from {@link #SECRET_VARIABLE}. */
+  public static Optional<Secret> secret(Path file) throws IOException {
+    if (file != null) {
+      return Optional.of(Secret.in(file));
+    }
+    String text = System.getenv(SECRET_VARIABLE);
+    return text == null || text.isBlank() ? Optional.empty() : Optional.of(Secret.of(text));
   }
 }

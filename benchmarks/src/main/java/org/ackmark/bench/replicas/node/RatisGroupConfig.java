@@ -47,10 +47,6 @@ public record RatisGroupConfig(RatisSync sync, String group, List<String> addres
     return new RatisGroupConfig(sync, group.name(), addresses);
   }
 
-  private RatisGroup members() {
-    return RatisGroup.of(group, addresses);
-  }
-
   /** Starts the replica with that number, and recovers it if there are files in the directory. */
   RunningReplica open(NodeId node, Path folder) throws IOException {
     return running(start(node, folder));
@@ -60,7 +56,7 @@ public record RatisGroupConfig(RatisSync sync, String group, List<String> addres
   public RatisReplica start(NodeId node, Path folder) throws IOException {
     RatisOptions options =
         RatisOptions.DEFAULTS.withSync(sync).withElection(ELECTION).withoutNotes();
-    return RatisReplica.open(members(), node.number(), folder, options);
+    return RatisReplica.open(RatisGroup.of(group, addresses), node.number(), folder, options);
   }
 
   /** Returns a wrapper that exposes the replica's counters and closes the replica. */

@@ -87,9 +87,7 @@ public final class Layouts {
 
   /** Returns the places of the leader, and then the outages. */
   public List<Layout> all() {
-    List<Layout> all = new ArrayList<>(leaders());
-    all.addAll(outages());
-    return all;
+    return Stream.concat(leaders().stream(), outages().stream()).toList();
   }
 
   /** Returns whether W replicas are left, whichever zone is down. */

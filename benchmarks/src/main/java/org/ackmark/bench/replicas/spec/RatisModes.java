@@ -15,10 +15,6 @@ import org.ackmark.wal.Level;
  */
 public record RatisModes(RatisSync sync, RatisReads reads) {
 
-  public static RatisModes of(RatisSync sync) {
-    return new RatisModes(sync, RatisReads.LINEARIZABLE);
-  }
-
   /** Returns the safest kind of sync that acknowledges at a level. */
   public static RatisSync safest(Level level) {
     return Arrays.stream(RatisSync.values())

@@ -186,7 +186,7 @@ public record Replication(
 
   /** Returns a copy whose replicas are placed in zones; null for none. */
   public Replication in(Layout layout) {
-    return new Replication(protocol, quorum, placement, link.in(layout), fault, ratis, hedge);
+    return withLink(link.in(layout));
   }
 
   /** Returns the zones of the replicas as results store them; empty if they have none. */
@@ -195,13 +195,7 @@ public record Replication(
   }
 
   public Replication at(Level level) {
-    Quorum other = new Quorum(quorum.n(), quorum.r(), quorum.w(), level);
-    return new Replication(protocol, other, placement, link, fault, ratis, hedge);
-  }
-
-  /** Returns a copy with hedged reads; {@code value} must not be null. */
-  public Replication hedged(Hedge value) {
-    return new Replication(protocol, quorum, placement, link, fault, ratis, value);
+    return withQuorum(new Quorum(quorum.n(), quorum.r(), quorum.w(), level));
   }
 
   /** Returns whether reads can be hedged: only those of registers with R below N. */

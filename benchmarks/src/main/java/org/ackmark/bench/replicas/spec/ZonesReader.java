@@ -1,7 +1,5 @@
 package org.ackmark.bench.replicas.spec;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
@@ -21,8 +19,6 @@ import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.input.YamlNode.Scalar;
 import org.ackmark.bench.input.YamlReader;
 import org.ackmark.quorum.Quorum;
-import org.apache.commons.io.IOUtils;
-import org.apache.commons.io.function.Uncheck;
 
 /**
  * Parses and validates the YAML file that defines availability zones. Errors are thrown as a {@link
@@ -81,7 +77,7 @@ final class ZonesReader {
    */
   static Zones named(String name, Path directory, SourceLocation place) {
     if (EXAMPLES.contains(name)) {
-      return zones(YamlReader.read(name + ".yaml", NOUN, example(name)));
+      return zones(YamlReader.bundled(ZonesReader.class, name + ".yaml", NOUN));
     }
     Path file = directory.resolve(name);
     if (name.isBlank() || !Files.exists(file)) {
@@ -97,11 +93,6 @@ final class ZonesReader {
     return Hosts.read(file)
         .zones()
         .orElseThrow(() -> new UsageException(mapping.place(), "no host has a 'zone'"));
-  }
-
-  private static String example(String name) {
-    return Uncheck.get(
-        () -> IOUtils.toString(ZonesReader.class.getResource(name + ".yaml"), UTF_8));
   }
 
   private static Zones zones(Mapping mapping) {
@@ -125,7 +116,7 @@ final class ZonesReader {
 
   private static List<String> replicas(Fields fields) {
     List<String> replicas = new ArrayList<>();
-    for (YamlNode item : Fields.items(REPLICAS, fields.requiredNode(REPLICAS))) {
+    for (YamlNode item : fields.requiredItems(REPLICAS)) {
       replicas.add(distinct(name(REPLICAS, item, NAME), replicas, item.place()));
     }
     if (replicas.size() < 2 || replicas.size() > Quorum.MOST_REPLICAS) {
@@ -155,7 +146,7 @@ final class ZonesReader {
   }
 
   private static Set<String> ends(Fields link, List<String> replicas) {
-    List<YamlNode> ends = Fields.items(BETWEEN, link.requiredNode(BETWEEN));
+    List<YamlNode> ends = link.requiredItems(BETWEEN);
     if (ends.size() != 2) {
       throw new UsageException(
           link.placeOf(BETWEEN),

@@ -2,9 +2,9 @@ package org.ackmark.bench.replicas.ssh;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ackmark.bench.process.Tool;
 import org.ackmark.bench.process.ToolException;
 
@@ -57,8 +57,6 @@ public record Ssh(List<String> command, Duration loginTimeout) {
   }
 
   private List<String> with(String... words) {
-    List<String> all = new ArrayList<>(command);
-    all.addAll(List.of(words));
-    return all;
+    return Stream.concat(command.stream(), Stream.of(words)).toList();
   }
 }

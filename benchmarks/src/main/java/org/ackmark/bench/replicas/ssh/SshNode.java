@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -51,11 +50,9 @@ public final class SshNode implements AutoCloseable {
    */
   public static SshNode listed(Ssh ssh, Host host, String secretFile)
       throws IOException, InterruptedException {
-    List<String> call = new ArrayList<>();
-    call.addAll(List.of("serve", newFolder(host), RemoteShell.program(host.command())));
-    call.addAll(arguments(host));
-    call.addAll(List.of("--secret-file", path(secretFile)));
-    return start(ssh, host, call);
+    String program = RemoteShell.program(host.command());
+    String secret = "--secret-file " + path(secretFile);
+    return start(ssh, host, List.of("serve", newFolder(host), program, arguments(host), secret));
   }
 
   /**
@@ -65,9 +62,8 @@ public final class SshNode implements AutoCloseable {
    */
   static SshNode copied(Ssh ssh, Host host, String build, String secret)
       throws IOException, InterruptedException {
-    List<String> call = new ArrayList<>();
-    call.addAll(List.of("serve_build", quoted(build), quoted(secret), newFolder(host)));
-    call.addAll(arguments(host));
+    List<String> call =
+        List.of("serve_build", quoted(build), quoted(secret), newFolder(host), arguments(host));
     return start(ssh, host, call);
   }
 
@@ -77,7 +73,7 @@ public final class SshNode implements AutoCloseable {
   }
 
   /** Passes an address, because a host may know its own name as 127.0.1.1, or not at all. */
-  private static List<String> arguments(Host host) {
+  private static String arguments(Host host) {
     String address =
         NodeAddress.lookUp(host.host()).stream()
             .findFirst()
@@ -85,7 +81,7 @@ public final class SshNode implements AutoCloseable {
             .orElse("0.0.0.0")
             .replaceFirst("%.*", ""); // names an interface of this machine
     String listen = (address.contains(":") ? "[" + address + "]" : address) + ":" + host.port();
-    return List.of("quorum node --for-one-run --id " + host.id(), "--listen", quoted(listen));
+    return "quorum node --for-one-run --id " + host.id() + " --listen " + quoted(listen);
   }
 
   private static SshNode start(Ssh ssh, Host host, List<String> call)
@@ -110,7 +106,8 @@ public final class SshNode implements AutoCloseable {
     List<String> errors = shell.errors();
     String all = String.join(" ", errors);
     String node = "node %s on %s".formatted(Names.node(host.id()), host.ssh());
-    if (all.contains("unknown option '--for-one-run'")) {
+    if (all.contains(
+        "unknown option '--for-one-run'")) { // the words of a release, which can't change
       throw new UsageException(
           node + " is an older build of ackmark; install this build there, or use --ssh");
     }

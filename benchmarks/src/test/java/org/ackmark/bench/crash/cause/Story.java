@@ -21,6 +21,7 @@ import org.ackmark.bench.machine.trace.FileCall.Flag;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 import org.ackmark.bench.machine.trace.RecordedCalls;
 import org.ackmark.results.crash.Diagnosis;
+import org.apache.commons.io.function.IOFunction;
 
 /** A made-up run: its calls one after another, and the files that its crashes leave. */
 final class Story {
@@ -219,9 +220,9 @@ final class Story {
     }
 
     @Override
-    public <T> Optional<T> mount(Visit<T> visit) throws IOException {
+    public <T> Optional<T> mount(IOFunction<Path, T> visit) throws IOException {
       Map<Path, byte[]> before = contents();
-      T result = visit.at(files);
+      T result = visit.apply(files);
       Map<Path, byte[]> after = contents();
       for (Path file : after.keySet()) {
         if (!before.containsKey(file)) {

@@ -168,8 +168,7 @@ class DiskFaultIT {
     DriverRuns hanging =
         new DriverRuns(
             new RehearsedDriver(late, false),
-            runs.recorder(),
-            runs.tracer(),
+            runs.harness(),
             runs.prepared(),
             runs.preparedFiles(),
             runs.held(),

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.quorum.Quorum;
+import org.ackmark.quorum.ratis.RatisReads;
 import org.ackmark.quorum.ratis.RatisSync;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
@@ -75,7 +76,7 @@ class ReplicationTest {
         Placement.ONE_PROCESS,
         Link.PLAIN,
         Fault.NONE,
-        RatisModes.of(sync),
+        new RatisModes(sync, RatisReads.LINEARIZABLE),
         null);
   }
 

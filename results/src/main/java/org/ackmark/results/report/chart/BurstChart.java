@@ -1,7 +1,7 @@
 package org.ackmark.results.report.chart;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.BackgroundUse;
 import org.ackmark.results.Breakdown;
@@ -105,24 +105,17 @@ final class BurstChart extends Chart<BackgroundComparison> {
     BackgroundUse use = place.typical().breakdown().background();
     for (BackgroundUse.Burst burst : use == null ? List.<BackgroundUse.Burst>of() : use.bursts()) {
       double left = plot.x(burst.startNs() / NS_PER_SECOND);
-      canvas.box(
-          "burst",
-          left,
-          plot.frame().top(),
-          plot.x(burst.endNs() / NS_PER_SECOND) - left,
-          plot.frame().height());
+      double right = plot.x(burst.endNs() / NS_PER_SECOND);
+      canvas.box("burst", left, plot.frame().top(), right - left, plot.frame().height());
     }
     Breakdown.Timeline steps = timeline(place);
-    List<Spot> spots =
-        IntStream.range(0, steps.maxNs().size())
-            .filter(i -> steps.maxNs().get(i) > 0)
-            .mapToObj(i ->
-                new Spot(
-                    (i + 0.5) * steps.stepNs() / NS_PER_SECOND,
-                    steps.maxNs().get(i).doubleValue(),
-                    false,
-                    null))
-            .toList();
+    List<Spot> spots = new ArrayList<>();
+    for (int i = 0; i < steps.maxNs().size(); i++) {
+      double ns = steps.maxNs().get(i).doubleValue();
+      if (ns > 0) {
+        spots.add(new Spot((i + 0.5) * steps.stepNs() / NS_PER_SECOND, ns, false, null));
+      }
+    }
     plot.up(Quantities::exactTime).across(Quantities::plain, "seconds");
     plot.line("", new SeriesStyle(place.place() == BackgroundPlace.ALONE ? 0 : 1), " thin", spots);
   }

@@ -1,5 +1,6 @@
 package org.ackmark.results.report.chart;
 
+import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
@@ -52,15 +53,13 @@ final class DriftChart extends Chart<DriftChart.Data> {
     }
 
     void draw(Plot plot, String name, int index, String dash, Function<ProbePoint, Double> ns) {
-      List<Spot> spots =
-          probes.stream()
-              .filter(probe -> ns.apply(probe) != null)
-              .map(probe -> {
-                String time = Quantities.time(ns.apply(probe));
-                String tooltip = name + " " + place(probe) + ": " + time;
-                return new Spot(probe.block(), ns.apply(probe), false, tooltip);
-              })
-              .toList();
+      List<Spot> spots = new ArrayList<>();
+      for (ProbePoint probe : probes) {
+        if (ns.apply(probe) != null) {
+          String tooltip = name + " " + place(probe) + ": " + Quantities.time(ns.apply(probe));
+          spots.add(new Spot(probe.block(), ns.apply(probe), false, tooltip));
+        }
+      }
       plot.line(name, new SeriesStyle(index), dash, spots);
     }
 

@@ -198,10 +198,9 @@ final class FaultChart extends Chart<FaultChart.Panel> {
           lines.add(new Line(course.block(), phase.words, rate, highest(slices)));
         }
       }
-      course
-          .slices()
-          .forEach(slice ->
-              lines.add(new Line(course.block(), span(slice), slice.perSecond(), p99(slice))));
+      for (Interval slice : course.slices()) {
+        lines.add(new Line(course.block(), span(slice), slice.perSecond(), p99(slice)));
+      }
     }
     return Columns.of(lines)
         .text("point", _ -> panel.title())

@@ -5,12 +5,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Effect;
+import org.ackmark.results.compare.EffectCells;
 import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.svg.Frame;
 import org.ackmark.results.report.svg.Labels;
@@ -185,11 +187,9 @@ final class ForestChart extends Chart<ForestChart.Panel> {
     if (panels.size() == 1 && rows(panels).noneMatch(row -> row.effect.verdict() != null)) {
       return "";
     }
-    return String.join(
-        " ",
-        panels.stream()
-            .map(panel -> Words.sentence(panel.title) + ": " + panel.conclusion + ".")
-            .toList());
+    return panels.stream()
+        .map(panel -> Words.sentence(panel.title) + ": " + panel.conclusion + ".")
+        .collect(Collectors.joining(" "));
   }
 
   @Override
@@ -197,9 +197,8 @@ final class ForestChart extends Chart<ForestChart.Panel> {
     return Columns.of(panel.rows)
         .text("point", Row::name)
         .text("metric", row -> row.effect.metric())
-        .number("base", row -> Quantities.metricValue(row.effect.metric(), row.effect.base()))
-        .number(
-            "candidate", row -> Quantities.metricValue(row.effect.metric(), row.effect.candidate()))
+        .number("base", row -> EffectCells.value(row.effect, row.effect.base()))
+        .number("candidate", row -> EffectCells.value(row.effect, row.effect.candidate()))
         .number("effect", Row::percent)
         .text("95 % interval", Row::interval)
         .number("margin", row -> "±" + Quantities.percent(row.effect.marginPercent()))

@@ -1,10 +1,12 @@
 package org.ackmark.results.report.chart;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.latency.Timing;
@@ -35,9 +37,7 @@ final class HeatChart extends Chart<HeatChart.Panel> {
 
   record Panel(String title, LatencySeries course) {
     Interval worst() {
-      return course.intervals().stream()
-          .max(Comparator.comparingLong(Interval::maxNs))
-          .orElseThrow();
+      return Collections.max(course.intervals(), Comparator.comparingLong(Interval::maxNs));
     }
 
     /** Returns the median of the intervals' maximum latencies. */
@@ -165,14 +165,12 @@ final class HeatChart extends Chart<HeatChart.Panel> {
     for (Interval interval : intervals) {
       double left = plot.x(interval.startSeconds());
       double width = plot.x(interval.endSeconds()) - left;
-      new TreeMap<>(interval.classes())
-          .forEach((timeClass, count) -> {
-            double top = plot.y(LatencySeries.lowerNs(timeClass + 1));
-            double height = plot.y(LatencySeries.lowerNs(timeClass)) - top;
-            tones
-                .computeIfAbsent(tone(count, maxCount), _ -> new SvgPath())
-                .box(left, top, width, height);
-          });
+      for (int timeClass : new TreeSet<>(interval.classes().keySet())) {
+        double top = plot.y(LatencySeries.lowerNs(timeClass + 1));
+        double height = plot.y(LatencySeries.lowerNs(timeClass)) - top;
+        int tone = tone(interval.classes().get(timeClass), maxCount);
+        tones.computeIfAbsent(tone, _ -> new SvgPath()).box(left, top, width, height);
+      }
     }
     tones.forEach((tone, path) -> canvas.path("h" + tone, path));
   }

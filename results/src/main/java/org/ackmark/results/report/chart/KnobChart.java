@@ -1,5 +1,6 @@
 package org.ackmark.results.report.chart;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -151,21 +152,14 @@ final class KnobChart extends Chart<KnobChart.Panel> {
   /** Joins the marks only if the values are numbers: nothing lies between two variants. */
   private static void series(
       Plot plot, Panel panel, String name, SeriesStyle style, ToLongFunction<Point> ns) {
-    List<Spot> spots =
-        panel.points().stream()
-            .map(point ->
-                new Spot(
-                    panel.x(point),
-                    (double) ns.applyAsLong(point),
-                    !point.held(),
-                    "%s %s: %s %s in %s"
-                        .formatted(
-                            panel.curve().knob(),
-                            point.label(),
-                            name,
-                            Quantities.time(ns.applyAsLong(point)),
-                            Quantities.count(point.trials(), "trial"))))
-            .toList();
+    List<Spot> spots = new ArrayList<>();
+    for (Point point : panel.points()) {
+      String time = Quantities.time(ns.applyAsLong(point));
+      String trials = Quantities.count(point.trials(), "trial");
+      String tooltip =
+          "%s %s: %s %s in %s".formatted(panel.curve().knob(), point.label(), name, time, trials);
+      spots.add(new Spot(panel.x(point), (double) ns.applyAsLong(point), !point.held(), tooltip));
+    }
     int joinedFrom = panel.curve().numeric() ? 0 : spots.size() - 1;
     spots.subList(0, joinedFrom).forEach(spot -> plot.line("", style, "", List.of(spot)));
     plot.line(name, style, "", spots.subList(joinedFrom, spots.size()));

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalDouble;
-import java.util.stream.Stream;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
@@ -47,17 +46,16 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
 
     /** Returns the points of the curve, with a mark at each nine. */
     List<Spot> spots() {
-      return distribution.steps().stream()
-          .map(step -> {
-            double nines = Math.log10(step.oneIn());
-            boolean marked = nines > 0.5 && Math.abs(nines - Math.rint(nines)) < 1e-9;
-            String tooltip =
-                "%s, %s: %s %% within %s"
-                    .formatted(
-                        name(), timing.label(), nine(step.oneIn()), Quantities.time(step.ns()));
-            return new Spot(step.oneIn(), step.ns(), point.unreliable(), marked ? tooltip : null);
-          })
-          .toList();
+      return distribution.steps().stream().map(this::spot).toList();
+    }
+
+    private Spot spot(Distribution.Step step) {
+      double nines = Math.log10(step.oneIn());
+      boolean marked = nines > 0.5 && Math.abs(nines - Math.rint(nines)) < 1e-9;
+      String tooltip =
+          "%s, %s: %s %% within %s"
+              .formatted(name(), timing.label(), nine(step.oneIn()), Quantities.time(step.ns()));
+      return new Spot(step.oneIn(), step.ns(), point.unreliable(), marked ? tooltip : null);
     }
 
     Double ns(double oneIn) {
@@ -104,15 +102,13 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
   }
 
   private static List<Panel> panels(String title, List<PointResult> points) {
-    List<Curve> curves =
-        points.stream()
-            .sorted(Comparator.comparing(PointResult::guarantee, Comparator.reverseOrder()))
-            .flatMap(point ->
-                Stream.of(Timing.values())
-                    .flatMap(timing ->
-                        point.distribution(timing).stream()
-                            .map(found -> new Curve(point, timing, found))))
-            .toList();
+    List<Curve> curves = new ArrayList<>();
+    for (PointResult point : points) {
+      for (Timing timing : Timing.values()) {
+        point.distribution(timing).ifPresent(found -> curves.add(new Curve(point, timing, found)));
+      }
+    }
+    curves.sort(Comparator.comparing((Curve curve) -> curve.point.guarantee()).reversed());
     return Groups.by(curves, curve -> curve.point.guarantee()).entrySet().stream()
         .map(e -> new Panel(title, e.getKey(), e.getValue()))
         .toList();

@@ -82,9 +82,8 @@ final class Quorums {
   }
 
   private static Work work(PointResult point) {
-    Work work = Work.of(point.summary());
-    List<String> shownElsewhere = List.of(Replication.PLACEMENT, Fault.PARAMETER);
-    return new Work(work.benchmark(), work.recordBytes(), work.params().without(shownElsewhere));
+    // The placement and the fault are shown elsewhere.
+    return Work.of(point.summary()).without(Replication.PLACEMENT, Fault.PARAMETER);
   }
 
   private static String protocol(PointResult point) {

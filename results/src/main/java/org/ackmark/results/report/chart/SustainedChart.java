@@ -1,5 +1,6 @@
 package org.ackmark.results.report.chart;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.report.svg.Canvas;
@@ -63,15 +64,11 @@ final class SustainedChart extends Chart<Tradeoff> {
     Plot plot = new Plot(canvas, canvas.strip(HEIGHT), "puts/s", "", NAMES, seconds, rates);
     plot.up(Quantities::rate).across(Quantities::plain, "seconds");
     for (Tradeoff row : rows) {
-      List<Spot> spots =
-          row.sustained().intervals().stream()
-              .map(it ->
-                  new Spot(
-                      it.startNs() / 1e9,
-                      it.perSecond(),
-                      false,
-                      row.name() + ": " + Quantities.rate(it.perSecond())))
-              .toList();
+      List<Spot> spots = new ArrayList<>();
+      for (Interval interval : row.sustained().intervals()) {
+        String tooltip = row.name() + ": " + Quantities.rate(interval.perSecond());
+        spots.add(new Spot(interval.startNs() / 1e9, interval.perSecond(), false, tooltip));
+      }
       plot.line(row.name(), new SeriesStyle(rows.indexOf(row)), "", spots);
     }
     plot.names();

@@ -64,16 +64,12 @@ final class TuneChart extends Chart<TuneResult> {
                     .thenComparing(TunedSetting::mayLoseBytes, SMALLEST_FIRST)
                     .thenComparing(TunedSetting::p99Ns))
             .toList();
-    return new Lanes<>(Lanes.bands(measured, s -> "may lose " + loss(s)), false);
+    return new Lanes<>(Lanes.bands(measured, s -> "may lose " + s.mayLose().inWords()), false);
   }
 
   /** Orders bounds, with null as unbounded. */
   private static final Comparator<Long> SMALLEST_FIRST =
       Comparator.nullsLast(Comparator.naturalOrder());
-
-  private static String loss(TunedSetting setting) {
-    return setting.mayLose().inWords();
-  }
 
   @Override
   public Columns<TunedSetting> numbers(TuneResult result) {
@@ -82,7 +78,7 @@ final class TuneChart extends Chart<TuneResult> {
         .number("p99", setting -> Quantities.time(setting.p99Ns()))
         .number("90 % interval", TuneChart::interval)
         .number("blocks", setting -> Integer.toString(setting.blocks()))
-        .text("may lose", setting -> loss(setting))
+        .text("may lose", setting -> setting.mayLose().inWords())
         .text(
             "remark",
             s -> Phrases.joined("; ", s.place().inWords(), s.inUse() ? "in use" : "", s.reason()));

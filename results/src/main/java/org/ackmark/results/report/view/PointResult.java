@@ -28,8 +28,6 @@ public record PointResult(
     List<Observation> all,
     Map<Timing, Distribution> distributions,
     List<LatencySeries> courses) {
-  /** The name of the open-loop benchmark, which offers a rate regardless of acknowledgements. */
-  public static final String OFFERED_LOAD = Point.LOAD;
 
   /** The parameter that holds the offered rate. */
   public static final String OFFERED_RATE = "ratePerSecond";
@@ -81,17 +79,12 @@ public record PointResult(
 
   /** Returns whether a rate was offered, so that commits per second do not show the capacity. */
   public boolean offered() {
-    return point().benchmark().equals(OFFERED_LOAD);
+    return point().benchmark().equals(Point.LOAD);
   }
 
   /** Returns the offered rate; 0 if there was none. */
   public double offeredPerSecond() {
-    return point()
-        .params()
-        .value(OFFERED_RATE)
-        .filter(Number.class::isInstance)
-        .map(rate -> ((Number) rate).doubleValue())
-        .orElse(0.0);
+    return point().offeredPerSecond();
   }
 
   /** Returns whether its results are unreliable: none of its blocks was valid, or one failed. */

@@ -1,13 +1,11 @@
 package org.ackmark.results.report.view;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.ResultsException;
@@ -54,7 +52,7 @@ public final class RunReader {
 
   private RunView read() {
     Run run = directory.run();
-    RunDirectory.Observations observations = measured();
+    JsonReader.Lines<Observation> observations = measured();
     Optional<Environment> environment = optional(directory::environment);
     var findings = optional(directory::findings).orElse(List.of());
     var probe = optional(directory::probe).orElse(List.of());
@@ -79,7 +77,7 @@ public final class RunReader {
   }
 
   /** Returns the observations. A crash test run stores any costs with its crash results. */
-  private RunDirectory.Observations measured() {
+  private JsonReader.Lines<Observation> measured() {
     if (!StoredRun.ofCrashesOnly(directory.path())) {
       return directory.observations();
     }
@@ -92,7 +90,7 @@ public final class RunReader {
               + " report includes earlier crash test results, or add --cost when you crash-test a"
               + " driver");
     }
-    return new RunDirectory.Observations(costs, false);
+    return new JsonReader.Lines<>(costs, false);
   }
 
   /**
@@ -129,15 +127,9 @@ public final class RunReader {
   }
 
   private List<String> files() {
-    try (Stream<Path> entries = Files.list(directory.path())) {
-      return entries
-          .filter(Files::isRegularFile)
-          .map(path -> path.getFileName().toString())
-          .filter(name -> !name.startsWith("."))
-          .sorted()
-          .toList();
-    } catch (IOException e) {
-      throw ResultsException.unreadable(directory.path(), e);
-    }
+    return RunDirectory.entries(directory.path(), Files::isRegularFile).stream()
+        .map(path -> path.getFileName().toString())
+        .filter(name -> !name.startsWith("."))
+        .toList();
   }
 }

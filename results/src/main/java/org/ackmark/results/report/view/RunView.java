@@ -8,7 +8,6 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Run;
 import org.ackmark.results.Status;
-import org.ackmark.results.answer.Answers;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.Losses;
@@ -50,16 +49,11 @@ public record RunView(
 
   /** Returns the tables of the run. Blocks while it reads histograms. */
   public List<Tradeoffs> tradeoffs() {
-    return Tradeoffs.of(
-        observations, new LossEvidence(losses, replicaLosses, findings), new PooledTails(path));
+    return Tradeoffs.of(observations, evidence(), new PooledTails(path));
   }
 
-  public Answers answers() {
-    return Answers.of(
-        run,
-        observations,
-        new LossEvidence(losses, replicaLosses, findings),
-        new PooledTails(path));
+  public LossEvidence evidence() {
+    return new LossEvidence(losses, replicaLosses, findings);
   }
 
   public long count(Status status) {

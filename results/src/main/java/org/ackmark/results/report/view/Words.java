@@ -6,7 +6,6 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.ThreadKind;
-import org.ackmark.results.text.Wrapping;
 
 /**
  * Formats workload, guarantee and status labels consistently for the report's charts, messages and
@@ -47,11 +46,6 @@ public final class Words {
     return measured.offered() && measured.offeredPerSecond() > 0
         ? "%s at %s/s".formatted(measured.name(), Quantities.rate(measured.offeredPerSecond()))
         : "%s, %s".formatted(measured.name(), load(measured.point()));
-  }
-
-  /** Puts a non-breaking space between each number and its unit. */
-  public static String unbroken(String text) {
-    return Wrapping.unbroken(text);
   }
 
   /** Returns the object of "survives": {@code a power loss}. */

@@ -1,0 +1,18 @@
+package org.ackmark.bench.measure;
+
+import org.ackmark.bench.subject.OpenedLog;
+import org.ackmark.wal.Wal;
+
+/** Creates targets without a trial. */
+public final class TestTargets {
+  private TestTargets() {}
+
+  /** Returns a target for a log that the caller has opened, and that is never cleaned. */
+  public static Target of(Assignment assignment, Wal log) {
+    return new Target(
+        assignment,
+        new OpenedLog(log, null, null, log::counters),
+        TrialRules.of(WarmUp.NONE, false),
+        null);
+  }
+}
