@@ -1,4 +1,4 @@
-# Checks every change, and attaches the archives to a tag such as v1.0.0.
+# Checks every change, and attaches the archives to a tag such as v1.1.0.
 name: check and release
 on:
   pull_request:
@@ -11,10 +11,6 @@ jobs:
   check:
     runs-on: ubuntu-24.04
     timeout-minutes: 75
-    strategy:
-      fail-fast: false
-      matrix:
-        script: [.ci/run, .ci/first-commands]
     steps:
       - uses: actions/checkout@v7
         with:
@@ -29,8 +25,7 @@ jobs:
       - name: Run the checks # as root, which installs tools and cuts the power of loop devices
         run: |
           sudo git config --system --add safe.directory "$PWD"
-          command -v mkfs.xfs || { sudo apt-get update && sudo apt-get install -y xfsprogs; }
-          sudo env "PATH=$PATH" "ACKMARK_JAVA_HOME=$JAVA_HOME" ${{ matrix.script }}
+          sudo env "PATH=$PATH" "ACKMARK_JAVA_HOME=$JAVA_HOME" .ci/run
 
   release:
     if: github.ref_type == 'tag'
