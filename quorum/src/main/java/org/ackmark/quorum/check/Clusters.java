@@ -55,28 +55,22 @@ final class Clusters {
    */
   Clusters(History history, int[] operations) {
     this.history = history;
-    int writes = (int) IntStream.of(operations).filter(history::isWrite).count();
-    byValue = new ValueIndex(writes + 1);
-    write = new int[writes + 1];
-    earliestEndNs = new long[writes + 1];
-    latestStartNs = new long[writes + 1];
-    endsFirst = new int[writes + 1];
-    startsLast = new int[writes + 1];
-    count = addWrites(operations);
+    int[] writes = IntStream.of(operations).filter(history::isWrite).toArray();
+    count = writes.length + 1;
+    byValue = new ValueIndex(count);
+    write = new int[count];
+    earliestEndNs = new long[count];
+    latestStartNs = new long[count];
+    endsFirst = new int[count];
+    startsLast = new int[count];
+    int cluster = INITIAL;
+    begin(cluster, Operation.ABSENT, NONE, BEFORE_ALL, BEFORE_ALL);
+    for (int i : writes) {
+      begin(++cluster, history.value(i), i, history.invokedNs(i), history.endNs(i));
+    }
     IntStream.of(operations)
         .filter(i -> !history.isWrite(i) && history.isOk(i))
         .forEach(this::addRead);
-  }
-
-  private int addWrites(int[] operations) {
-    int cluster = INITIAL;
-    begin(cluster, Operation.ABSENT, NONE, BEFORE_ALL, BEFORE_ALL);
-    for (int i : operations) {
-      if (history.isWrite(i)) {
-        begin(++cluster, history.value(i), i, history.invokedNs(i), history.endNs(i));
-      }
-    }
-    return cluster + 1;
   }
 
   private void begin(int cluster, long value, int index, long startNs, long endNs) {

@@ -1,6 +1,6 @@
 package org.ackmark.quorum.predict;
 
-import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
@@ -89,24 +89,13 @@ public record StaleReads(Quorum quorum, List<Link> links) {
 
   /** Whether a read misses a write, given the times of each replica. */
   static boolean misses(Quorum quorum, long afterNs, List<Way> ways) {
-    int n = quorum.n();
     long[] acknowledgedNs =
         ways.stream().mapToLong(way -> way.writeNs + way.acknowledgeNs).sorted().toArray();
     long beginsNs = acknowledgedNs[quorum.w() - 1] + afterNs;
-    Answer[] answers = new Answer[n];
-    for (int i = 0; i < n; i++) {
-      long askedNs = beginsNs + ways.get(i).requestNs;
-      long backNs = askedNs + ways.get(i).responseNs;
-      answers[i] = new Answer(backNs, ways.get(i).writeNs <= askedNs);
-    }
-    Arrays.sort(answers);
-    return Arrays.stream(answers).limit(quorum.r()).noneMatch(Answer::fresh);
-  }
-
-  private record Answer(long backNs, boolean fresh) implements Comparable<Answer> {
-    @Override
-    public int compareTo(Answer other) {
-      return Long.compare(backNs, other.backNs);
-    }
+    // The first R answers count. One is fresh if the write had arrived when the request did.
+    return ways.stream()
+        .sorted(Comparator.comparingLong(way -> beginsNs + way.requestNs + way.responseNs))
+        .limit(quorum.r())
+        .noneMatch(way -> way.writeNs <= beginsNs + way.requestNs);
   }
 }
