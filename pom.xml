@@ -81,6 +81,8 @@
     <rocksdb.version>11.8.1</rocksdb.version>
 
     <error-prone.version>2.52.0</error-prone.version>
+    <!-- Checking the tests' code takes a minute, so only .ci/run does that. -->
+    <error-prone.skipped>src/test</error-prone.skipped>
     <error-prone.matters-of-taste>-Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF</error-prone.matters-of-taste>
     <!-- Text is the same wherever it is made: %s writes whole numbers, Locale.ROOT is for other formats and for case. -->
     <error-prone.one-locale>-Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</error-prone.one-locale>
@@ -741,7 +743,7 @@
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                  <arg>-Xplugin:ErrorProne ${error-prone.matters-of-taste} ${error-prone.one-locale} ${error-prone.other-libraries} -XepExcludedPaths:.*/generated(-test)?-sources/.*</arg>
+                  <arg>-Xplugin:ErrorProne ${error-prone.matters-of-taste} ${error-prone.one-locale} ${error-prone.other-libraries} -XepExcludedPaths:.*/(generated(-test)?-sources|${error-prone.skipped})/.*</arg>
                   <!-- For the javac that Maven forks if it runs on an older Java itself; otherwise .mvn/jvm.config applies. -->
                   <arg>-J-XX:TieredStopAtLevel=1</arg>
                   <arg>-J-XX:+UseParallelGC</arg>

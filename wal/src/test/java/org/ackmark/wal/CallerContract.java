@@ -21,6 +21,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.wal.Harness.Background;
 import org.ackmark.wal.io.Uninterrupted;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -55,6 +56,7 @@ public abstract class CallerContract extends LogFixture {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("deep")
   void shouldKeepWhatItAcknowledgesOverManySegments(Caller caller) throws Exception {
     Map<Long, byte[]> appended = new ConcurrentSkipListMap<>();
     Calls listeners = new Calls();
@@ -169,6 +171,7 @@ public abstract class CallerContract extends LogFixture {
   /** The listener is added before the sync, so that a thread in the middle of the log calls it. */
   @ParameterizedTest
   @EnumSource
+  @Tag("deep")
   void shouldServeOrRefuseABriefListenerThatCalls(Call call) throws Exception {
     CompletableFuture<Exception> outcome = new CompletableFuture<>();
     threeDurable();

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.ackmark.wal.Harness.Background;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -44,6 +45,7 @@ class EqualDurabilityTest {
   /** W14: group commit needs writers that wait together: one alone pays a sync for each commit. */
   @ParameterizedTest(name = "{0} {1} writers")
   @MethodSource("runs")
+  @Tag("deep")
   void shouldSyncAsOftenAsItsBlockingWritersCanNotShare(Variant variant, int writers)
       throws Exception {
     Window window = new Window();

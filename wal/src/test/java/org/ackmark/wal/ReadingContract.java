@@ -20,6 +20,7 @@ import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.Uninterrupted;
 import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.Backup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -148,6 +149,7 @@ public abstract class ReadingContract extends LogFixture {
 
   @ParameterizedTest
   @EnumSource(names = {"WRITTEN", "SYNCED"})
+  @Tag("deep")
   void shouldFollowTheTailAsleepUntilItIsClosed(Level level) throws Exception {
     appendDurable(3);
     Background<Long> follower = Background.start(() -> wal.follow(2, level, checking));
@@ -224,6 +226,7 @@ public abstract class ReadingContract extends LogFixture {
   }
 
   @Test
+  @Tag("deep")
   void shouldBeBackedUpWhileItIsWritten() throws Exception {
     wal.truncateBefore(appendDurable(20) - 4);
     AtomicBoolean done = new AtomicBoolean();

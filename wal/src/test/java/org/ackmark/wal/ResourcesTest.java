@@ -18,6 +18,7 @@ import org.ackmark.wal.io.ForwardingFile;
 import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,7 @@ class ResourcesTest {
   /** The thread that appended lives on, and so does the reference to the log. */
   @ParameterizedTest
   @EnumSource(names = {"MEMORY", "SYNC", "DIRECT", "GROUP", "GROUP_DIRECT", "ASYNC"})
+  @Tag("deep")
   void shouldKeepNothingOnceItIsClosed(Variant variant) throws Exception {
     System.gc();
     long bytesBefore = directBytes();

@@ -71,6 +71,7 @@ class ReusedLsnTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("deep")
   void shouldFailBlockedCallersWhoseLsnIsCommittedAnew(Caller caller) throws Exception {
     for (int round = 0; round < ROUNDS; round++) {
       long kept = wal.appendedLsn();

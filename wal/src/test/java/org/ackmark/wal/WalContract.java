@@ -18,12 +18,14 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.ackmark.wal.Harness.Background;
 import org.ackmark.wal.format.SegmentName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What every log with a file must do. */
 public abstract class WalContract extends LogFixture {
   /** W4: segments are not seen: from every LSN a replay reads as if there were one file. */
   @Test
+  @Tag("deep")
   void shouldKeepRecordsOfEverySizeInOrder() throws Exception {
     int roomBytes = Harness.SEGMENT_BYTES - 4096 - 40;
     int[] sizes = {1, 7, 8, 9, 4096, 16 << 10, roomBytes, 3, roomBytes + 1, 100_000, 1 << 20, 2};
@@ -130,6 +132,7 @@ public abstract class WalContract extends LogFixture {
   }
 
   @Test
+  @Tag("deep")
   void shouldReplayExactlyWhatManyVirtualThreadsAppended() throws Exception {
     replayWhatThreadsAppended(16, Background::startVirtual);
   }
@@ -289,6 +292,7 @@ public abstract class WalContract extends LogFixture {
   }
 
   @Test
+  @Tag("deep")
   void shouldCutTheSuffixAndGiveItsLsnsToNewRecords() throws Exception {
     long newSeed = seed + 1;
     for (long[] cut : new long[][] {{200, 130}, {140, 139}, {150, 150}, {160, 0}}) {
@@ -320,6 +324,7 @@ public abstract class WalContract extends LogFixture {
   }
 
   @Test
+  @Tag("deep")
   void shouldGrowOverManyOpenings() throws Exception {
     for (int opening = 1; opening <= 8; opening++) {
       wal.commit(Harness.append(wal, seed, 7, 300));

@@ -19,6 +19,7 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.report.Printout;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.text.TableStyle;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ class ReprintTest {
     "losses/driver, BROKEN, verdict",
     "losses/systems, SQLite, ext4"
   })
+  @Tag("deep")
   void shouldPrintEveryKindInEveryFormat(String kind, String words, String field) {
     String run = RELEASED.resolve(kind).toString();
     for (String format : List.of("text", "markdown")) {

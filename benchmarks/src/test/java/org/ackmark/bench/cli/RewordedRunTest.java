@@ -11,6 +11,7 @@ import org.ackmark.bench.command.ExitCode;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.JsonText;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ class RewordedRunTest {
   @TempDir private Path folder;
 
   @Test
+  @Tag("deep")
   void shouldNotLoseTheBlocksOfAGate() throws IOException {
     Path run = storedAgain(copy(GATE, "new"));
     Invocation before = Invocation.of("gate", run.toString(), "--json");
@@ -51,6 +53,7 @@ class RewordedRunTest {
     "runs/tune, tune",
     "losses/driver, crash"
   })
+  @Tag("deep")
   void shouldNotChangeAResult(String stored, String command) throws Exception {
     Path run = storedAgain(copy(RELEASED + stored, "run"));
     String[] words = (command + " --json").split(" ");

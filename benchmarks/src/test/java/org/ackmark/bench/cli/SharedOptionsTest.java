@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.results.BackgroundPlace;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ class SharedOptionsTest {
         "crash --replay nowhere --states 3 | --states 3 has no effect",
         "crash --class kill --like . | --like . has no effect"
       })
+  @Tag("deep")
   void shouldNotLeaveOutWhatWasTyped(String words, String sentence) {
     Invocation dry = dry(words);
 

@@ -16,6 +16,7 @@ import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.WireIn;
 import org.ackmark.quorum.net.WireOut;
 import org.ackmark.wal.Level;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LogCodecTest {
@@ -125,6 +126,7 @@ class LogCodecTest {
 
   /** Whatever the bytes are: a message, or that exception. */
   @Test
+  @Tag("deep")
   void shouldThrowNothingElseForDamagedBytes() {
     long seed = Long.getLong("seed", 20_261_123);
     SplittableRandom random = new SplittableRandom(seed);

@@ -30,6 +30,7 @@ import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.tradeoff.LossEvidence;
 import org.ackmark.results.tradeoff.PooledTails;
 import org.ackmark.results.tradeoff.StoreRun;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AnswersTest {
@@ -116,6 +117,7 @@ class AnswersTest {
 
   /** Whatever data is missing, a recommended log keeps its promise, is valid and is the fastest. */
   @Test
+  @Tag("deep")
   void shouldNeverGiveAnAnswerThatItsOwnDataRefute() {
     int picks = 0;
     for (int seed = 0; seed < 300; seed++) {

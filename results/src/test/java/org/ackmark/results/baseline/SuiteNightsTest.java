@@ -113,6 +113,7 @@ class SuiteNightsTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldPassANoisySuiteAndSayWhatItSawUnlessTheMarginWasGiven() {
     Job job = new Job(0, Noise.UNEQUAL, 25);
     String said = job.night(1, 10).notes().getLast();

@@ -14,6 +14,7 @@ import org.ackmark.results.Samples;
 import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Effect;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,6 +62,7 @@ class StepSummaryTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldStayWithinTheLimitAndSayThatSomeIsMissing() {
     Comparison huge = ComparisonSamples.regressed(20_000);
     String summary = render(huge);
@@ -73,6 +75,7 @@ class StepSummaryTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 10, 100, 400, 1_000, 5_000, 6_000, 20_000})
+  @Tag("deep")
   void shouldNeverExceedTheRemainingBytes(int maxBytes) {
     String summary =
         StepSummary.render(ComparisonSamples.result(ComparisonSamples.regressed(500)), maxBytes);

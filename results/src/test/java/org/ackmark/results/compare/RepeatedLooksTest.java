@@ -17,6 +17,7 @@ import org.ackmark.results.compare.Runs.Change;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.stats.SequentialMean;
 import org.ackmark.results.stats.SignedRank;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,7 @@ class RepeatedLooksTest {
     "3, 0.9708, SAME, 0, 10",
     "3, 0.93, REGRESSED, 80, 100"
   })
+  @Tag("deep")
   void shouldKeepItsErrorRates(
       double margin, double factor, Outcome outcome, int minPercent, int maxPercent) {
     long count =
@@ -54,6 +56,7 @@ class RepeatedLooksTest {
 
   @ParameterizedTest
   @ValueSource(ints = {4, 8, 24, 60})
+  @Tag("deep")
   void shouldPassALossAtTheMarginAtMostFiveTimesInAHundred(int lastLook) {
     SplittableRandom random = new SplittableRandom(1);
     int passed = 0;

@@ -10,6 +10,7 @@ import java.util.Random;
 import org.ackmark.results.Point;
 import org.ackmark.results.Samples;
 import org.ackmark.results.text.TableStyle;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HistoryTableTest {
@@ -95,6 +96,7 @@ class HistoryTableTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldNotBuryOneChangeUnderALongHistory() {
     Random random = new Random(1);
     List<Series> all = new ArrayList<>();

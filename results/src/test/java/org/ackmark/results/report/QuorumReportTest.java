@@ -123,6 +123,7 @@ class QuorumReportTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldSayForHowLongNothingWasAcknowledged() {
     Path run = run().fault("back", 3, 3, 20_000, 0, 1).written();
     Element section = section(run, "faults");
@@ -143,6 +144,7 @@ class QuorumReportTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldClaimNoSilenceWhereWritesContinued() {
     Path run = run().fault("down", 3, 2, 20_000, 0.5, 1).written();
     Element section = section(run, "faults");
@@ -152,6 +154,7 @@ class QuorumReportTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldNameTheBestQuorumBesideTheWorst() {
     Path run = run().fault("down", 3, 2, 20_000, 1, 1).fault("down", 3, 3, 20_000, 0, 1).written();
     Element section = section(run, "faults");
@@ -163,6 +166,7 @@ class QuorumReportTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldDrawAThinMaximumIfCommitsAreTooFewForAPercentile() {
     Path few = run().fault("slow", 3, 3, 20_000, 0.1, 1).written();
     assertTrue(classes(section(few, "faults")).contains("line bound c1"));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -64,6 +65,7 @@ class GoldenTest {
   /** Five standard errors of 100,000 draws around the exact value, and the correction. */
   @ParameterizedTest
   @MethodSource
+  @Tag("deep")
   void signFlipSampled(Golden golden) {
     double exact = golden.number("expected");
 
@@ -90,6 +92,7 @@ class GoldenTest {
   /** Each bound lies where five standard errors of 10,000 draws may put it. */
   @ParameterizedTest
   @MethodSource
+  @Tag("deep")
   void blockBootstrap(Golden golden) {
     Interval actual =
         BlockBootstrap.centerInterval(

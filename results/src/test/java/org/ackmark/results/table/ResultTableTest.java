@@ -26,6 +26,7 @@ import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.tradeoff.LossEvidence;
 import org.ackmark.results.tradeoff.PooledTails;
 import org.ackmark.results.tradeoff.Tradeoffs;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 public class ResultTableTest {
@@ -145,6 +146,7 @@ public class ResultTableTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldFitEveryTerminal() {
     for (int width = 60; width <= 130; width++) {
       for (List<Observation> observations : List.of(quick(), wide())) {

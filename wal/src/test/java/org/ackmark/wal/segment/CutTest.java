@@ -30,6 +30,7 @@ class CutTest {
   /** W5: what is cut off is gone for good, and its LSNs are given again. */
   @ParameterizedTest
   @EnumSource(mode = Mode.EXCLUDE, names = "MEMORY")
+  @Tag("deep")
   void shouldCutAtEveryLsn(Variant variant) throws Exception {
     for (long lsn = 0; lsn <= RECORDS; lsn++) {
       SimDisk disk = new SimDisk("cut at " + lsn);

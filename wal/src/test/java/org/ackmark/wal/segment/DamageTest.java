@@ -165,6 +165,7 @@ class DamageTest {
 
   /** The rule's limit, stated: nothing proves the last record of a log that was not closed. */
   @Test
+  @Tag("deep")
   void shouldTakeDamageToTheLastRecordOfACrashedLogForATornTail() throws Exception {
     SimDisk disk = new SimDisk("crashed");
     try (SegmentedLog log = Small.open(disk)) {

@@ -17,6 +17,7 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.commit.SegmentedLog;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -121,6 +122,7 @@ class RecoveryTableTest {
 
   @ParameterizedTest(name = "{0} of record {2}, {1}: {3}")
   @MethodSource("cells")
+  @Tag("deep")
   void shouldRefuseOrCut(Damage damage, String log, long lsn, String expected) throws Exception {
     SimDisk disk = log(log);
     damage.apply(disk, lsn);

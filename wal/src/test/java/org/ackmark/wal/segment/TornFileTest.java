@@ -14,6 +14,7 @@ import org.ackmark.wal.format.EntryHeader;
 import org.ackmark.wal.format.SegmentHeader;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -54,6 +55,7 @@ class TornFileTest {
 
   /** W9: a torn end costs the record that is torn, and never one before it. */
   @Test
+  @Tag("deep")
   void shouldKeepWhatStandsBeforeTheCutOfTheLastSegment() throws Exception {
     SimDisk whole = log(false);
     int size = whole.contents(Damage.segment(13)).length;
@@ -90,6 +92,7 @@ class TornFileTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldRefuseEveryCutOfAnEarlierSegment() throws Exception {
     SimDisk whole = log(false);
     for (int length = 0; length < SegmentHeader.BYTES + 4 * 1024; length++) {

@@ -113,6 +113,7 @@ class BackupCrashTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldNotPassAPartOfAFirstBackupForALog() throws Exception {
     try (Wal source = log("a", "b", "c")) {
       source.truncateBefore(2);
@@ -123,6 +124,7 @@ class BackupCrashTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldNotLoseALogsBackupInALaterUpdate() throws Exception {
     SimDisk backup = new SimDisk("backup");
     try (Wal source = log("a")) {
@@ -152,6 +154,7 @@ class BackupCrashTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldNotMixAStoresBackupWithTheSnapshotThatReplacesIt() throws Exception {
     SimDisk backup = new SimDisk("backup");
     try (LogStore source = store(new SimDisk("live"))) {
@@ -169,6 +172,7 @@ class BackupCrashTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldNotLoseAStoresBackupWhileItIsCleaned() throws Exception {
     SimDisk backup = new SimDisk("backup");
     try (LogStore source = store(new SimDisk("live"))) {
@@ -183,6 +187,7 @@ class BackupCrashTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldNotCutTheArchiveOfAStoresLogForItsSnapshot() throws Exception {
     SimDisk live = new SimDisk("live");
     SimDisk backup = new SimDisk("backup");

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Map;
 import java.util.Optional;
 import org.ackmark.wal.Seeds;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.Test;
  * prefix of its source, is continued although it is not, or loses records that the manual says it
  * keeps. {@code -Dbackup.schedules} sets the number of schedules.
  */
-@Tag("quick")
 class BackupScheduleIT {
   private final long seed = Seeds.of(BackupScheduleIT.class);
 

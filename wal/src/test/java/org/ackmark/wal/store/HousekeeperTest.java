@@ -15,6 +15,7 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
 import org.ackmark.wal.sim.Operation.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +74,7 @@ class HousekeeperTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldKeepTheLogNoLargerThanTheStoreWithoutSavingALargeStoreAllTheTime() throws Exception {
     Bytes value = Bytes.of(new byte[8 << 20]);
     Disk disk = new PosixDisk(directory);

@@ -20,6 +20,7 @@ import org.ackmark.wal.Seeds;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -169,6 +170,7 @@ class SnapshotFormatTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldGiveBackEntriesOfEverySizeAcrossChunks() throws IOException {
     long seed = Seeds.of(SnapshotFormatTest.class);
     SplittableRandom random = new SplittableRandom(seed);

@@ -21,6 +21,7 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.Operation.Kind;
 import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,7 @@ class SnapshotTest {
 
   @ParameterizedTest
   @MethodSource("org.ackmark.wal.store.MachineKind#durableKinds")
+  @Tag("deep")
   void shouldHoldAPrefixOfTheLogThoughWritesGoOn(MachineKind kind) throws Exception {
     Machine onDisk = kind.machine(directory);
     AtomicBoolean writing = new AtomicBoolean(true);

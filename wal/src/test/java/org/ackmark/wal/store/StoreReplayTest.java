@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.ackmark.wal.Seeds;
 import org.ackmark.wal.store.TableTest.Shape;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ class StoreReplayTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("deep")
   void shouldNotDifferFromApplyingTheRecordsInTheirOrder(Shape shape) throws IOException {
     for (int conditionalEvery : new int[] {3, 2_500, Integer.MAX_VALUE}) {
       replay(shape, conditionalEvery, 1 << 30);

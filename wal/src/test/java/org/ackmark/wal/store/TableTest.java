@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import org.ackmark.wal.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -50,6 +51,7 @@ class TableTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("deep")
   void shouldHoldWhatATreeMapHoldsAndLeaveEveryEarlierTableAsItWas(Shape shape) throws IOException {
     SplittableRandom random =
         new SplittableRandom(Seeds.of(TableTest.class) + shape.name().length());
@@ -180,6 +182,7 @@ class TableTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("deep")
   void shouldFindEveryKeyOfATableThatWasBuiltAtOnce(Shape shape) throws IOException {
     for (int size : new int[] {0, 1, 64, 65, 79, 80, 81, 4_096, 4_097, KEYS}) {
       NavigableMap<Bytes, Change> model = new TreeMap<>();

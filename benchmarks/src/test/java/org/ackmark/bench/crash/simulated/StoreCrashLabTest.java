@@ -12,6 +12,7 @@ import org.ackmark.results.crash.StoreLoss.Failure;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StoreCrashLabTest {
@@ -26,6 +27,7 @@ class StoreCrashLabTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldNotBlameSoundStoresOrCrashThemTooRarely() throws Exception {
     List<StoreLoss> rows =
         LAB.measure(
@@ -54,6 +56,7 @@ class StoreCrashLabTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldCatchAQuorumThatLosesPutsInOneReboot() throws Exception {
     TestedStore sound = TestedStore.of(log(Variant.MMAP, "4-2-3-written"));
     assertEquals(List.of(), broken(LAB.crash(sound)));
@@ -63,6 +66,7 @@ class StoreCrashLabTest {
   }
 
   @Test
+  @Tag("deep")
   void shouldCatchAQuorumThatSurvivesOnlyOneOfTwoMachines() throws Exception {
     TestedStore sound = TestedStore.of(log(Variant.GROUP, "5-3-3-synced"));
     List<StoreLoss> rows = LAB.crash(sound);
