@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Timeout;
 /** The device decides whether several groups are in flight, or one after the other. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class GroupsInFlightTest {
-  private static final long WRITE_NS = 200_000;
+  /** With shorter writes, a busy machine's slow wake-ups would decide instead of the device. */
+  private static final long WRITE_NS = 1_000_000;
 
   /** As many as fill several groups of {@link #GROUP_BYTES}, so that one is always ready. */
   private static final int WRITERS = 128;
@@ -56,7 +57,7 @@ class GroupsInFlightTest {
 
   @Test
   void shouldWriteSeveralGroupsAtATimeWhereWritesDoNotDelayEachOther() throws Exception {
-    run(() -> LockSupport.parkNanos(5 * WRITE_NS));
+    run(() -> LockSupport.parkNanos(WRITE_NS));
 
     Harness.await("several groups at a time", () -> togetherInARow.get() >= WRITES_IN_A_ROW);
   }
@@ -75,7 +76,7 @@ class GroupsInFlightTest {
         copying,
         () -> {
           writes.incrementAndGet();
-          LockSupport.parkNanos(5 * WRITE_NS);
+          LockSupport.parkNanos(WRITE_NS);
         });
 
     Harness.await("writes", () -> writes.get() > WRITES_IN_A_ROW);
