@@ -76,7 +76,10 @@ final class Replicas implements AutoCloseable {
     return Arrays.stream(replicas).filter(Objects::nonNull).toList();
   }
 
-  /** Waits for one that leads. */
+  /**
+   * Waits for one that leads, and until all have an entry. Ratis ignores the vote of a replica with
+   * an empty log, so one that is stopped earlier can't help to elect the next leader.
+   */
   int leader() {
     AtomicInteger found = new AtomicInteger(); // a second check may fall into the next election
     try {
@@ -84,9 +87,10 @@ final class Replicas implements AutoCloseable {
           "a leader",
           () -> {
             found.set(leading().findAny().orElse(-1));
-            return found.get() >= 0;
+            return found.get() >= 0
+                && up().stream().allMatch(it -> it.division().getRaftLog().getNextIndex() > 0);
           });
-    } catch (AssertionError e) { // it is rare, and the tests turn off Ratis' own log
+    } catch (AssertionError e) { // the tests turn off Ratis' own log
       String roles = up().stream().map(each -> each.division().toString()).toList().toString();
       throw new AssertionError(
           roles + Arrays.toString(ManagementFactory.getThreadMXBean().dumpAllThreads(true, true)),
