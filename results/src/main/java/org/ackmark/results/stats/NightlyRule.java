@@ -107,6 +107,9 @@ public final class NightlyRule {
     int runs = nights.reference().to() - nights.reference().from();
     double deviations =
         DEVIATIONS + PER_TENFOLD_SUITE * Math.log10(benchmarks) + UNCERTAIN_NOISE / noise.degrees();
+    if (nights.noise.deviation() > nights.margin) { // the suite says little about so noisy a one
+      deviations += UNCERTAIN_NOISE / nights.noise.degrees();
+    }
     double error = noise.deviation() * Math.sqrt(1 + UNCERTAIN_LEVEL / runs / runs);
 
     double limit = Math.max(unusual(nights, 1), deviations * error);
@@ -136,8 +139,10 @@ public final class NightlyRule {
         && (bad[third] + bad[third + 1]) / 2 > (joins ? limit / 2 : limit)) {
       return Nights.LASTING;
     }
+    // Many runs can't make up for the luck of a short reference.
+    double share = nights.reference().to() - nights.reference().from() < Nights.LONG ? 0.65 : 0.5;
     if (nights.size - nights.reference().to() >= Nights.LONG
-        && nights.loss(Nights.LONG, 0.25) > Math.max(unusual(nights, Nights.LONG), limit / 2)) {
+        && nights.loss(Nights.LONG, 0.25) > Math.max(unusual(nights, Nights.LONG), share * limit)) {
       return Nights.LONG;
     }
     if (nights.size > UNBROKEN_RUNS
