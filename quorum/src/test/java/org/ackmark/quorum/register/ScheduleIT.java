@@ -21,19 +21,15 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Registers under seeded faults. {@code -Dquorum.schedules=10000} runs more schedules, {@code
- * -Dseed=} one.
+ * -Dseed=} sets the first.
  */
 class ScheduleIT {
   private static final int SCHEDULES = Integer.getInteger("quorum.schedules", 120);
   private static final int FEW = 60;
 
   private static LongStream seeds(int count) {
-    Long given = Long.getLong("seed");
-    return given == null ? LongStream.rangeClosed(1, count) : LongStream.of(given);
-  }
-
-  private static boolean all() {
-    return Long.getLong("seed") == null;
+    long first = Long.getLong("seed", 1);
+    return LongStream.range(first, first + count);
   }
 
   private static long violations(Setup setup) {
@@ -96,7 +92,7 @@ class ScheduleIT {
           tally.add(result);
         });
     System.out.println("ABD: " + tally);
-    if (all()) {
+    if (SCHEDULES > 1) {
       assertDidWork(tally);
     }
   }
