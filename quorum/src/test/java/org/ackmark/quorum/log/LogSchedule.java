@@ -210,6 +210,15 @@ final class LogSchedule {
     if (before != null && !before.text.equals(text)) {
       violated("lsn=" + lsn + " was acknowledged twice: " + before + ", " + text);
     }
+    // Hardly any schedule cuts the power just where this would lose the record.
+    long copies = logs.members.stream().filter(id -> mayHaveSynced(id, lsn)).count();
+    if (logs.quorum.level() == Level.SYNCED && copies < logs.quorum.w()) {
+      violated("lsn=%s was acknowledged with synced copies=%s".formatted(lsn, copies));
+    }
+  }
+
+  private boolean mayHaveSynced(NodeId id, long lsn) {
+    return !logs.node(id).isUp() || logs.replica(id).log().durableLsn() >= lsn;
   }
 
   private void clean(Lead lead) {

@@ -36,8 +36,6 @@ class LogScheduleIT {
           192,
           LogMutant.LOWER_TERMS_NOT_REFUSED,
           21,
-          LogMutant.COUNTS_ITSELF_BEFORE_ITS_SYNC,
-          259,
           LogMutant.FORGETS_BEYOND_ITS_DURABLE_LSN,
           38);
 
