@@ -30,6 +30,9 @@ public final class NightlyRule {
   /** The suite's noise is this quantile: cautious, but not raised by a few wild benchmarks. */
   private static final double NOISY = 0.8;
 
+  /** The suite says little about a benchmark whose deviation exceeds this share of its margin. */
+  private static final double WILD = 0.85;
+
   /** A slow speed that stays for so long is no second speed any more. */
   private static final int UNBROKEN_RUNS = 20;
 
@@ -107,7 +110,7 @@ public final class NightlyRule {
     int runs = nights.reference().to() - nights.reference().from();
     double deviations =
         DEVIATIONS + PER_TENFOLD_SUITE * Math.log10(benchmarks) + UNCERTAIN_NOISE / noise.degrees();
-    if (nights.noise.deviation() > nights.margin) { // the suite says little about so noisy a one
+    if (nights.noise.deviation() > WILD * nights.margin) {
       deviations += UNCERTAIN_NOISE / nights.noise.degrees();
     }
     double error = noise.deviation() * Math.sqrt(1 + UNCERTAIN_LEVEL / runs / runs);
