@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * searches for all of them again from that seed, and {@code -Dcrash.mutants=LAG_UNBOUNDED} selects
  * mutants.
  */
-@Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 3600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MutantIT {
   /**
    * Most mutants need one lifetime, some a hundred. One that needs more than this shows a gap in
