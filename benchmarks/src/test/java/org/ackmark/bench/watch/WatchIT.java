@@ -73,7 +73,8 @@ class WatchIT {
         """
         fallocate -l 1M wal/log; exec 3<>wal/log 4>>text 5<&0
         (echo ready; read go <&5
-         for i in 1 2 3; do echo abcd >&3; done; echo x >&4; echo x >/dev/null
+         for i in 1 2 3; do echo abcd >&3; done; echo x >&4
+         { sleep 0.2; echo x; } >/dev/null
          { sleep 0.2; dd if=/dev/null conv=fdatasync status=none; } 1<>link/log
          echo e | { sleep 0.2; cat; } | dd of=synced oflag=dsync status=none) &
         wait
