@@ -25,10 +25,17 @@ import org.ackmark.bench.quorum.QuorumCommand;
 import org.ackmark.bench.run.CalibrateCommand;
 import org.ackmark.bench.run.DoctorCommand;
 import org.ackmark.bench.run.JmhCommand;
+import org.ackmark.bench.run.RunCommand;
+import org.ackmark.bench.systems.ListedLosses;
+import org.ackmark.bench.systems.SystemsCommand;
 import org.ackmark.bench.systems.SystemsCommands;
 import org.ackmark.bench.tune.TuneCommand;
 import org.ackmark.bench.watch.WatchCommand;
 import org.ackmark.results.Reason;
+import org.ackmark.results.systems.MeasuredSystems;
+import org.ackmark.results.systems.SystemsTable;
+import org.ackmark.results.text.Document;
+import org.ackmark.wal.spi.LogProvider;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Mixin;
@@ -38,7 +45,7 @@ import picocli.CommandLine.Option;
     name = "ackmark",
     description = "Measure the cost and the durability of acknowledged writes on this machine.",
     subcommands = {
-      RunWithListedLosses.class,
+      RunCommand.class,
       LoadCommand.class,
       TuneCommand.class,
       CrashCommand.class,
@@ -67,7 +74,7 @@ import picocli.CommandLine.Option;
       "    6  acknowledged data was lost in violation of the durability guarantee",
       "  130  interrupted; the results so far are saved"
     })
-public final class Ackmark extends CommandGroup {
+public final class Ackmark extends CommandGroup implements RunCommand.LossList {
 
   @Mixin SystemsCommands systems;
   @Mixin AnalysisCommands analysis;
@@ -77,6 +84,11 @@ public final class Ackmark extends CommandGroup {
       versionHelp = true,
       description = "Show the version.")
   boolean version;
+
+  @Override
+  public Document lossesOf(List<LogProvider> logs) {
+    return SystemsTable.losses(ListedLosses.of(logs, MeasuredSystems.in(SystemsCommand.folders())));
+  }
 
   /** Runs the program and ends the JVM with its exit code. */
   public static void main(String[] args) throws Exception {

@@ -24,6 +24,8 @@ import org.ackmark.results.text.Document;
 import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.wal.spi.LogProvider;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 
 @Command(
     name = RunCommand.NAME,
@@ -53,10 +55,17 @@ public class RunCommand extends RunOptions {
 
   private final String defaultProfile;
 
+  @Spec private CommandSpec command;
+
+  /** The top-level command, which knows what {@code ackmark systems} has measured. */
+  public interface LossList {
+    Document lossesOf(List<LogProvider> logs);
+  }
+
   /** How the blocks ended, and the open load that follows them; empty if there is none. */
   private record Ending(ExitCode code, Optional<LoadPlan> openLoad) {}
 
-  protected RunCommand() {
+  public RunCommand() {
     this(DEFAULT_PROFILE);
   }
 
@@ -150,7 +159,10 @@ public class RunCommand extends RunOptions {
             && plan.profile().showsResults()
             && plan.profile().points().stream()
                 .anyMatch(it -> it.log().provider().isPresent() && !it.benchmark().usesStore());
-    Document listed = ofOthers ? listedLosses(plan.foreign()) : new Document();
+    Document listed =
+        ofOthers && command.root().userObject() instanceof LossList known
+            ? known.lossesOf(plan.foreign())
+            : new Document();
     print(
         json
             ? outcome.json()
@@ -167,11 +179,6 @@ public class RunCommand extends RunOptions {
     return new Ending(
         report(results, recorded.observations(), outcome.exitCode(crashesSupplied)),
         outcome.openLoad());
-  }
-
-  /** Returns what is known of these third-party logs from outside the run. */
-  protected Document listedLosses(List<LogProvider> foreign) {
-    return new Document();
   }
 
   /**
