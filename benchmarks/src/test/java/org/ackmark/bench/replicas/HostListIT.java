@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +25,7 @@ import org.ackmark.bench.replicas.node.ReservedPort;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Hosts.Host;
 import org.ackmark.bench.replicas.ssh.Ssh;
+import org.ackmark.bench.replicas.ssh.SshNode;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.tcp.TcpOptions;
 import org.ackmark.wal.Level;
@@ -60,6 +63,20 @@ class HostListIT {
       }
     }
     assertFalse(Files.exists(directory), "the node has left what it created");
+  }
+
+  /** By this exception {@code --ssh} knows to try the next port. */
+  @Test
+  void shouldTellATakenPortFromOtherFailuresOfANode() throws Exception {
+    Path secret = Files.writeString(folder.resolve("secret"), "a secret of the tests alone");
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      String data = folder.resolve("data").toString();
+      Host host =
+          new Host(1, "127.0.0.1", taken.getLocalPort(), "me@there", program(folder), data, null);
+      Ssh ssh = ssh(remoteShell());
+      assertThrows(BindException.class, () -> SshNode.listed(ssh, host, secret.toString()));
+      assertThrows(NodeException.class, () -> SshNode.listed(ssh, host, secret + "-missing"));
+    }
   }
 
   @Test

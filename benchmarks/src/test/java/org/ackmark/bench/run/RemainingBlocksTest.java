@@ -34,6 +34,7 @@ class RemainingBlocksTest {
     assertEquals(
         List.of(Status.OK, Status.OK, Status.DISTURBED),
         rest.past().stream().map(Observation::status).toList());
+    assertEquals(Observation.DisturbedBy.STOP, rest.past().getLast().disturbedBy());
   }
 
   @Test
