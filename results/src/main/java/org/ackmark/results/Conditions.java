@@ -12,7 +12,7 @@ package org.ackmark.results;
  *     withheld during the observation
  */
 public record Conditions(Long diskBeforeP50Ns, Long diskAfterP50Ns, Double lostCpuPercent) {
-  private static final Conditions UNKNOWN = new Conditions(null, null, null);
+  static final Conditions UNKNOWN = new Conditions(null, null, null);
 
   public Conditions {
     Checks.atLeast(1, "diskBeforeP50Ns", diskBeforeP50Ns);
@@ -22,9 +22,5 @@ public record Conditions(Long diskBeforeP50Ns, Long diskAfterP50Ns, Double lostC
       throw new IllegalArgumentException(
           "diskBeforeP50Ns and diskAfterP50Ns must both be present or both absent");
     }
-  }
-
-  public static Conditions unknown() {
-    return UNKNOWN;
   }
 }

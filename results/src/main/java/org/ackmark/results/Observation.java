@@ -83,7 +83,7 @@ public record Observation(
     Checks.atLeast(1, "probeAfterP50Ns", probeAfterP50Ns);
     cost = cost == null ? Cost.none() : cost;
     latency = latency == null ? Latency.none() : latency;
-    conditions = conditions == null ? Conditions.unknown() : conditions;
+    conditions = conditions == null ? Conditions.UNKNOWN : conditions;
     hosts = hosts == null || hosts.isEmpty() ? null : List.copyOf(hosts);
     breakdown = breakdown == null ? Breakdown.NONE : breakdown;
     knobs = knobs == null ? Parameters.none() : knobs;

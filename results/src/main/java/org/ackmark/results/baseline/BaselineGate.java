@@ -1,7 +1,6 @@
 package org.ackmark.results.baseline;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,30 +25,12 @@ import org.ackmark.results.text.Shell;
 /**
  * Judges a run by a stored baseline. It only reads, and throws a {@code ResultsException} if the
  * baseline can't be read. Not thread-safe.
+ *
+ * @param options for the command that accepts a run, so that the same benchmarks fail there
  */
-public final class BaselineGate {
+public record BaselineGate(BaselineStore store, String name, String options) {
   /** The name of a baseline unless the user gives one. */
   public static final String MAIN = "main";
-
-  private final Path root;
-  private final String name;
-  private final String options;
-  private final BaselineStore store;
-
-  public BaselineGate(Path root, String name) {
-    this(new BaselineStore(root), name, "");
-  }
-
-  /**
-   * The command that accepts a run gets the {@code options}, so that the same benchmarks fail
-   * there.
-   */
-  public BaselineGate(BaselineStore store, String name, String options) {
-    this.options = options;
-    this.root = store.root;
-    this.name = name;
-    this.store = store;
-  }
 
   /**
    * Returns the verdict. A run passes only against a valid baseline, but can fail an expired one.
@@ -169,7 +150,7 @@ public final class BaselineGate {
     return "there is no baseline '%s' in %s for this machine (%s) and profile (%s %s); add a run with ackmark baseline promote"
         .formatted(
             name,
-            root,
+            store.root,
             run.environment().fingerprint(),
             run.run().profileName(),
             run.profileHash());
@@ -188,7 +169,7 @@ public final class BaselineGate {
     return "ackmark baseline promote %s --to %s%s --accept"
         .formatted(
             Shell.word(run.source()),
-            Shell.word(root),
+            Shell.word(store.root),
             (name.equals(MAIN) ? "" : " --name " + name) + options);
   }
 }

@@ -24,7 +24,6 @@ record ExportMetric(String field, String counted, String per) {
   private static final Map<String, String> DENOMINATORS =
       Map.of(PER_SECOND, "s", "PerCommit", "op", "PerSync", "sync");
 
-  static final ExportMetric COMMITS_PER_SECOND = named("commitsPerSecond");
   static final ExportMetric P50_NS = named("p50Ns");
   static final ExportMetric P99_NS = named("p99Ns");
 

@@ -41,11 +41,8 @@ public final class Charts {
     return ALL.stream().filter(chart -> !searches || OF_A_SEARCH.contains(chart.id)).toList();
   }
 
-  /** Returns the most relevant chart for which the run has data; empty if it reports no figures. */
+  /** Returns the most relevant chart for which the run has data. */
   public static Optional<Chart<?>> lead(RunView run) {
-    if (!run.run().claimsFigures()) {
-      return Optional.empty();
-    }
     return of(List.of(run)).stream().filter(chart -> canLead(chart, run)).findFirst();
   }
 

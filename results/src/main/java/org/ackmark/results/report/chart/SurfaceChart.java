@@ -122,7 +122,7 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
     int writers = surface.writers().getLast();
     List<PointResult> known =
         surface.points.stream().filter(point -> point.point().writers() == writers).toList();
-    String load = Words.loadInFull(writers, surface.threadKind);
+    String load = Words.loadInFull(known.getFirst().point());
     if (known.size() < 2 || known.stream().anyMatch(p -> p.p99Ns() == null || p.unreliable())) {
       return "With %s, some group commit delays have no reliable p99 measurement".formatted(load);
     }

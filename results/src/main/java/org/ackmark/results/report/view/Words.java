@@ -32,13 +32,9 @@ public final class Words {
 
   /** Describes the load where there is room for more words: {@code 64 writes in flight}. */
   public static String loadInFull(Point point) {
-    return loadInFull(point.writers(), point.threadKind());
-  }
-
-  public static String loadInFull(int writers, ThreadKind threadKind) {
-    return threadKind == ThreadKind.CALLBACKS
-        ? Quantities.count(writers, "write") + " in flight"
-        : load(writers, threadKind);
+    return point.threadKind() == ThreadKind.CALLBACKS
+        ? Quantities.count(point.writers(), "write") + " in flight"
+        : load(point);
   }
 
   /** Returns the name of a point with its offered rate or its load. */
