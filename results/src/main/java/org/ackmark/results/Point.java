@@ -73,6 +73,11 @@ public record Point(
     return new Point(benchmark, variant, guarantee, writers, threadKind, recordBytes, params);
   }
 
+  /** Returns the variant, followed by its quorum if it is replicated. */
+  public String variantWithQuorum() {
+    return variant + Replication.labelOf(this);
+  }
+
   /**
    * Returns its name for use in a sentence, such as {@code group commit, 64 writers (platform)}.
    */
@@ -81,10 +86,10 @@ public record Point(
       return writers == 1 ? variant : variant + ", " + writers + " threads";
     }
     if (benchmark.equals(LOAD)) {
-      return variant + Replication.labelOf(this) + " load" + offeredWords();
+      return variantWithQuorum() + " load" + offeredWords();
     }
     return "%s %s, %s writers (%s)"
-        .formatted(variant + Replication.labelOf(this), benchmark, writers, threadKind.label());
+        .formatted(variantWithQuorum(), benchmark, writers, threadKind.label());
   }
 
   /** Describes the load, as in {@code 1 writer} or {@code 64 in flight}. */

@@ -128,8 +128,6 @@ final class Clusters {
    * half full.
    */
   private static final class ValueIndex {
-    private static final int NONE = -1;
-
     private final long[] values;
     private final int[] numbers;
     private final int shift;

@@ -49,12 +49,11 @@ final class FrameDecoder extends ByteToMessageDecoder {
   }
 
   private void decode(ByteBuf in, List<Object> out) throws BadMessageException {
+    requireMagic(in);
     if (in.readableBytes() < Frame.HEADER_BYTES) {
-      requireMagic(in);
       return;
     }
     int start = in.readerIndex();
-    requireMagic(in);
     int payloadBytes = in.getInt(start + Frame.LENGTH_AT);
     if (payloadBytes < 0 || payloadBytes > maxPayloadBytes) {
       throw new BadMessageException("payloadBytes=" + payloadBytes + " exceeds " + maxPayloadBytes);

@@ -196,7 +196,7 @@ public record BackgroundComparison(
     boolean mixed = point.params().value(Breakdown.SIZES).isPresent();
     return Phrases.joined(
         ", ",
-        point.variant() + Replication.labelOf(point) + load,
+        point.variantWithQuorum() + load,
         point.benchmark().startsWith("store") ? point.benchmark() : "",
         (mixed ? "mean " : "") + Quantities.size(point.recordBytes()),
         Replication.of(point).isPresent() ? "" : new Work("", 0, others).settings());

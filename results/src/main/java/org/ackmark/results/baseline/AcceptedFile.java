@@ -70,6 +70,6 @@ final class AcceptedFile {
   private static void write(Path run, List<String> benchmarks) {
     String lines =
         benchmarks.stream().distinct().sorted().map(it -> it + "\n").collect(Collectors.joining());
-    DurableFile.replace(run.resolve(NAME), lines.getBytes(StandardCharsets.UTF_8));
+    DurableFile.replace(run.resolve(NAME), lines);
   }
 }

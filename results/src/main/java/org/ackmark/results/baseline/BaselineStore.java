@@ -284,16 +284,13 @@ public final class BaselineStore {
         }
       }
       // Every run has the link, so that any of them can be deleted.
-      follows.ifPresent(other ->
-          DurableFile.replace(
-              next.resolve(FOLLOWS), (other + "\n").getBytes(StandardCharsets.UTF_8)));
+      follows.ifPresent(other -> DurableFile.replace(next.resolve(FOLLOWS), other + "\n"));
       long earlier =
           stored(setup(run), name).stream()
               .filter(it -> it.run().startedAt().equals(run.run().startedAt()))
               .count();
       if (earlier > 0) { // the name of a JMH file may give only the day
-        DurableFile.replace(
-            next.resolve(ORDER), "+".repeat((int) earlier).getBytes(StandardCharsets.UTF_8));
+        DurableFile.replace(next.resolve(ORDER), "+".repeat((int) earlier));
       }
       Files.move(next, copy);
     } catch (IOException e) {

@@ -1,7 +1,6 @@
 package org.ackmark.results.calibration;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -31,7 +30,7 @@ public record CalibrationFile(Path folder) {
     } catch (IOException e) {
       throw ResultsException.unwritable(folder, e);
     }
-    DurableFile.replace(file, text.getBytes(StandardCharsets.UTF_8));
+    DurableFile.replace(file, text);
     return file;
   }
 

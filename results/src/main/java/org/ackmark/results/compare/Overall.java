@@ -1,6 +1,8 @@
 package org.ackmark.results.compare;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -22,8 +24,6 @@ import org.ackmark.results.verdict.Verdict;
  *     not
  */
 record Overall(ChangeKind verdict, String advice) {
-  private static final List<ChangeKind> WORST_FIRST =
-      List.of(ChangeKind.REGRESSED, ChangeKind.INCONCLUSIVE, ChangeKind.IMPROVED, ChangeKind.SAME);
 
   private enum Needed implements Evidence {
     TWO_BUILDS,
@@ -100,9 +100,10 @@ record Overall(ChangeKind verdict, String advice) {
   }
 
   private static ChangeKind worst(List<Effect> judged) {
-    return WORST_FIRST.stream()
-        .filter(verdict -> judged.stream().anyMatch(effect -> effect.verdict() == verdict))
-        .findFirst()
+    return judged.stream()
+        .map(Effect::verdict)
+        .filter(Objects::nonNull)
+        .min(Comparator.comparing(Outcome::of))
         .orElse(ChangeKind.INCONCLUSIVE);
   }
 }

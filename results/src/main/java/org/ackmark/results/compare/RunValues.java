@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.ackmark.results.Arm;
@@ -78,9 +77,8 @@ final class RunValues {
 
   private static double[] values(Map<Point, List<Observation>> run, Point point, Metric metric) {
     return run.getOrDefault(point, List.of()).stream()
-        .map(metric::of)
-        .filter(value -> value.orElse(0) > 0)
-        .mapToDouble(OptionalDouble::getAsDouble)
+        .flatMapToDouble(observation -> metric.of(observation).stream())
+        .filter(value -> value > 0)
         .map(Math::log)
         .toArray();
   }

@@ -3,13 +3,11 @@ package org.ackmark.results.compare;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Metric;
@@ -41,6 +39,7 @@ public final class SessionComparison {
 
   private final List<StoredRun> base;
   private final List<StoredRun> candidate;
+  private final List<StoredRun> both;
   private final RunValues baseValues;
   private final RunValues candidateValues;
   private final Contrast contrast;
@@ -58,6 +57,7 @@ public final class SessionComparison {
     }
     this.base = List.copyOf(base);
     this.candidate = List.copyOf(candidate);
+    this.both = Stream.concat(base.stream(), candidate.stream()).toList();
     this.baseValues = new RunValues("the base", base);
     this.candidateValues = new RunValues("the candidate", candidate);
     this.contrast =
@@ -90,7 +90,7 @@ public final class SessionComparison {
   public static Comparison across(
       List<StoredRun> base, List<StoredRun> candidate, List<String> differences, Margins margins) {
     SessionComparison comparison = new SessionComparison(base, candidate, margins);
-    List<String> obstacles = methodAndProfile(base, candidate);
+    List<String> obstacles = methodAndProfile(comparison.both);
     String why =
         obstacles.isEmpty()
             ? "environments are compared: differences are attributed to the environment, not a"
@@ -113,8 +113,8 @@ public final class SessionComparison {
   }
 
   private Comparison compared() {
-    List<String> reasons = new ArrayList<>(methodAndProfile(base, candidate));
-    reasons.addAll(sessions(base, candidate));
+    List<String> reasons = new ArrayList<>(methodAndProfile(both));
+    reasons.addAll(sessions());
     reasons.addAll(unmeasured());
     if (!reasons.isEmpty()) {
       return withoutVerdict(Design.TWO_RUNS, List.of(), String.join("; ", reasons), List.of());
@@ -125,14 +125,14 @@ public final class SessionComparison {
 
   /** Returns what rules out a verdict even where machine and profile may differ; else null. */
   String obstaclesInSeries() {
-    List<String> reasons = new ArrayList<>(methodAndProfile(candidate, candidate));
+    List<String> reasons = new ArrayList<>(methodAndProfile(candidate));
     reasons.addAll(unmeasured());
     return reasons.isEmpty() ? null : String.join("; ", reasons);
   }
 
   private List<String> unmeasured() {
     List<String> reasons = new ArrayList<>();
-    Stream.concat(base.stream(), candidate.stream())
+    both.stream()
         .filter(r -> r.run().status() == RunStatus.INTERRUPTED)
         .forEach(r -> reasons.add("run " + r.run().id() + " was interrupted"));
     if (contrast.points().stream().noneMatch(this::held)) {
@@ -229,7 +229,7 @@ public final class SessionComparison {
                 + point.title());
       }
     }
-    Stream.concat(base.stream(), candidate.stream())
+    both.stream()
         .filter(r -> r.run().status() == RunStatus.FAILED)
         .forEach(r -> notes.add("run " + r.run().id() + " failed: " + r.run().reason()));
     return notes;
@@ -327,14 +327,14 @@ public final class SessionComparison {
   }
 
   /** Returns the reasons that rule out any comparison, such as different methods or profiles. */
-  private static List<String> methodAndProfile(List<StoredRun> base, List<StoredRun> candidate) {
+  private static List<String> methodAndProfile(List<StoredRun> runs) {
     List<String> reasons = new ArrayList<>();
-    difference(base, candidate, "method version", r -> String.valueOf(r.run().methodVersion()))
+    difference(runs, "method version", r -> String.valueOf(r.run().methodVersion()))
         .forEach(reasons::add);
-    difference(base, candidate, "profile", r -> r.run().profileName() + " " + r.profileHash())
+    difference(runs, "profile", r -> r.run().profileName() + " " + r.profileHash())
         .map(reason -> reason + " (see the profile in each run's run.json)")
         .forEach(reasons::add);
-    Stream.concat(base.stream(), candidate.stream())
+    runs.stream()
         .filter(r -> !r.run().claimsFigures())
         .findFirst()
         .ifPresent(r ->
@@ -345,9 +345,9 @@ public final class SessionComparison {
   }
 
   /** Returns further reasons that rule out a verdict: different machines, or too few sessions. */
-  private static List<String> sessions(List<StoredRun> base, List<StoredRun> candidate) {
+  private List<String> sessions() {
     List<String> reasons = new ArrayList<>();
-    difference(base, candidate, "fingerprint of the machine", r -> r.environment().fingerprint())
+    difference(both, "fingerprint of the machine", r -> r.environment().fingerprint())
         .map(reason -> reason + " (compare --across environment shows what differs)")
         .forEach(reasons::add);
     if (!enough(base)) {
@@ -363,14 +363,8 @@ public final class SessionComparison {
   }
 
   private static Stream<String> difference(
-      List<StoredRun> base,
-      List<StoredRun> candidate,
-      String what,
-      Function<StoredRun, String> fact) {
-    Set<String> all =
-        Stream.concat(base.stream(), candidate.stream())
-            .map(fact)
-            .collect(Collectors.toCollection(LinkedHashSet::new));
+      List<StoredRun> runs, String what, Function<StoredRun, String> fact) {
+    List<String> all = runs.stream().map(fact).distinct().toList();
     return all.size() == 1
         ? Stream.empty()
         : Stream.of("the " + what + " is not the same: " + String.join(", ", all));

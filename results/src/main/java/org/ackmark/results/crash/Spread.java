@@ -15,8 +15,6 @@ public record Spread(long p50, long p99, long max) {
   /** The spread of a value that is 0 in every state. */
   public static final Spread ZERO = new Spread(0, 0, 0);
 
-  private static final int PERCENT = 100;
-
   public Spread {
     Checks.atLeast(0, "p50", p50);
     Checks.atLeast(p50, "p99", p99);
@@ -36,7 +34,7 @@ public record Spread(long p50, long p99, long max) {
   }
 
   private static long ranked(long[] sorted, int percent) {
-    long rank = ((long) sorted.length * percent + PERCENT - 1) / PERCENT;
+    long rank = Math.ceilDiv((long) sorted.length * percent, 100);
     return sorted[(int) rank - 1];
   }
 }

@@ -4,9 +4,11 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -59,57 +61,60 @@ public final class Fingerprint {
       Cgroup cgroup,
       List<Target> targets,
       List<NetworkInterface> nics) {
-    Facts facts = new Facts();
+    Map<String, Object> facts = new HashMap<>();
     addCpu(facts, cpu);
-    facts.add("kernel.name", kernel.name());
-    facts.add("kernel.release", kernel.release());
-    facts.add("kernel.virtualization", kernel.virtualization());
-    facts.add("jdk.vendor", jdk.vendor());
-    facts.add("jdk.version", jdk.version());
+    facts.put("kernel.name", kernel.name());
+    facts.put("kernel.release", kernel.release());
+    facts.put("kernel.virtualization", kernel.virtualization());
+    facts.put("jdk.vendor", jdk.vendor());
+    facts.put("jdk.version", jdk.version());
     addCgroup(facts, cgroup);
     for (int i = 0; i < targets.size(); i++) {
       addTarget(facts, "targets[" + i + "].", targets.get(i));
     }
-    facts.add("networkInterfaces", physical(nics));
-    return Collections.unmodifiableSortedMap(facts.values);
+    facts.put("networkInterfaces", physical(nics));
+    // A missing value is recorded as "unknown" rather than omitted.
+    SortedMap<String, String> texts = new TreeMap<>();
+    facts.forEach((name, value) -> texts.put(name, Objects.toString(value, "unknown")));
+    return Collections.unmodifiableSortedMap(texts);
   }
 
-  private static void addCpu(Facts facts, Cpu cpu) {
-    facts.add("cpu.model", cpu.model());
-    facts.add("cpu.architecture", cpu.architecture());
-    facts.add("cpu.sockets", cpu.sockets());
-    facts.add("cpu.cores", cpu.cores());
-    facts.add("cpu.threads", cpu.threads());
-    facts.add("cpu.governor", cpu.governor());
+  private static void addCpu(Map<String, Object> facts, Cpu cpu) {
+    facts.put("cpu.model", cpu.model());
+    facts.put("cpu.architecture", cpu.architecture());
+    facts.put("cpu.sockets", cpu.sockets());
+    facts.put("cpu.cores", cpu.cores());
+    facts.put("cpu.threads", cpu.threads());
+    facts.put("cpu.governor", cpu.governor());
   }
 
-  private static void addCgroup(Facts facts, Cgroup cgroup) {
+  private static void addCgroup(Map<String, Object> facts, Cgroup cgroup) {
     if (cgroup != null) {
-      facts.add("cgroup.cpus", cgroup.cpus());
-      facts.add("cgroup.memoryMaxBytes", cgroup.memoryMaxBytes());
-      facts.add("cgroup.ioMax", withoutDeviceNumbers(cgroup.ioMax()));
+      facts.put("cgroup.cpus", cgroup.cpus());
+      facts.put("cgroup.memoryMaxBytes", cgroup.memoryMaxBytes());
+      facts.put("cgroup.ioMax", withoutDeviceNumbers(cgroup.ioMax()));
     }
   }
 
-  private static void addTarget(Facts facts, String prefix, Target target) {
-    facts.add(prefix + "fileSystem", target.fileSystem());
-    facts.add(prefix + "mountOptions", withoutPaths(target.mountOptions()));
+  private static void addTarget(Map<String, Object> facts, String prefix, Target target) {
+    facts.put(prefix + "fileSystem", target.fileSystem());
+    facts.put(prefix + "mountOptions", withoutPaths(target.mountOptions()));
     for (int i = 0; i < target.devices().size(); i++) {
       addDevice(facts, prefix + "devices[" + i + "].", target.devices().get(i));
     }
   }
 
-  private static void addDevice(Facts facts, String prefix, Device device) {
-    facts.add(prefix + "kind", device.kind());
-    facts.add(prefix + "model", device.model());
-    facts.add(prefix + "firmware", device.firmware());
-    facts.add(prefix + "sizeBytes", device.sizeBytes());
-    facts.add(prefix + "writeCache", device.writeCache());
-    facts.add(prefix + "fua", device.fua());
-    facts.add(prefix + "scheduler", device.scheduler());
-    facts.add(prefix + "rotational", device.rotational());
-    facts.add(prefix + "logicalBlockBytes", device.logicalBlockBytes());
-    facts.add(prefix + "physicalBlockBytes", device.physicalBlockBytes());
+  private static void addDevice(Map<String, Object> facts, String prefix, Device device) {
+    facts.put(prefix + "kind", device.kind());
+    facts.put(prefix + "model", device.model());
+    facts.put(prefix + "firmware", device.firmware());
+    facts.put(prefix + "sizeBytes", device.sizeBytes());
+    facts.put(prefix + "writeCache", device.writeCache());
+    facts.put(prefix + "fua", device.fua());
+    facts.put(prefix + "scheduler", device.scheduler());
+    facts.put(prefix + "rotational", device.rotational());
+    facts.put(prefix + "logicalBlockBytes", device.logicalBlockBytes());
+    facts.put(prefix + "physicalBlockBytes", device.physicalBlockBytes());
   }
 
   /**
@@ -144,15 +149,6 @@ public final class Fingerprint {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
       throw new AssertionError("every JDK has SHA-256", e);
-    }
-  }
-
-  /** Collects facts. A missing value is recorded as "unknown" rather than omitted. */
-  private static final class Facts {
-    private final SortedMap<String, String> values = new TreeMap<>();
-
-    void add(String name, Object value) {
-      values.put(name, value == null ? "unknown" : value.toString());
     }
   }
 }

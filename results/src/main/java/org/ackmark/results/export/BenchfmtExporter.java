@@ -90,10 +90,7 @@ final class BenchfmtExporter {
   }
 
   private static String unit(ExportMetric metric) {
-    String own = OWN_UNITS.get(metric.field());
-    if (own != null) {
-      return own;
-    }
-    return metric.per().isEmpty() ? metric.counted() : metric.counted() + "/" + metric.per();
+    String usual = metric.counted() + (metric.per().isEmpty() ? "" : "/" + metric.per());
+    return OWN_UNITS.getOrDefault(metric.field(), usual);
   }
 }

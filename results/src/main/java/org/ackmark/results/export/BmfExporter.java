@@ -29,7 +29,7 @@ final class BmfExporter {
   }
 
   private static Map<String, Object> measures(PointSeries series) {
-    ExportMetric headline = Headline.of(series.observations().getFirst()).orElseThrow().metric();
+    ExportMetric headline = series.headline();
     Map<String, Object> measures = new LinkedHashMap<>();
     for (ExportMetric metric : series.metrics()) {
       measures.put(name(metric, headline), measure(series.median(metric)));

@@ -1,9 +1,7 @@
 package org.ackmark.results.export;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -48,13 +46,6 @@ record ExportMetric(String field, String counted, String per) {
         .metrics()
         .forEach((name, value) -> ofMetric(name).ifPresent(it -> metrics.put(it, value)));
     return metrics;
-  }
-
-  /** Returns the metrics that every observation has; the others would be a biased sample. */
-  static List<ExportMetric> common(List<Observation> observations) {
-    List<ExportMetric> common = new ArrayList<>(of(observations.getFirst()).keySet());
-    observations.forEach(observation -> common.retainAll(of(observation).keySet()));
-    return common;
   }
 
   boolean rate() {

@@ -31,10 +31,10 @@ final class GhaExporter {
     List<Entry> bigger = new ArrayList<>();
     List<Entry> smaller = new ArrayList<>();
     for (PointSeries series : run.points()) {
-      ExportMetric headline = Headline.of(series.observations().getFirst()).orElseThrow().metric();
+      ExportMetric headline = series.headline();
       (headline.rate() ? bigger : smaller).add(entry(run, series, headline));
       for (ExportMetric time : List.of(ExportMetric.P50_NS, ExportMetric.P99_NS)) {
-        if (series.has(time)) {
+        if (series.metrics().contains(time)) {
           smaller.add(entry(run, series, time));
         }
       }

@@ -42,7 +42,7 @@ final class JmhExporter {
   }
 
   private static ObjectNode result(ExportedRun run, PointSeries series) {
-    ExportMetric headline = headline(series);
+    ExportMetric headline = series.headline();
     Point point = series.point();
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     result.put("jmhVersion", "ackmark " + run.run().toolVersion());
@@ -69,10 +69,6 @@ final class JmhExporter {
    */
   private static String name(Point point) {
     return NAME_PREFIX + PointName.className(point) + "." + point.benchmark();
-  }
-
-  private static ExportMetric headline(PointSeries series) {
-    return Headline.of(series.observations().getFirst()).orElseThrow().metric();
   }
 
   private static void putJvm(ObjectNode result, Jdk jdk) {
@@ -155,7 +151,7 @@ final class JmhExporter {
   /** Returns the indices of each JVM's measurements. */
   private static Collection<List<Integer>> forks(ExportedRun run, PointSeries series) {
     boolean rehearsed =
-        headline(series).rate()
+        series.headline().rate()
             && run.run().profile().at("/observation/rehearsalNs").longValue() > 0;
     List<Observation> all = series.observations();
     return Groups.by(

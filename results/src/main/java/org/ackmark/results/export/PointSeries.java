@@ -1,5 +1,6 @@
 package org.ackmark.results.export;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
@@ -14,12 +15,15 @@ record PointSeries(Point point, List<Observation> observations) {
         .toList();
   }
 
+  /** Returns the metrics that every observation has; the others would be a biased sample. */
   List<ExportMetric> metrics() {
-    return ExportMetric.common(observations);
+    List<ExportMetric> common = new ArrayList<>(ExportMetric.of(observations.getFirst()).keySet());
+    observations.forEach(observation -> common.retainAll(ExportMetric.of(observation).keySet()));
+    return common;
   }
 
-  boolean has(ExportMetric metric) {
-    return metrics().contains(metric);
+  ExportMetric headline() {
+    return Headline.of(observations.getFirst()).orElseThrow().metric();
   }
 
   double[] values(ExportMetric metric) {

@@ -3,6 +3,7 @@ package org.ackmark.results.files;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +41,11 @@ public final class DurableFile {
     } catch (IOException e) {
       throw ResultsException.unwritable(file, e);
     }
+  }
+
+  /** As {@link #replace(Path, byte[])}, with a text in UTF-8. */
+  public static void replace(Path file, String text) {
+    replace(file, text.getBytes(StandardCharsets.UTF_8));
   }
 
   private static void replaceRegular(Path file, byte[] bytes) throws IOException {

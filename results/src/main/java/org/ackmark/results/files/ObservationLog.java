@@ -46,7 +46,7 @@ public final class ObservationLog implements AutoCloseable {
   public synchronized void replace(List<Observation> observations) {
     StringBuilder text = new StringBuilder();
     observations.forEach(observation -> text.append(JsonText.line(observation, redactor)));
-    DurableFile.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
+    DurableFile.replace(file, text.toString());
   }
 
   @Override

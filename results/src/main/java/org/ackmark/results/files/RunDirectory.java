@@ -2,7 +2,6 @@ package org.ackmark.results.files;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
@@ -190,12 +189,12 @@ public final class RunDirectory {
    */
   public void write(Environment environment) {
     Redactor hiding = redactor.hiding(environment);
-    replace(ENVIRONMENT, JsonText.pretty(environment, hiding));
+    DurableFile.replace(file(ENVIRONMENT), JsonText.pretty(environment, hiding));
     try {
       for (var follower : environment.followers().entrySet()) {
         Files.createDirectories(file(NODES));
-        replace(
-            NODES + "/" + follower.getKey() + OF_NODE,
+        DurableFile.replace(
+            file(NODES + "/" + follower.getKey() + OF_NODE),
             JsonText.pretty(follower.getValue(), hiding));
       }
     } catch (IOException e) {
@@ -240,7 +239,7 @@ public final class RunDirectory {
   }
 
   public void write(String name, Object value) {
-    replace(name, JsonText.pretty(value, redactor));
+    DurableFile.replace(file(name), JsonText.pretty(value, redactor));
   }
 
   public Run run() {
@@ -311,9 +310,5 @@ public final class RunDirectory {
     } catch (IOException e) {
       throw ResultsException.unreadable(folder, e);
     }
-  }
-
-  private void replace(String name, String text) {
-    DurableFile.replace(file(name), text.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -115,7 +115,8 @@ public final class LatencyHistogram {
     return histogram;
   }
 
-  private Long boxed(Quantile quantile) {
+  /** Returns the quantile in ns, or null if there are too few samples for it. */
+  public Long boxed(Quantile quantile) {
     OptionalLong value = quantileNs(quantile);
     return value.isPresent() ? value.getAsLong() : null;
   }

@@ -9,6 +9,7 @@ import org.ackmark.results.Replication;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.environment.Device;
+import org.ackmark.results.environment.Target;
 import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Columns;
 
@@ -19,35 +20,40 @@ import org.ackmark.results.text.Columns;
 public enum DiskColumn {
   HOST("host", "", "host", row -> row.disk().host()),
   VERDICT("verdict", "", "verdict", RankedDisk::verdict),
-  ONE_WRITER("commitsPerSecond1Writer", "commits/s", "at 1", row -> rate(row.disk().oneWriter())),
+  ONE_WRITER(
+      "commitsPerSecond1Writer",
+      "commits/s",
+      "at 1",
+      row -> of(row.disk().oneWriter(), DurableLog::commitsPerSecond)),
   MANY_WRITERS(
-      "commitsPerSecond64Writers", "commits/s", "at 64", row -> rate(row.disk().manyWriters())),
+      "commitsPerSecond64Writers",
+      "commits/s",
+      "at 64",
+      row -> of(row.disk().manyWriters(), DurableLog::commitsPerSecond)),
   LOST("lost", "", "lost", row -> lost(row.disk())),
   PER_PRICE(
       "commitsPerSecondPerPrice", "commits/s", "per price", RankedDisk::commitsPerSecondPerPrice),
-  PRICE("price", "", "price", row -> row.price() == null ? null : row.price().text()),
+  PRICE("price", "", "price", row -> of(row.price(), Price::text)),
   LOGS(null, "", "logs", row -> logs(row.disk())),
   REPLICATED(null, "", "replicated, at 64", row -> replicated(row.disk().replicated())),
   SYNC_P50("fdatasyncP50Ns", "fdatasync", "p50", row -> row.disk().fdatasync().p50Ns()),
   SYNC_P99("fdatasyncP99Ns", "fdatasync", "p99", row -> row.disk().fdatasync().p99Ns()),
   SYNC_MAX("fdatasyncMaxNs", "fdatasync", "max", row -> row.disk().fdatasync().maxNs()),
   FLUSHES("deviceFlushesPerSync", "flushes", "per sync", row -> row.disk().deviceFlushesPerSync()),
-  FILE_SYSTEM(
-      "fileSystem",
-      "",
-      "file system",
-      row -> row.disk().target() == null ? null : row.disk().target().fileSystem()),
+  FILE_SYSTEM("fileSystem", "", "file system", row -> of(row.disk().target(), Target::fileSystem)),
   DISK("disk", "", "disk", row -> model(row.disk())),
-  WRITE_CACHE("writeCache", "", "write cache", row -> of(row.disk(), Device::writeCache)),
-  FUA("fua", "", "FUA", row -> of(row.disk(), Device::fua)),
-  ONE_WRITER_LOG("variant1Writer", "", null, row -> variant(row.disk().oneWriter())),
-  MANY_WRITERS_LOG("variant64Writers", "", null, row -> variant(row.disk().manyWriters())),
+  WRITE_CACHE("writeCache", "", "write cache", row -> of(row.disk().device(), Device::writeCache)),
+  FUA("fua", "", "FUA", row -> of(row.disk().device(), Device::fua)),
+  ONE_WRITER_LOG(
+      "variant1Writer", "", null, row -> of(row.disk().oneWriter(), DurableLog::variant)),
+  MANY_WRITERS_LOG(
+      "variant64Writers", "", null, row -> of(row.disk().manyWriters(), DurableLog::variant)),
   RUN("run", "", null, row -> row.disk().run().id()),
   STARTED("startedAt", "", null, row -> row.disk().run().startedAt().toString()),
   VERSION("version", "", null, row -> row.disk().version()),
   METHOD("methodVersion", "", null, row -> row.disk().method().methodVersion()),
   PROFILE("profileName", "", null, row -> row.disk().method().profileName()),
-  RECORD("recordBytes", "", null, row -> recordBytes(row.disk().method().work())),
+  RECORD("recordBytes", "", null, row -> of(row.disk().method().work(), Work::recordBytes)),
   OBSERVATION("observationNs", "", null, row -> row.disk().method().observationNs()),
   REMARKS(
       "remarks",
@@ -111,10 +117,6 @@ public enum DiskColumn {
     columns.add(above, head, kind, this::text).exactly(value);
   }
 
-  private static Double rate(DurableLog log) {
-    return log == null ? null : (Double) log.commitsPerSecond();
-  }
-
   private static String replicated(DurableLog log) {
     if (log == null) {
       return null;
@@ -123,14 +125,6 @@ public enum DiskColumn {
     String rate = Quantities.rate(log.commitsPerSecond());
     return "%s/s: %s %s of %s, %s"
         .formatted(rate, log.variant(), on.writeQuorum(), on.replicas(), on.placement());
-  }
-
-  private static String variant(DurableLog log) {
-    return log == null ? null : log.variant();
-  }
-
-  private static Integer recordBytes(Work work) {
-    return work == null ? null : (Integer) work.recordBytes();
   }
 
   private static String logs(MeasuredDisk disk) {
@@ -158,8 +152,9 @@ public enum DiskColumn {
     return LossLabels.lost(log.loss()) + (simulated ? " (simulated)" : "");
   }
 
-  private static <T> T of(MeasuredDisk disk, Function<Device, T> fact) {
-    return disk.device() == null ? null : fact.apply(disk.device());
+  /** Returns a fact about something that may be missing, or null if it is. */
+  private static <T> Object of(T subject, Function<T, Object> fact) {
+    return subject == null ? null : fact.apply(subject);
   }
 
   /** Describes the device by its model or, as virtual disks have none, by kind and size. */

@@ -312,9 +312,7 @@ public final class Page {
 
     private static Element item(Reason reason, List<String> names) {
       String all =
-          names.size() <= MAX_NAMED
-              ? names.stream().collect(Collectors.joining("; "))
-              : names.size() + " observations";
+          names.size() <= MAX_NAMED ? String.join("; ", names) : names.size() + " observations";
       return Element.of("li")
           .add(Html.text("strong", Words.status(reason.status)))
           .text(": " + reason.why + " ")

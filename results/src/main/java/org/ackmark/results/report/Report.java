@@ -1,6 +1,5 @@
 package org.ackmark.results.report;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +40,7 @@ public final class Report {
     if (runs.isEmpty() || runs.size() > MAX_RUNS) {
       throw new IllegalArgumentException("runs=" + runs.size() + ", must be 1 or 2");
     }
-    DurableFile.replace(file, page(runs, file).getBytes(StandardCharsets.UTF_8));
+    DurableFile.replace(file, page(runs, file));
   }
 
   private static String page(List<Path> runs, Path file) {

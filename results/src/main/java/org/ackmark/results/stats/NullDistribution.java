@@ -1,5 +1,6 @@
 package org.ackmark.results.stats;
 
+import java.util.Arrays;
 import org.apache.commons.statistics.distribution.NormalDistribution;
 
 /**
@@ -39,9 +40,7 @@ final class NullDistribution {
    */
   static NullDistribution rankSum(int first, int second) {
     double[][] row = new double[second + 1][];
-    for (int j = 0; j <= second; j++) {
-      row[j] = new double[] {1};
-    }
+    Arrays.setAll(row, _ -> new double[] {1});
     for (int i = 1; i <= first; i++) {
       double[][] next = new double[second + 1][];
       next[0] = new double[] {1};

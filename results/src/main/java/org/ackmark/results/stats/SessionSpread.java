@@ -28,10 +28,9 @@ public final class SessionSpread {
    */
   public static Interval effect(
       double[] baseSessions, double[] candidateSessions, double confidence) {
-    check(baseSessions, candidateSessions);
+    Comparison scaled = compared(baseSessions, candidateSessions);
     Checks.share("confidence", confidence);
-    PowerOfTwoScale scale = PowerOfTwoScale.of(baseSessions, candidateSessions);
-    Comparison scaled = compared(scale.down(baseSessions), scale.down(candidateSessions));
+    PowerOfTwoScale scale = scaled.scale;
     double reach = Student.critical(scaled.degrees, confidence) * scaled.error;
     return new Interval(scale.up(scaled.difference - reach), scale.up(scaled.difference + reach));
   }
@@ -44,28 +43,27 @@ public final class SessionSpread {
    *     value is not finite
    */
   public static double pValue(double[] baseSessions, double[] candidateSessions) {
-    check(baseSessions, candidateSessions);
-    PowerOfTwoScale scale = PowerOfTwoScale.of(baseSessions, candidateSessions);
-    Comparison scaled = compared(scale.down(baseSessions), scale.down(candidateSessions));
+    Comparison scaled = compared(baseSessions, candidateSessions);
     return Student.pValue(scaled.difference, scaled.error, scaled.degrees);
   }
 
   /** A difference of means with its standard error and degrees of freedom. */
-  private record Comparison(double difference, double error, int degrees) {}
-
-  private static void check(double[] baseSessions, double[] candidateSessions) {
-    Checks.values("baseSessions", baseSessions, MIN_BASE_SESSIONS);
-    Checks.values("candidateSessions", candidateSessions, 1);
-  }
+  private record Comparison(PowerOfTwoScale scale, double difference, double error, int degrees) {}
 
   /**
    * Pools both sides. A single candidate adds no squares or degrees, so it needs no special case.
    */
-  private static Comparison compared(double[] base, double[] candidate) {
+  private static Comparison compared(double[] baseSessions, double[] candidateSessions) {
+    Checks.values("baseSessions", baseSessions, MIN_BASE_SESSIONS);
+    Checks.values("candidateSessions", candidateSessions, 1);
+    PowerOfTwoScale scale = PowerOfTwoScale.of(baseSessions, candidateSessions);
+    double[] base = scale.down(baseSessions);
+    double[] candidate = scale.down(candidateSessions);
+
     int degrees = base.length + candidate.length - 2;
     double squares = squares(base) + squares(candidate);
     double error = Math.sqrt(squares / degrees * (1.0 / base.length + 1.0 / candidate.length));
-    return new Comparison(mean(candidate) - mean(base), error, degrees);
+    return new Comparison(scale, mean(candidate) - mean(base), error, degrees);
   }
 
   /** Averages the distances from the first value, so that equal values have exactly no spread. */

@@ -1,6 +1,5 @@
 package org.ackmark.results.systems;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -116,7 +115,7 @@ public record MeasuredSystems(
   private static void replace(Path file, Object value, Redactor redactor) {
     Path folder = file.toAbsolutePath().getParent();
     String text = JsonText.pretty(value, redactor.hiding(folder, "out"));
-    DurableFile.replace(file, text.getBytes(StandardCharsets.UTF_8));
+    DurableFile.replace(file, text);
   }
 
   /** Returns the losses after a fault, or after power cuts if {@code fault} is null. */

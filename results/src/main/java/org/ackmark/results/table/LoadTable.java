@@ -34,7 +34,7 @@ public record LoadTable(List<Observation> trials) {
             .filter(it -> rate(it) > 0 && BackgroundPlace.of(it.point()).label().equals(place))
             .toList();
     Document text = new Document();
-    Groups.by(trials, LoadTable::name)
+    Groups.by(trials, it -> it.point().variantWithQuorum())
         .forEach((name, all) -> {
           LoadTable table = new LoadTable(all);
           text.space()
@@ -59,16 +59,14 @@ public record LoadTable(List<Observation> trials) {
     Document text = new Document();
     observations.stream()
         .filter(it -> rate(it) == 0)
-        .forEach(it -> text.warning(name(it) + " " + it.status().label() + ": " + it.why()));
+        .forEach(it ->
+            text.warning(
+                it.point().variantWithQuorum() + " " + it.status().label() + ": " + it.why()));
     return text;
   }
 
   static long rate(Observation trial) {
     return (long) trial.point().offeredPerSecond();
-  }
-
-  private static String name(Observation trial) {
-    return trial.point().variant() + Replication.labelOf(trial.point());
   }
 
   /** Returns the log's guarantee as a predicate, unless the counts of syncs refute it. */

@@ -86,9 +86,7 @@ public final class MachineNotes {
   private static boolean fillsGeneratorsCore(Tradeoff row) {
     long busy =
         Summary.used(row.observations()).stream()
-            .filter(it ->
-                it.metrics().getOrDefault(Metric.GENERATOR_CPU_NS.label(), 0.0)
-                    > WHOLE_CORE * it.durationNs())
+            .filter(it -> Metric.GENERATOR_CPU_NS.of(it).orElse(0) > WHOLE_CORE * it.durationNs())
             .count();
     return 2 * busy > row.summary().used();
   }

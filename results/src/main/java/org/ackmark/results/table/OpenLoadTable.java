@@ -2,6 +2,7 @@ package org.ackmark.results.table;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
@@ -29,11 +30,7 @@ public final class OpenLoadTable {
 
     String p99Range() {
       List<Double> values =
-          all.stream()
-              .filter(o -> o.metrics().containsKey(P99))
-              .map(o -> o.metrics().get(P99))
-              .sorted()
-              .toList();
+          all.stream().map(o -> o.metrics().get(P99)).filter(Objects::nonNull).sorted().toList();
       return values.isEmpty()
           ? Quantities.NONE
           : Quantities.time(values.getFirst()) + " to " + Quantities.time(values.getLast());

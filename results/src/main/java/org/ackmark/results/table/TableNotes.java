@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
@@ -151,9 +150,8 @@ final class TableNotes {
 
   /** Returns the variant with its quorum and, in a run with arms, its arm. */
   static String name(Summary summary) {
-    String variant = summary.point().variant();
-    String quorum = Replication.labelOf(summary.point());
-    return summary.arm() == null ? variant + quorum : variant + quorum + ", " + summary.arm();
+    return summary.point().variantWithQuorum()
+        + (summary.arm() == null ? "" : ", " + summary.arm());
   }
 
   private static String fate(Summary summary) {

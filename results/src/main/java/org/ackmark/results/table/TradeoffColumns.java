@@ -8,7 +8,6 @@ import java.util.function.Predicate;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Zoning;
-import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Footnotes;
@@ -29,9 +28,7 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
   /** Returns the names, the rate with its ratio, the latencies and the losses. */
   public Columns<Tradeoff> main() {
     Columns<Tradeoff> columns = names();
-    MetricColumn.of(summaries()).stream()
-        .filter(it -> it.name().endsWith("/s"))
-        .forEach(it -> add(columns, it));
+    metrics().stream().filter(it -> it.name().endsWith("/s")).forEach(it -> add(columns, it));
     addNamed(columns, "recovery", "snapshot");
     if (any(row -> row.ratio() != null)) {
       columns.number(
@@ -86,7 +83,7 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
 
   /** Returns every metric of the rows. */
   public List<MetricColumn> metrics() {
-    return MetricColumn.of(summaries());
+    return MetricColumn.of(rows.stream().map(Tradeoff::summary).toList());
   }
 
   /** Without any test, one column with the guarantee says more than three empty ones. */
@@ -161,10 +158,6 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
                             ? Quantities.ratio(value.doubleValue() / 1e6) + "M"
                             : metric.metric().words(value))
                     .orElse(Quantities.NONE));
-  }
-
-  private List<Summary> summaries() {
-    return rows.stream().map(Tradeoff::summary).toList();
   }
 
   private boolean any(Predicate<Tradeoff> test) {

@@ -9,7 +9,6 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
-import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Document;
@@ -65,6 +64,6 @@ public final class WorkingVariants {
   }
 
   private static String name(Summary summary) {
-    return summary.point().variant() + Replication.labelOf(summary.point());
+    return summary.point().variantWithQuorum();
   }
 }

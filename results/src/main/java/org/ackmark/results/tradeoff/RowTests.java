@@ -198,7 +198,6 @@ final class RowTests {
   }
 
   private static RowLoss with(RowLoss claim, Check check, long crashes, String caveat) {
-    return new RowLoss(
-        claim.extent(), claim.maxNs(), claim.maxCommits(), check, crashes, caveat, null);
+    return claim.with().check(check).crashes(crashes).caveat(caveat).coverage(null).build();
   }
 }

@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
@@ -78,8 +77,7 @@ public final class CountedSyncs {
   private static boolean mostlyOwn(Point point, List<Observation> all) {
     return all.stream()
             .filter(it -> it.point().equals(point))
-            .flatMap(it -> Stream.ofNullable(it.metrics().get(Metric.OWN_SYNCS.label())))
-            .mapToDouble(flag -> flag)
+            .flatMapToDouble(it -> Metric.OWN_SYNCS.of(it).stream())
             .average()
             .orElse(1)
         > 0.5;

@@ -82,10 +82,7 @@ final class BurstChart extends Chart<BackgroundComparison> {
         ofAllRuns.stream().flatMap(each -> drawn(each).stream()).map(BurstChart::timeline).toList();
     LinearScale time =
         LinearScale.upTo(
-            all.stream()
-                .mapToDouble(it -> it.maxNs().size() * (it.stepNs() / NS_PER_SECOND))
-                .max()
-                .orElse(1));
+            all.stream().mapToDouble(it -> it.maxNs().size() * (it.stepNs() / NS_PER_SECOND)));
     LogScale latency = LogScale.around(all.stream().flatMap(it -> it.maxNs().stream()));
     for (BackgroundComparison panel : panels) {
       canvas.title(canvas.strip(24), panel.title());

@@ -269,9 +269,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
         ofAllRuns.stream()
             .filter(other -> other.title().equals(panel.title()))
             .flatMap(Panel::slices)
-            .mapToDouble(Interval::perSecond)
-            .max()
-            .orElse(1));
+            .mapToDouble(Interval::perSecond));
   }
 
   /** Returns the labelled start of the fault, and its end if it ended during the observation. */

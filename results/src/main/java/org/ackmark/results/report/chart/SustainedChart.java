@@ -57,10 +57,8 @@ final class SustainedChart extends Chart<Tradeoff> {
   public void draw(List<Tradeoff> rows, List<Tradeoff> ofAllRuns, Canvas canvas) {
     List<Interval> all =
         ofAllRuns.stream().flatMap(row -> row.sustained().intervals().stream()).toList();
-    LinearScale seconds =
-        LinearScale.upTo(all.stream().mapToDouble(it -> it.startNs() / 1e9).max().orElse(1));
-    LinearScale rates =
-        LinearScale.upTo(all.stream().mapToDouble(Interval::perSecond).max().orElse(1));
+    LinearScale seconds = LinearScale.upTo(all.stream().mapToDouble(it -> it.startNs() / 1e9));
+    LinearScale rates = LinearScale.upTo(all.stream().mapToDouble(Interval::perSecond));
     Plot plot = new Plot(canvas, canvas.strip(HEIGHT), "puts/s", "", NAMES, seconds, rates);
     plot.up(Quantities::rate).across(Quantities::plain, "seconds");
     for (Tradeoff row : rows) {

@@ -155,9 +155,7 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
     return LinearScale.upTo(
         ofAllRuns.stream()
             .filter(other -> other.title.equals(panel.title))
-            .flatMapToDouble(Panel::rates)
-            .max()
-            .orElse(1));
+            .flatMapToDouble(Panel::rates));
   }
 
   private static void draw(LatencySeries block, Panel panel, Plot plot, Canvas canvas) {

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ResultsException;
@@ -121,13 +120,8 @@ final class HistogramReader {
         seconds(interval.startedAt(), interval.endedAt()),
         interval.histogram().count(),
         interval.histogram().maxNs(),
-        p99Ns(interval.histogram()),
+        interval.histogram().boxed(Quantile.P99),
         classes(interval.histogram()));
-  }
-
-  private static Long p99Ns(LatencyHistogram histogram) {
-    OptionalLong found = histogram.quantileNs(Quantile.P99);
-    return found.isPresent() ? found.getAsLong() : null;
   }
 
   private static double seconds(Instant from, Instant to) {

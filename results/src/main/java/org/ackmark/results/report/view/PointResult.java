@@ -54,7 +54,6 @@ public record PointResult(
 
   /** Returns the variant of a point, with its quorum, fault and background I/O if it has them. */
   public static String named(Point point) {
-    String quorum = Replication.labelOf(point);
     String fault = Fault.of(point).map(f -> ", " + f.words()).orElse("");
     String background =
         point
@@ -65,7 +64,7 @@ public record PointResult(
                     ? " beside " + io
                     : ", " + io + " in the second directory")
             .orElse("");
-    return point.variant() + quorum + fault + background;
+    return point.variantWithQuorum() + fault + background;
   }
 
   public boolean replicated() {
