@@ -79,7 +79,8 @@ public final class HistoryEdn {
       line(INITIAL_WRITER, "ok", Kind.WRITE, "0", events.getFirst().timeNs());
     }
     for (Event event : events) {
-      write(event, event.completion ? end(event.operation) : begin(event.operation));
+      int process = event.completion ? end(event.operation) : begin(event.operation);
+      line(process, event.type(), event.operation.kind(), event.value(), event.timeNs());
     }
   }
 
@@ -100,10 +101,6 @@ public final class HistoryEdn {
 
   private Deque<Integer> idleOf(Operation operation) {
     return idleByClient.computeIfAbsent(operation.client(), client -> new ArrayDeque<>());
-  }
-
-  private void write(Event event, int process) throws IOException {
-    line(process, event.type(), event.operation.kind(), event.value(), event.timeNs());
   }
 
   private void line(int process, String type, Kind kind, String value, long timeNs)

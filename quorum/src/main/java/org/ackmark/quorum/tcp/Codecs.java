@@ -43,7 +43,14 @@ record Codecs(List<Codec> all) {
   }
 
   Message decode(Frame frame) throws BadMessageException {
-    return decode(codecOf(frame), new WireIn(frame.payload()));
+    Codec codec = codecOf(frame);
+    WireIn in = new WireIn(frame.payload());
+    Message message = codec.read(in);
+    in.end();
+    if (message == null) { // for example when the text is the JSON value null
+      throw new BadMessageException("no message of protocol=" + codec.protocol());
+    }
+    return message;
   }
 
   Codec codecOf(Frame frame) throws BadMessageException {
@@ -53,14 +60,5 @@ record Codecs(List<Codec> all) {
       }
     }
     throw new BadMessageException("protocol=" + frame.protocol());
-  }
-
-  private static Message decode(Codec codec, WireIn in) throws BadMessageException {
-    Message message = codec.read(in);
-    in.end();
-    if (message == null) { // for example when the text is the JSON value null
-      throw new BadMessageException("no message of protocol=" + codec.protocol());
-    }
-    return message;
   }
 }

@@ -19,7 +19,7 @@ import org.ackmark.results.text.Document;
  * All use the same load and quorum. The output also describes the work that Ratis and etcd do but
  * Ackmark's store omits. Immutable.
  */
-public final class StoreComparison {
+public record StoreComparison(List<CandidateLog> rows) {
   /** The name of the metric for the share of the CPU time that a separate client took. */
   public static final String CLIENT_CPU_PERCENT = Metric.CLIENT_CPU_PERCENT.label();
 
@@ -28,12 +28,6 @@ public final class StoreComparison {
   private static final String LOG = "log";
   private static final String RATIS = "ratis";
   private static final String ETCD = "etcd";
-
-  private final List<CandidateLog> rows;
-
-  private StoreComparison(List<CandidateLog> rows) {
-    this.rows = rows;
-  }
 
   /** Finds the stores that were compared. There are none if several loads or builds qualify. */
   public static StoreComparison of(List<Observation> observations) {

@@ -147,16 +147,6 @@ public final class ThirdPartyComparison {
         .number("times", Pair::times);
   }
 
-  /** Returns the explanation of the table's mark; empty if no row is marked. */
-  public Optional<String> legend() {
-    return pairs.stream().anyMatch(pair -> !pair.clear())
-        ? Optional.of(
-            UNCLEAR
-                + " Not told apart: the 95 % interval of the ratio includes 1, or there are too few"
-                + " undisturbed measurements.")
-        : Optional.empty();
-  }
-
   /** Returns a table; empty if the run has no such pair. */
   public Document document() {
     if (isEmpty()) {
@@ -164,7 +154,12 @@ public final class ThirdPartyComparison {
     }
     Document text = new Document().heading(TITLE);
     text.table(columns());
-    legend().ifPresent(text::paragraph);
+    if (pairs.stream().anyMatch(pair -> !pair.clear())) {
+      text.paragraph(
+          UNCLEAR
+              + " Not told apart: the 95 % interval of the ratio includes 1, or there are too few"
+              + " undisturbed measurements.");
+    }
     describe(pairs.stream().map(pair -> pair.other.all().getFirst()).toList())
         .forEach((name, said) -> text.beside("  ", name + ": " + said));
     return text;

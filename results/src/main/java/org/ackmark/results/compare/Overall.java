@@ -24,7 +24,6 @@ import org.ackmark.results.verdict.Verdict;
  *     not
  */
 record Overall(ChangeKind verdict, String advice) {
-
   private enum Needed implements Evidence {
     TWO_BUILDS,
     FINISHED_RUN,

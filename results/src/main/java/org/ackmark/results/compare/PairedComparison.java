@@ -142,7 +142,7 @@ public final class PairedComparison {
     }
     return Comparison.of(run, Design.PAIRED_BLOCKS, side(base), side(candidate))
         .blocks(blocks.count())
-        .dropped(blocks.dropped())
+        .dropped(blocks.dropped)
         .effects(Stream.concat(judged.stream(), others.stream()).toList())
         .controls(controls)
         .verdict(obstacle == null ? overall.verdict() : null)
@@ -266,7 +266,7 @@ public final class PairedComparison {
   /** Returns why no verdict is possible; null if one is. */
   private String obstacle(List<LogEffect> primaries) {
     if (blocks.count() == 0) {
-      return "no valid measurement blocks: " + blocks.dropped().size() + " were disturbed";
+      return "no valid measurement blocks: " + blocks.dropped.size() + " were disturbed";
     }
     int size = primaries.size();
     double smallest = SignFlip.smallestPValue(blocks.count());
@@ -344,10 +344,6 @@ public final class PairedComparison {
               valid
                   .computeIfAbsent(new Measured(o.point(), o.arm()), _ -> new TreeMap<>())
                   .putIfAbsent(block, o));
-    }
-
-    List<DroppedBlock> dropped() {
-      return dropped;
     }
 
     boolean isInLast(Point point) {

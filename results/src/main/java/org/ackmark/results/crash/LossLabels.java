@@ -125,9 +125,4 @@ public final class LossLabels {
   public static String timeSpan(long ns, boolean understated) {
     return (understated ? ">" : "") + Quantities.time(ns);
   }
-
-  /** Returns the loss that the log's guarantee allows in a power failure. */
-  public static String allowed(CrashedLog log) {
-    return log.mayLose(CrashClass.POWER).brief();
-  }
 }

@@ -55,14 +55,12 @@ public final class LossTable {
       return text.table(CheckTable.of(result)).apart(controls());
     }
     CoverageText.of(result.rows()).ifPresent(it -> text.paragraph("Covered: " + it + ".").space());
-    text.heading("acknowledged writes lost in a crash · " + effort());
+    long states = result.counts(CrashOutcome::statesDistinct).sum();
+    text.heading(
+        "acknowledged writes lost in a crash · " + Quantities.count(states, "crash state"));
     text.add(new LossGrid(result).document()).apart(controls());
     addLegend();
     return text;
-  }
-
-  private String effort() {
-    return Quantities.count(result.counts(CrashOutcome::statesDistinct).sum(), "crash state");
   }
 
   private Document controls() {
@@ -197,7 +195,7 @@ public final class LossTable {
                   "must survive " + log.guarantee().label(),
                   rows.stream().anyMatch(row -> row.log().equals(log) && row.fails()),
                   log.variant(),
-                  LossLabels.allowed(log),
+                  log.mayLose(CrashClass.POWER).brief(),
                   costs.stream().filter(c -> c.point().variant().equals(log.variant())).findFirst(),
                   crash -> lost(log, crash))));
       lines.add(tried("runs", CrashOutcome::independentRuns));

@@ -57,12 +57,8 @@ final class GhaExporter {
         PointName.of(series.point()) + "/" + metric.field(),
         metric.time() ? "ns" : metric.counted() + "/" + metric.per(),
         interval.median(),
-        interval.hasSpread() ? range(interval) : null,
+        interval.hasSpread() ? readable(interval.low()) + " to " + readable(interval.high()) : null,
         extra(run, series));
-  }
-
-  private static String range(MedianInterval interval) {
-    return readable(interval.low()) + " to " + readable(interval.high());
   }
 
   private static String readable(double value) {

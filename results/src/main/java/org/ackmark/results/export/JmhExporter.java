@@ -53,9 +53,8 @@ final class JmhExporter {
     putJvm(result, run.environment().jdk());
     putTimes(result, run, series);
     result.set("params", params(point));
-    result.set(
-        "primaryMetric",
-        metric(run, series, primaryValues(series, headline), primaryUnit(headline)));
+    String unit = headline.rate() ? "ops/s" : "us/op";
+    result.set("primaryMetric", metric(run, series, primaryValues(series, headline), unit));
     result.set("secondaryMetrics", secondary(run, series, headline));
     if (run.run().logGit() != null) { // among the parameters, it would start a new series
       result.put("commit", run.commit());
@@ -109,10 +108,6 @@ final class JmhExporter {
     return headline.rate()
         ? values
         : Arrays.stream(values).map(value -> value / NS_PER_US).toArray();
-  }
-
-  private static String primaryUnit(ExportMetric headline) {
-    return headline.rate() ? "ops/s" : "us/op";
   }
 
   private static ObjectNode secondary(ExportedRun run, PointSeries series, ExportMetric headline) {

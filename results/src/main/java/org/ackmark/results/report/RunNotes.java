@@ -39,10 +39,6 @@ record RunNotes(RunView view) {
     return view.run().status() != RunStatus.COMPLETE || marked() > 0;
   }
 
-  String began() {
-    return DAY.format(view.run().startedAt());
-  }
-
   String measured() {
     long variants = view.points().stream().map(p -> p.point().variant()).distinct().count();
     List<Arm> arms = view.run().arms();
@@ -54,7 +50,7 @@ record RunNotes(RunView view) {
             builds,
             under(),
             Quantities.count(view.observations().size(), "observation"),
-            began(),
+            DAY.format(view.run().startedAt()),
             took());
   }
 

@@ -8,9 +8,6 @@ package org.ackmark.results.stats;
  * @param high the upper bound, never below {@code low}
  */
 public record Interval(double low, double high) {
-  private static final Interval UNBOUNDED =
-      new Interval(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);
-
   /**
    * Checks the order of the bounds.
    *
@@ -24,7 +21,7 @@ public record Interval(double low, double high) {
 
   /** Returns the interval of all numbers, which results from too few values. */
   public static Interval unbounded() {
-    return UNBOUNDED;
+    return new Interval(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);
   }
 
   public boolean contains(double value) {

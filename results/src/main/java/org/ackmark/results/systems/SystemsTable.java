@@ -107,7 +107,7 @@ public final class SystemsTable {
   }
 
   private String label(MeasuredSetting setting) {
-    return isAlike(setting) ? values(setting) : pairs(setting);
+    return isAlike(setting) ? values(setting) : setting.setting().replace(" = ", "=");
   }
 
   /** Returns whether the settings of a system differ only in their values. */
@@ -125,10 +125,6 @@ public final class SystemsTable {
 
   private static String values(MeasuredSetting setting) {
     return split(setting).map(each -> each[each.length - 1]).collect(Collectors.joining(", "));
-  }
-
-  private static String pairs(MeasuredSetting setting) {
-    return setting.setting().replace(" = ", "=");
   }
 
   private static String rate(MeasuredSetting setting) {

@@ -46,7 +46,8 @@ final class Section {
   }
 
   Document document(Room room) {
-    Document text = new Document().heading(title(placeless()));
+    Work placeless = loads.getFirst().work().without(Replication.PLACEMENT);
+    Document text = new Document().heading(title(placeless));
     if (!rows.isEmpty()) {
       Columns<Tradeoff> main =
           columns.main().leastNeeded(columns.leastNeeded().toArray(String[]::new));
@@ -89,10 +90,6 @@ final class Section {
         "; ",
         row.limit() == null ? Quantities.NONE : row.limit().words(),
         WriteAmplification.excessive(row).map(found -> "writes " + found.factor()).orElse(""));
-  }
-
-  private Work placeless() {
-    return loads.getFirst().work().without(Replication.PLACEMENT);
   }
 
   private String title(Work work) {

@@ -31,8 +31,7 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
       "the time limit is each replica's own; one that catches up can stretch it";
 
   /** No copy is left, which needs no test. */
-  private static final RowLoss ALL =
-      new RowLoss(Extent.ALL, null, null, Check.CONFIRMED, 0, null, null);
+  private static final RowLoss ALL = claim(Extent.ALL, null).withCheck(Check.CONFIRMED);
 
   /** Returns what the log of one point loses. Too few syncs in any block break its guarantee. */
   public Survival of(List<Observation> ofPoint) {
@@ -85,8 +84,7 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
             : tests.limit().map(it -> bounded(point, it)).orElse(claim(Extent.UNBOUNDED, null));
     RowLoss tested = tests.check(Failure.POWER, claim);
     return dropsSyncs(point) && tested.check() != Check.BROKEN
-        ? new RowLoss(
-            Extent.UNBOUNDED, null, null, Check.CONFIRMED, 0, LossLabels.SYNCS_DROPPED, null)
+        ? claim(Extent.UNBOUNDED, LossLabels.SYNCS_DROPPED).withCheck(Check.CONFIRMED)
         : tested;
   }
 
@@ -94,14 +92,10 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
     boolean oneSize = point.recordBytes() > 0 && point.params().value(Breakdown.SIZES).isEmpty();
     boolean mayLag =
         Replication.of(point).filter(on -> on.writeQuorum() < on.replicas()).isPresent();
-    return new RowLoss(
-        Extent.BOUNDED,
-        limit.nsOrNull(),
-        oneSize && limit.bytesOrNull() != null ? limit.bytes() / point.recordBytes() : null,
-        Check.UNTESTED,
-        0,
-        mayLag ? TIME_OF_EACH : null,
-        null);
+    return claim(Extent.BOUNDED, mayLag ? TIME_OF_EACH : null)
+        .withMaxNs(limit.nsOrNull())
+        .withMaxCommits(
+            oneSize && limit.bytesOrNull() != null ? limit.bytes() / point.recordBytes() : null);
   }
 
   private RowLoss machineLoss(Point point, RowTests tests) {

@@ -14,7 +14,7 @@ import org.ackmark.results.watch.BlindSpot.Cause;
  * Decides whether a watch saw enough to reassure: to show a short unsynced time, or to say that
  * nothing was written. A warning needs no such evidence. Has no side effects.
  */
-public final class WatchVerdict {
+public record WatchVerdict(WatchResult result, List<FileFamily> families) {
   private static final String CRASH_TEST = "test the program with ackmark crash";
 
   /** The shared memory and lock tables of SQLite, LMDB, Berkeley DB, the JVM and PostgreSQL. */
@@ -29,14 +29,6 @@ public final class WatchVerdict {
     KNOWN_FILES,
     ALL_FILES_TRACKED,
     DURABLE_DEVICE
-  }
-
-  private final WatchResult result;
-  private final List<FileFamily> families;
-
-  private WatchVerdict(WatchResult result, List<FileFamily> families) {
-    this.result = result;
-    this.families = families;
   }
 
   /** Returns whether the trace shows all that the program wrote. It never fails. */
