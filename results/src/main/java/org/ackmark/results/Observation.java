@@ -136,12 +136,8 @@ public record Observation(
     boolean needsReason = status != Status.OK && status != Status.SKIPPED;
     if (needsReason != (reason != null) || (status == Status.SKIPPED) != (skipped != null)) {
       throw new IllegalArgumentException(
-          "reason="
-              + reason
-              + " and skipped="
-              + skipped
-              + " are not valid for status "
-              + status.label());
+          "reason=%s and skipped=%s are not valid for status %s"
+              .formatted(reason, skipped, status.label()));
     }
   }
 

@@ -40,10 +40,8 @@ final class OrderSearch {
     operations = all.stream().filter(OrderSearch::says).toList();
     if (operations.size() > maxOperations) {
       throw new IllegalArgumentException(
-          "operations="
-              + operations.size()
-              + ": the history is too long for an exhaustive search; the limit is "
-              + maxOperations);
+          "operations=%s: the history is too long for an exhaustive search; the limit is %s"
+              .formatted(operations.size(), maxOperations));
     }
     required = maskOf(o -> o.outcome() == Outcome.OK);
     before = new long[operations.size()];

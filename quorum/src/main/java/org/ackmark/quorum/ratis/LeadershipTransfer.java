@@ -24,10 +24,8 @@ final class LeadershipTransfer {
     while (!info.isLeaderReady()) {
       if (System.nanoTime() - deadlineNs >= 0) {
         throw new IOException(
-            "replica "
-                + RatisGroup.index(replica.getId())
-                + " did not become leader within "
-                + timeout,
+            "replica %s did not become leader within %s"
+                .formatted(RatisGroup.index(replica.getId()), timeout),
             refusal);
       }
       RaftPeerId leader = info.getLeaderId();

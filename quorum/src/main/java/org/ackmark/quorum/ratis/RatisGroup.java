@@ -139,11 +139,8 @@ public record RatisGroup(String name, List<InetSocketAddress> addresses) {
       for (int tries = 0; free.size() < count; tries++) {
         if (tries == PORTS) {
           throw new BindException(
-              HOST
-                  + " has fewer than "
-                  + count
-                  + " free ports in the range that starts at port "
-                  + FIRST_PORT);
+              "%s has fewer than %s free ports in the range that starts at port %s"
+                  .formatted(HOST, count, FIRST_PORT));
         }
         InetSocketAddress next = new InetSocketAddress(HOST, nextPort());
         if (isFree(next)) {

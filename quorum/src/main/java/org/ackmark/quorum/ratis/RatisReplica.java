@@ -118,11 +118,8 @@ public final class RatisReplica implements AutoCloseable {
     String own = group.id().getUuid().toString();
     if (!others.isEmpty() && !others.equals(List.of(own))) {
       throw new IOException(
-          directory
-              + " holds a replica of a Ratis group other than "
-              + group.name()
-              + "; the group IDs found are "
-              + others);
+          "%s holds a replica of a Ratis group other than %s; the group IDs found are %s"
+              .formatted(directory, group.name(), others));
     }
   }
 

@@ -277,10 +277,8 @@ record Choices(
   }
 
   private String rate(Tradeoff row) {
-    return Quantities.rate(BigDecimal.valueOf(row.perSecond()).round(DIGITS).doubleValue())
-        + " "
-        + main.operation()
-        + "s/s";
+    double rounded = BigDecimal.valueOf(row.perSecond()).round(DIGITS).doubleValue();
+    return "%s %ss/s".formatted(Quantities.rate(rounded), main.operation());
   }
 
   private Answer.Pick pick(Choice choice) {

@@ -62,17 +62,15 @@ public final class Calibrator {
     List<Arm> controls = stored.run().arms(Arm.Role.CONTROL);
     if (controls.isEmpty()) {
       throw new IllegalArgumentException(
-          "run="
-              + stored.run().id()
-              + ", calibration needs a run that measured two copies of the base build");
+          "run=%s, calibration needs a run that measured two copies of the base build"
+              .formatted(stored.run().id()));
     }
     Comparison comparison = PairedComparison.ofNoise(stored, controls.getFirst());
     List<Effect> effects = comparison.judged().stream().filter(e -> e.samples() > 1).toList();
     if (effects.isEmpty()) {
       throw new IllegalArgumentException(
-          "run="
-              + stored.run().id()
-              + ", calibration needs a run with at least two valid measurement blocks");
+          "run=%s, calibration needs a run with at least two valid measurement blocks"
+              .formatted(stored.run().id()));
     }
     int blocks = effects.stream().mapToInt(e -> blocksFor(bound(e))).max().orElseThrow();
     return new Calibration(

@@ -98,10 +98,8 @@ public final class InstrumentCheck {
             .findFirst()
             .orElseThrow(() ->
                 new IllegalArgumentException(
-                    "arm="
-                        + arm.name()
-                        + ", no measurement block has valid results for both this build and the"
-                        + " base build"));
+                    "arm=%s, no measurement block has valid results for both this build and the base build"
+                        .formatted(arm.name())));
     return new Checked(
         arm.name(),
         arm.role(),

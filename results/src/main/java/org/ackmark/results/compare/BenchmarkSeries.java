@@ -82,12 +82,8 @@ record BenchmarkSeries(List<StoredRun> runs, double[] costs, Nights nights) {
             ? ""
             : "; the reference is only the run of %s: measure its commit again to see whether it was lucky"
                 .formatted(day(reference().getFirst().run()));
-    return "the first bad run is "
-        + name(bad)
-        + ", or an unpromoted one after "
-        + name(good)
-        + commits
-        + doubt;
+    return "the first bad run is %s, or an unpromoted one after %s%s%s"
+        .formatted(name(bad), name(good), commits, doubt);
   }
 
   /**

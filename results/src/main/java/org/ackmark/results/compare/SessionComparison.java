@@ -49,11 +49,8 @@ public final class SessionComparison {
   SessionComparison(List<StoredRun> base, List<StoredRun> candidate, Margins margins) {
     if (base.isEmpty() || candidate.isEmpty()) {
       throw new IllegalArgumentException(
-          "base="
-              + base.size()
-              + " runs, candidate="
-              + candidate.size()
-              + " runs, a comparison needs at least one run on each side");
+          "base=%s runs, candidate=%s runs, a comparison needs at least one run on each side"
+              .formatted(base.size(), candidate.size()));
     }
     this.base = List.copyOf(base);
     this.candidate = List.copyOf(candidate);

@@ -81,9 +81,8 @@ public record CrashRow(
     }
     if (lossProbabilityBound != null && (outcome == null || !outcome.lostNothing())) {
       throw new IllegalArgumentException(
-          "lossProbabilityBound="
-              + lossProbabilityBound
-              + ", allowed only if the crash test ran and lost no records");
+          "lossProbabilityBound=%s, allowed only if the crash test ran and lost no records"
+              .formatted(lossProbabilityBound));
     }
   }
 

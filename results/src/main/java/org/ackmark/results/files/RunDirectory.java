@@ -90,9 +90,8 @@ public final class RunDirectory {
     }
     throw new ResultsException(
         runs,
-        "cannot create a unique directory name because "
-            + MAX_ATTEMPTS
-            + " runs began in the same second");
+        "cannot create a unique directory name because %s runs began in the same second"
+            .formatted(MAX_ATTEMPTS));
   }
 
   /** Creates the directory at the given path; rejects one that is not empty. */
@@ -150,14 +149,12 @@ public final class RunDirectory {
   /** Opens the directory of a run to resume it; rejects any schema version but the current one. */
   public static RunDirectory reopen(Path path, Redactor redactor) {
     RunDirectory there = open(path);
-    String version = there.run().schemaVersion().toString();
-    if (!version.equals(SchemaVersion.CURRENT.toString())) {
+    SchemaVersion version = there.run().schemaVersion();
+    if (!version.equals(SchemaVersion.CURRENT)) {
       throw new ResultsException(
           path.resolve(RUN),
-          "the run is read-only: another release stored it in format "
-              + version
-              + ", and this release writes "
-              + SchemaVersion.CURRENT);
+          "the run is read-only: another release stored it in format %s, and this release writes %s"
+              .formatted(version, SchemaVersion.CURRENT));
     }
     return new RunDirectory(path, redactor, SchemaVersion.CURRENT);
   }

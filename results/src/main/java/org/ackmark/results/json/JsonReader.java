@@ -98,11 +98,8 @@ public final class JsonReader {
     }
     throw new ResultsException(
         file,
-        "schemaVersion "
-            + text
-            + " is not supported; this release reads only "
-            + SchemaVersion.CURRENT.major()
-            + ".x");
+        "schemaVersion %s is not supported; this release reads only %s.x"
+            .formatted(text, SchemaVersion.CURRENT.major()));
   }
 
   public <T> T object(Path file, Class<T> type) {
