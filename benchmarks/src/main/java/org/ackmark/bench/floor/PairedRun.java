@@ -16,24 +16,18 @@ import org.ackmark.results.latency.Timing;
  * Alternates, within one process, between measuring a write-ahead log and measuring a baseline of
  * raw writes and syncs (the floor). A replicated log is also measured with syncs disabled, so that
  * its commit latency can be split into network, sync and queueing time.
+ *
+ * @param alone a single writer on the same log
  */
-final class PairedRun {
+record PairedRun(PairedLoad load, Sides sides, Load alone) {
   /** Discarded pairs that complete the log's warm-up and also warm up the raw-write code. */
   private static final int UNCOUNTED_PAIRS = 3;
 
   private static final long SLICES_OF_PAIR = 2;
   private static final long SLICES_OF_PARTS = 2;
 
-  private final PairedLoad load;
-  private final Sides sides;
-  private final Trial trial;
-  private final Load alone;
-
   PairedRun(PairedLoad load, Sides sides) {
-    this.load = load;
-    this.sides = sides;
-    this.trial = sides.trial();
-    this.alone = load.loop(1).on(trial.target(), trial.group(), false);
+    this(load, sides, load.loop(1).on(sides.trial().target(), sides.trial().group(), false));
   }
 
   /** Returns the time for this many pairs and the warm-up, without preparing the files. */
@@ -62,7 +56,7 @@ final class PairedRun {
         parts.clear();
       }
       Slice before = sides.floor(sliceNs / 2);
-      Sample many = slice(trial, trial.load(), sliceNs);
+      Sample many = slice(sides.trial(), sides.trial().load(), sliceNs);
       double floorNs = before.plus(sides.floor(sliceNs / 2)).meanNs();
       measured.add(
           Pairing.Pair.of(
@@ -83,9 +77,9 @@ final class PairedRun {
   /** Measures the parts of a commit. The order of the slices alternates from pair to pair. */
   private Pairing.CommitParts parts(Sample many, long sliceNs, boolean aloneFirst)
       throws IOException, InterruptedException {
-    Sample first = aloneFirst ? slice(trial, alone, sliceNs) : null;
+    Sample first = aloneFirst ? slice(sides.trial(), alone, sliceNs) : null;
     Sample unsynced = slice(sides.unsynced(), sides.unsynced().load(), sliceNs);
-    Sample synced = aloneFirst ? first : slice(trial, alone, sliceNs);
+    Sample synced = aloneFirst ? first : slice(sides.trial(), alone, sliceNs);
     return new Pairing.CommitParts(
         p50Ns(many),
         p50Ns(synced),

@@ -13,8 +13,7 @@ import java.util.function.ToLongFunction;
  * on the syncs of one process, whichever system call it uses: other processes only raise it. Needs
  * no privileges. Immutable.
  */
-public final class SyncCounter {
-  private final List<BlockDevice> disks;
+public record SyncCounter(List<BlockDevice> disks) {
 
   /**
    * A reading of the counters.
@@ -32,10 +31,6 @@ public final class SyncCounter {
     public long of(WriteModes modes) {
       return modes.forceUnitAccess() ? withFua : syncs;
     }
-  }
-
-  private SyncCounter(List<BlockDevice> disks) {
-    this.disks = disks;
   }
 
   /**

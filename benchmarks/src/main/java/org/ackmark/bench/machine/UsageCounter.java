@@ -21,14 +21,7 @@ import java.util.stream.Stream;
  * <p>The CPU time advances in steps of 10 ms. It includes the JVM's JIT compiler and garbage
  * collector, but not the kernel's own threads, such as those for write-back and the journal.
  */
-public final class UsageCounter {
-  private final Optional<BlockDevice> device;
-  private final List<ProcessHandle> processes;
-
-  private UsageCounter(Optional<BlockDevice> device, List<ProcessHandle> processes) {
-    this.device = device;
-    this.processes = List.copyOf(processes);
-  }
+public record UsageCounter(Optional<BlockDevice> device, List<ProcessHandle> processes) {
 
   /** Returns the counter for a directory and this process. */
   public static UsageCounter of(MeasuredDirectory directory) {

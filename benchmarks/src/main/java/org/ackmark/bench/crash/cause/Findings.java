@@ -22,38 +22,25 @@ import org.ackmark.bench.machine.trace.FileCall.Kind;
  * Classifies the likely mistake, such as a missing sync, for each file that lost changes in a
  * crash. The results include harmless losses, which {@link CauseRanking} ranks lower afterwards.
  * Not thread-safe.
+ *
+ * @param lost the oldest lost acknowledgement
+ * @param matters selects the files that a recovery may read
  */
-final class Findings {
+record Findings(
+    CallModel model,
+    Operations operations,
+    LostChanges damage,
+    Optional<Ack> lost,
+    LongPredicate matters) {
   /** A program that never syncs leaves a file for each operation, and they are all alike. */
   private static final int MAX_FILES = 200;
 
-  private final CallModel model;
-  private final Operations operations;
-  private final LostChanges damage;
-  private final Optional<Ack> lost;
-  private final LongPredicate matters;
-  private final MissingSync missingSync;
-  private final long cutNs;
+  private long cutNs() {
+    return damage.cutNs();
+  }
 
-  /**
-   * Creates the findings of one state.
-   *
-   * @param lost the oldest lost acknowledgement
-   * @param matters selects the files that a recovery may read
-   */
-  Findings(
-      CallModel model,
-      Operations operations,
-      LostChanges damage,
-      Optional<Ack> lost,
-      LongPredicate matters) {
-    this.model = model;
-    this.operations = operations;
-    this.damage = damage;
-    this.lost = lost;
-    this.matters = matters;
-    cutNs = damage.cutNs();
-    missingSync = new MissingSync(model, cutNs);
+  private MissingSync missingSync() {
+    return new MissingSync(model, cutNs());
   }
 
   /**
@@ -61,7 +48,7 @@ final class Findings {
    */
   List<Finding> all(Predicate<FileCall> dropped) {
     // The calls that would have completed the interrupted operation are missing, too.
-    long endNs = operations.after(cutNs).map(Ack::ackedNs).orElse(Long.MAX_VALUE);
+    long endNs = operations.after(cutNs()).map(Ack::ackedNs).orElse(Long.MAX_VALUE);
     Map<Long, List<Change>> byFile =
         model.changes(0, endNs).stream()
             .filter(damage::lacks)
@@ -83,9 +70,9 @@ final class Findings {
   }
 
   private long distance(List<Change> changes) {
-    long lostNs = lost.map(Ack::ackedNs).orElse(cutNs);
+    long lostNs = lost.map(Ack::ackedNs).orElse(cutNs());
     return changes.stream()
-        .mapToLong(c -> Math.min(Math.abs(c.startNs() - lostNs), Math.abs(c.startNs() - cutNs)))
+        .mapToLong(c -> Math.min(Math.abs(c.startNs() - lostNs), Math.abs(c.startNs() - cutNs())))
         .min()
         .orElseThrow();
   }
@@ -95,7 +82,7 @@ final class Findings {
    */
   private Optional<Change> chosen(List<Change> changes, Kind preferred) {
     List<Change> best =
-        narrowed(narrowed(changes, c -> isOfLost(c.call())), c -> c.startNs() < cutNs);
+        narrowed(narrowed(changes, c -> isOfLost(c.call())), c -> c.startNs() < cutNs());
     return narrowed(best, c -> c.is(preferred)).stream().findFirst();
   }
 
@@ -109,13 +96,13 @@ final class Findings {
   }
 
   private Optional<Ack> acknowledgement(Change change) {
-    return isOfLost(change.call()) ? lost : operations.between(change.call(), cutNs);
+    return isOfLost(change.call()) ? lost : operations.between(change.call(), cutNs());
   }
 
   private Optional<Finding> ofData(Change change) {
     Optional<Finding> unsynced =
         acknowledgement(change)
-            .map(ack -> finding(Mistake.FILE_UNSYNCED, change, missingSync.ofFile(change, ack)));
+            .map(ack -> finding(Mistake.FILE_UNSYNCED, change, missingSync().ofFile(change, ack)));
     return renamed(change)
         .or(() -> unsynced.filter(Finding::ofLost))
         .or(() -> rewritten(change))
@@ -129,9 +116,9 @@ final class Findings {
   private Optional<Finding> ofName(Change change) {
     Optional<Finding> unsynced =
         acknowledgement(change)
-            .filter(_ -> change.startNs() < cutNs)
-            .map(
-                ack -> finding(Mistake.FOLDER_UNSYNCED, change, missingSync.ofFolder(change, ack)));
+            .filter(_ -> change.startNs() < cutNs())
+            .map(ack ->
+                finding(Mistake.FOLDER_UNSYNCED, change, missingSync().ofFolder(change, ack)));
     return unsynced
         .filter(Finding::ofLost)
         .or(() -> change.removesName() ? Optional.empty() : removed(change))
@@ -178,7 +165,7 @@ final class Findings {
           Words why =
               rename.startNs() < write.startNs()
                   ? new Words(", and before its last " + quoted(write.call().name()), List.of())
-                  : missingSync
+                  : missingSync()
                       .early(write.call(), beganNs)
                       .map(sync ->
                           Words.of(
@@ -186,8 +173,8 @@ final class Findings {
                                   .formatted(quoted(sync.name()), quoted(write.call().name())),
                               sync))
                       .orElseGet(() ->
-                          missingSync.instead(
-                              write.call(), write.call().endNs(), rename.startNs()));
+                          missingSync()
+                              .instead(write.call(), write.call().endNs(), rename.startNs()));
           List<FileCall> calls = new ArrayList<>(why.calls());
           calls.add(rename.call());
           return finding(Mistake.RENAMED_UNSYNCED, write, new Words(sentence + why.text(), calls));
@@ -217,7 +204,7 @@ final class Findings {
 
   private Optional<Finding> removed(Change change) {
     long beganNs = operations.beganBefore(change.startNs());
-    return kept(beganNs, cutNs)
+    return kept(beganNs, cutNs())
         .filter(other -> other.file() != change.file() && destroysOldData(other, beganNs))
         .findFirst()
         .map(other -> Words.of(Sentences.removedEarly(other, change), other.call()))
@@ -241,7 +228,7 @@ final class Findings {
   }
 
   private Optional<Finding> reordered(Change change) {
-    return kept(change.call().endNs(), cutNs)
+    return kept(change.call().endNs(), cutNs())
         .filter(later -> later.is(Kind.WRITE) || later.publishes())
         .filter(later -> later.file() != change.file() || !later.isOfName())
         .reduce((mark, next) -> mark.publishes() ? mark : next) // a rename usually commits
@@ -256,7 +243,7 @@ final class Findings {
   Optional<Finding> torn(Change write) {
     boolean grown =
         write.is(Kind.WRITE)
-            && write.startNs() < cutNs
+            && write.startNs() < cutNs()
             && write.end() > write.sizeBefore()
             && damage.entry(write.file()).filter(e -> e.sizeBytes() >= write.end()).isPresent();
     if (!damage.isTorn(write) && !grown) {
@@ -274,7 +261,7 @@ final class Findings {
 
   /** Returns whether a file is the first that matters to be changed after the cut. */
   private boolean isNext(Change change) {
-    return model.changes(cutNs, change.startNs() - 1).stream()
+    return model.changes(cutNs(), change.startNs() - 1).stream()
         .noneMatch(other -> other.file() != change.file() && matters.test(other.file()));
   }
 
@@ -284,14 +271,14 @@ final class Findings {
             .reduce((_, last) -> last)
             .map(earlier ->
                 Words.of(
-                    change.startNs() < cutNs
+                    change.startNs() < cutNs()
                         ? "%s reached the disk, but the next change (%s) did not; the two are not atomic"
                             .formatted(Sentences.change(earlier), Sentences.change(change))
                         : "the crash came between %s and %s, and recovery does not handle this intermediate state; a sync would not help"
                             .formatted(Sentences.change(earlier), Sentences.change(change)),
                     earlier.call()))
             .map(words -> finding(Mistake.HALF_DONE, change, words));
-    if (change.startNs() >= cutNs) {
+    if (change.startNs() >= cutNs()) {
       return half.filter(_ -> isNext(change));
     }
     if (half.isPresent()) {

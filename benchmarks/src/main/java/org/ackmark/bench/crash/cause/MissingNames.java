@@ -17,28 +17,13 @@ import org.ackmark.results.stats.Bisection;
  * find that point, this class replays the traced operations one by one. It picks the last point at
  * which the resulting file names best match the names on disk after the crash. Not thread-safe.
  */
-final class MissingNames {
-
-  private final CallModel model;
-  private final Crash crash;
-  private final Snapshot found;
-  private final Snapshots snapshots;
-  private final KeptWrites medium;
-  private final List<Change> changes;
-
-  MissingNames(
-      CallModel model, Crash crash, Snapshot found, Snapshots snapshots, KeptWrites medium) {
-    this.medium = medium;
-    this.model = model;
-    this.crash = crash;
-    this.found = found;
-    this.snapshots = snapshots;
-    changes = model.changes(0, crash.cutNs()).stream().filter(Change::isOfName).toList();
-  }
-
+record MissingNames(
+    CallModel model, Crash crash, Snapshot found, Snapshots snapshots, KeptWrites medium) {
   /** Returns the unsynced changes that are missing. */
   Set<Change> find() throws IOException {
-    int kept = matching((int) changes.stream().filter(c -> c.startNs() < medium.lastNs()).count());
+    List<Change> changes =
+        model.changes(0, crash.cutNs()).stream().filter(Change::isOfName).toList();
+    int kept = matching(changes.stream().filter(c -> c.startNs() < medium.lastNs()).toList());
     // A file that is replaced again and again leaves the same names each time.
     List<Integer> replacements =
         IntStream.range(0, kept).filter(i -> takesAFoundName(changes.get(i))).boxed().toList();
@@ -46,20 +31,20 @@ final class MissingNames {
         Bisection.first(
             0, replacements.size(), i -> leftTheOldFile(changes.get(replacements.get(i))));
     if (undone < replacements.size()) {
-      kept = matching(replacements.get(undone));
+      kept = matching(changes.subList(0, replacements.get(undone)));
     }
     Set<Change> missing = new HashSet<>(changes.subList(kept, changes.size()));
-    correct(missing, kept);
+    correct(missing, changes, kept);
     missing.removeIf(change -> !change.isUnsyncedAt(crash.cutNs()));
     return missing;
   }
 
-  /** Returns how many of at most so many changes leave the names that are most like the state's. */
-  private int matching(int max) {
+  /** Returns how many of these first changes leave the names that are most like the state's. */
+  private int matching(List<Change> changes) {
     Names names = model.prepared(found.names());
     int best = 0;
     int fewest = names.differences();
-    for (int i = 0; i < max; i++) {
+    for (int i = 0; i < changes.size(); i++) {
       names.apply(changes.get(i));
       if (names.differences() <= fewest) {
         fewest = names.differences();
@@ -98,7 +83,7 @@ final class MissingNames {
   }
 
   /** Checks the last change of each name by itself, because btrfs keeps no order among files. */
-  private void correct(Set<Change> missing, int kept) {
+  private void correct(Set<Change> missing, List<Change> changes, int kept) {
     Names matched = model.prepared(found.names());
     changes.subList(0, kept).forEach(matched::apply);
     Set<String> expected = model.namesAt(crash.cutNs());

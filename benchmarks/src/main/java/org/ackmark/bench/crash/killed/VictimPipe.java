@@ -16,8 +16,10 @@ import org.apache.commons.io.function.IOConsumer;
  * message. Pipe writes of up to 4 KiB are atomic even with concurrent threads (pipe(7)), and remain
  * readable after the writer is killed. Only a finding can be longer, and no log writes until that
  * is sent.
+ *
+ * @param pipe must not buffer
  */
-final class VictimPipe {
+record VictimPipe(OutputStream pipe) {
   private static final int MAX_CHARACTERS = 1000; // of at most 3 bytes each
 
   private enum Kind {
@@ -28,13 +30,6 @@ final class VictimPipe {
   }
 
   private static final List<Kind> KINDS = List.of(Kind.values());
-
-  private final OutputStream pipe;
-
-  /** Creates a sender. The pipe must not buffer. */
-  VictimPipe(OutputStream pipe) {
-    this.pipe = pipe;
-  }
 
   void acknowledged(int log, Commit commit) {
     send(

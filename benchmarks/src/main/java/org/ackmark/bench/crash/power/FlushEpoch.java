@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * that moment, the amount of unflushed data is greatest. If there are too many possible states,
  * only a representative sample is generated. Immutable.
  */
-final class FlushEpoch {
+record FlushEpoch(BlockTrace trace, int from, int cut, List<Integer> pending) {
   /** Limit for each shape, because a cache with thousands of writes would use up all states. */
   private static final int MAX_OF_A_SHAPE = 12;
 
@@ -28,16 +28,8 @@ final class FlushEpoch {
    */
   private static final Set<Long> SUPERBLOCKS = Set.of(0L, (64L << 10) / BLOCK_BYTES);
 
-  private final BlockTrace trace;
-  private final int from;
-  private final int cut;
-  private final List<Integer> pending;
-
   FlushEpoch(BlockTrace trace, int cut) {
-    this.trace = trace;
-    this.cut = cut;
-    this.from = trace.durable(cut);
-    this.pending = trace.writes(from, cut);
+    this(trace, trace.durable(cut), cut, trace.writes(trace.durable(cut), cut));
   }
 
   /** Returns the epochs of a trace in which data could be lost. */
@@ -52,10 +44,6 @@ final class FlushEpoch {
   /** Returns the crash that loses everything that may be lost. */
   CrashState dropped() {
     return state(Shape.DROPPED, pending);
-  }
-
-  int cut() {
-    return cut;
   }
 
   /**

@@ -17,29 +17,18 @@ import org.apache.commons.io.function.IOFunction;
  * of a failed crash test can be analysed. Two instances from the same run are equal if they
  * describe the same crash. Not thread-safe.
  */
-final class LaneCrash implements Crash {
+record LaneCrash(
+    CrashableRun run, CrashState state, RecoveryLane lane, TracePlayer player, CrashClass judgedAs)
+    implements Crash {
   private static final int OTHER_CUTS = 3; // before this one, and as many spread over the run
 
-  private final CrashableRun run;
-  private final CrashState state;
-  private final RecoveryLane lane;
-  private final TracePlayer player;
-  private final CrashClass judgedAs;
-
   LaneCrash(CrashableRun run, CrashState state, RecoveryLane lane) {
-    this.run = run;
-    this.state = state;
-    this.lane = lane;
-    player = new TracePlayer(run.trace());
-    judgedAs = state.crashClass();
+    this(run, state, lane, new TracePlayer(run.trace()), state.crashClass());
   }
 
-  private LaneCrash(LaneCrash failing, CrashState state) {
-    run = failing.run;
-    this.state = state;
-    lane = failing.lane;
-    player = failing.player;
-    judgedAs = failing.judgedAs;
+  /** Returns another crash of this run, which is judged by the same guarantee. */
+  private Crash inState(CrashState other) {
+    return new LaneCrash(run, other, lane, player, judgedAs);
   }
 
   @Override
@@ -104,7 +93,7 @@ final class LaneCrash implements Crash {
   }
 
   private Crash keptUntil(int cut) {
-    return new LaneCrash(this, new CrashState(CrashState.Shape.KEPT, cut, cut, List.of()));
+    return inState(new CrashState(CrashState.Shape.KEPT, cut, cut, List.of()));
   }
 
   @Override
@@ -123,9 +112,8 @@ final class LaneCrash implements Crash {
     }
     return cuts.stream()
         .distinct()
-        .flatMap(cut ->
-            Stream.of(
-                keptUntil(cut), new LaneCrash(this, new FlushEpoch(run.trace(), cut).dropped())))
+        .flatMap(
+            cut -> Stream.of(keptUntil(cut), inState(new FlushEpoch(run.trace(), cut).dropped())))
         .toList();
   }
 

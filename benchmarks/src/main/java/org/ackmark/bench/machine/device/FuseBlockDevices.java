@@ -30,14 +30,7 @@ public final class FuseBlockDevices implements AutoCloseable {
   }
 
   /** A block device that is backed by an image. Not thread-safe. */
-  public final class Device implements AutoCloseable {
-    private final LoopDevice loop;
-    private final String file;
-
-    private Device(LoopDevice loop, String file) {
-      this.loop = loop;
-      this.file = file;
-    }
+  public record Device(LoopDevice loop, Images images, String file) implements AutoCloseable {
 
     public Path path() {
       return loop.path();
@@ -75,7 +68,7 @@ public final class FuseBlockDevices implements AutoCloseable {
     int fd = SystemCalls.open(folder.resolve(file).toString(), SystemCalls.O_RDWR);
     try {
       SystemCalls.checked(fd, "open the image " + name);
-      return new Device(LoopDevice.over(fd, LoopDevice.DIRECT_IO), file);
+      return new Device(LoopDevice.over(fd, LoopDevice.DIRECT_IO), images, file);
     } catch (IOException e) {
       images.remove(file);
       throw e;

@@ -21,7 +21,7 @@ import org.ackmark.bench.process.AwakeClock;
  * <p>Mounting replays the journal, which reads and writes the device. Mounting therefore blocks if
  * the device blocks, and throws an {@link IOException} if the kernel rejects the file system.
  */
-public final class MountedFileSystem implements AutoCloseable {
+public record MountedFileSystem(Path device, Path folder) implements AutoCloseable {
   private static final int MNT_DETACH = 2;
 
   /** {@code FS_IOC_SHUTDOWN}, and its flag for "don't even write the journal". */
@@ -34,14 +34,6 @@ public final class MountedFileSystem implements AutoCloseable {
 
   private static final int FIRST_WAIT_MS = 20;
   private static final int POLL_INTERVAL_NS = 100_000;
-
-  private final Path device;
-  private final Path folder;
-
-  private MountedFileSystem(Path device, Path folder) {
-    this.device = device;
-    this.folder = folder;
-  }
 
   /**
    * Mounts {@code device} at {@code folder}, which is created if necessary and removed on unmount.
@@ -90,10 +82,6 @@ public final class MountedFileSystem implements AutoCloseable {
       result = call.getAsInt();
     }
     return result;
-  }
-
-  public Path folder() {
-    return folder;
   }
 
   /**

@@ -11,7 +11,7 @@ import org.ackmark.results.Quantities;
  * Identifies the bottleneck that limits a log's throughput or causes its tail latency. Has no side
  * effects.
  */
-final class BottleneckAnalysis {
+record BottleneckAnalysis(MachineUse machine, LogUse log) {
   /** Pauses that take this share of the time matter to a rate. */
   private static final double LARGE_SHARE = 0.10;
 
@@ -25,14 +25,8 @@ final class BottleneckAnalysis {
   private static final double BUSY_DEVICE_SHARE = 0.5;
   private static final Set<Cause> PAUSED = EnumSet.of(Cause.PAUSED_MACHINE, Cause.CPU_QUOTA);
 
-  private final MachineUse machine;
-  private final LogUse log;
-  private final DeviceBottleneck device;
-
-  BottleneckAnalysis(MachineUse machine, LogUse log) {
-    this.machine = machine;
-    this.log = log;
-    this.device = new DeviceBottleneck(machine.device(), log);
+  private DeviceBottleneck device() {
+    return new DeviceBottleneck(machine.device(), log);
   }
 
   Limit ofRate() {
@@ -61,7 +55,10 @@ final class BottleneckAnalysis {
     }
     // Heavy writers also make a host pause the machine, but cost the log more at the device.
     boolean mostlyAtDevice = log.busyShare() >= 2 * machine.share(Wait.PAUSED_MACHINE);
-    return device.otherWriters().filter(_ -> mostlyAtDevice).or(() -> Optional.of(pausedMachine()));
+    return device()
+        .otherWriters()
+        .filter(_ -> mostlyAtDevice)
+        .or(() -> Optional.of(pausedMachine()));
   }
 
   private Limit runningRate() {
@@ -69,14 +66,14 @@ final class BottleneckAnalysis {
       return processor();
     }
     if (log.busyShare() >= BUSY_DEVICE_SHARE) {
-      return device.limit();
+      return device().limit();
     }
     if ((log.seenWhole() && uses(1)) || machine.share(Wait.PROCESSOR) >= LARGE_SHARE) {
       return processor();
     }
-    return device
+    return device()
         .declaredCap()
-        .or(device::otherWriters)
+        .or(device()::otherWriters)
         .orElseGet(() ->
             new Limit(Cause.UNKNOWN, "Neither the disk nor the CPU appeared saturated.", null));
   }
@@ -115,12 +112,12 @@ final class BottleneckAnalysis {
               Cause.SEGMENT_ROLL,
               "Commits waited while the log switched to a new segment file.",
               "Use larger log segments, and recycle them.");
-      case DEVICE -> device.limit();
+      case DEVICE -> device().limit();
       case SENDER ->
           sender("Records were sent late: append blocked, or the load generator waited for a CPU.");
       case QUEUE -> log.seenWhole() ? queue() : unseen();
       case UNKNOWN ->
-          device.declaredCap().or(device::otherWriters).orElseGet(BottleneckAnalysis::unknown);
+          device().declaredCap().or(device()::otherWriters).orElseGet(BottleneckAnalysis::unknown);
     };
   }
 

@@ -15,8 +15,10 @@ import java.util.stream.Stream;
  * A snapshot of the file names and sizes in a directory tree, taken before system call tracing
  * starts. The tracer uses the snapshot to detect whether an open created a file, to compute append
  * offsets, and to resolve links. Immutable.
+ *
+ * @param entries each directory precedes its content
  */
-public final class DirectoryListing {
+public record DirectoryListing(List<Entry> entries, boolean complete) {
   private static final int MAX_ENTRIES = NameTree.MAX_NAMES / 2;
 
   /**
@@ -25,15 +27,7 @@ public final class DirectoryListing {
    * @param path relative to the listed directory
    * @param target null unless it is a symbolic link
    */
-  private record Entry(Path path, BasicFileAttributes attributes, String target) {}
-
-  private final List<Entry> entries; // each directory precedes its content
-  private final boolean complete;
-
-  private DirectoryListing(List<Entry> entries, boolean complete) {
-    this.entries = entries;
-    this.complete = complete;
-  }
+  record Entry(Path path, BasicFileAttributes attributes, String target) {}
 
   /** Lists a directory and all below it, or the beginning of a huge one. Opens no file. */
   public static DirectoryListing of(Path folder) throws IOException {

@@ -16,7 +16,8 @@ import org.ackmark.results.watch.FileFamily.Blocks;
  * Reads file metadata from the point of view of a traced program, which may run in a container.
  * File contents are never read. Not thread-safe.
  */
-final class LiveFiles implements NameTree.Examiner {
+record LiveFiles(RunningProcess program, LiveMounts mounts, Path root, List<Path> view)
+    implements NameTree.Examiner {
   private static final Set<String> KERNEL_FILE_SYSTEMS =
       Set.of(
           "proc sysfs cgroup cgroup2 tracefs debugfs securityfs configfs devpts mqueue bpf selinuxfs"
@@ -35,16 +36,8 @@ final class LiveFiles implements NameTree.Examiner {
   /** A smaller file counts as written whole, which saves a look at most files. */
   private static final long MIN_RESERVED_BYTES = 64 << 10;
 
-  private final RunningProcess program;
-  private final Path root;
-  private final List<Path> view;
-  private final LiveMounts mounts;
-
   LiveFiles(RunningProcess program, LiveMounts mounts) {
-    this.program = program;
-    root = program.root();
-    view = program.view(program.pid()).orElse(List.of());
-    this.mounts = mounts;
+    this(program, mounts, program.root(), program.view(program.pid()).orElse(List.of()));
   }
 
   @Override
