@@ -28,7 +28,7 @@ record FioCheck(Path directory, Disk disk, long sliceMs, int pairs) {
   private static final String FILE_NAME = "fio-overwritten";
   private static final long FILE_BYTES = 64L << 20;
   private static final int SIZE_BYTES = ProbePlan.USUAL_SIZE_BYTES;
-  private static final int PAIRS = 9;
+  static final int PAIRS = 9;
   private static final Duration TIMEOUT = Duration.ofMinutes(2); // in addition to the slice
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -46,11 +46,7 @@ record FioCheck(Path directory, Disk disk, long sliceMs, int pairs) {
         "the disk with both the probe and fio (if installed)", timeNs, null, 2 * FILE_BYTES);
   }
 
-  /** Measures nine pairs of slices for two jobs of 4 KiB; throws if a write of the probe fails. */
-  static FioReport run(Path directory, long sliceMs) throws IOException {
-    return run(directory, sliceMs, PAIRS);
-  }
-
+  /** Measures pairs of slices for two jobs of 4 KiB; throws if a write of the probe fails. */
   static FioReport run(Path directory, long sliceMs, int pairs) throws IOException {
     MeasuredDirectory.of(directory).requireWritable(2 * FILE_BYTES);
     try {

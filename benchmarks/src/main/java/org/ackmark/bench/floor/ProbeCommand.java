@@ -117,7 +117,7 @@ public final class ProbeCommand extends ResultCommand {
     }
     Path folder = work.folder("probe");
     if (verify) {
-      return verify(FioCheck.run(folder, FIO_SLICE_MS));
+      return verify(FioCheck.run(folder, FIO_SLICE_MS, FioCheck.PAIRS));
     }
     probe(folder, plan);
     return ExitCode.OK;

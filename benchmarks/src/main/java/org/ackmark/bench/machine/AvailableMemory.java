@@ -10,7 +10,7 @@ public final class AvailableMemory {
 
   /** Returns the least that the machine or a cgroup has left; {@link Long#MAX_VALUE} if unknown. */
   public static long bytes(KernelFiles files) {
-    CgroupDirectories groups = CgroupDirectories.read(files, MountTable.read(files));
+    CgroupDirectories groups = CgroupDirectories.read(files);
     Stream<Optional<Long>> ofGroups =
         Stream.concat(
             groups.unified().stream()

@@ -21,7 +21,8 @@ record CgroupDirectories(Map<String, List<Path>> byController) {
   /** Version 1 expresses "no limit" as the largest multiple of the page size. */
   private static final long NO_LIMIT_BYTES = 1L << 60;
 
-  static CgroupDirectories read(KernelFiles files, MountTable mounts) {
+  static CgroupDirectories read(KernelFiles files) {
+    MountTable mounts = MountTable.read(files);
     Map<String, List<Path>> folders = new HashMap<>();
     for (String line : KernelFiles.lines(files.proc().resolve("self/cgroup"))) {
       String[] parts = line.split(":", 3); // hierarchy:controllers:path

@@ -52,7 +52,7 @@ public final class EnvironmentReader {
         kernel(files),
         jdk(),
         memory(files),
-        CgroupDirectories.read(files, MountTable.read(files)).limits(),
+        CgroupDirectories.read(files).limits(),
         measured.stream().map(EnvironmentReader::target).toList(),
         NetworkReader.read(files),
         facts(files, measured),

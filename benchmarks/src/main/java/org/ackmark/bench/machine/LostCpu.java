@@ -22,7 +22,7 @@ public final class LostCpu {
 
   public LostCpu(KernelFiles files) {
     this.files = files;
-    this.groups = CgroupDirectories.read(files, MountTable.read(files));
+    this.groups = CgroupDirectories.read(files);
   }
 
   /** The CPU time that some processes have used so far, and the time that they were denied. */

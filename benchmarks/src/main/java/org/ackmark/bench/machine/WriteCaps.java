@@ -17,8 +17,7 @@ public record WriteCaps(Long writesPerSecond, Long bytesPerSecond) {
             .flatMap(BlockDevice::chain)
             .flatMap(device -> files.sys("class/block/" + device.name() + "/dev").stream())
             .toList();
-    return parse(
-        CgroupDirectories.read(files, MountTable.read(files)).ioLimits().toList(), numbers);
+    return parse(CgroupDirectories.read(files).ioLimits().toList(), numbers);
   }
 
   /** Reads lines such as {@code 8:0 wbps=1048576 wiops=100}, of the devices with these numbers. */

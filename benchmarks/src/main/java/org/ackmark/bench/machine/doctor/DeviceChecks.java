@@ -29,13 +29,10 @@ final class DeviceChecks {
         "D22", DeviceChecks::throttled);
   }
 
-  private static Stream<BlockDevice> chain(ExaminedMachine s) {
-    return s.directory().device().stream().flatMap(BlockDevice::chain);
-  }
-
   private static Symptom loop(ExaminedMachine s) {
     String evidence = s.directory().device().map(BlockDevice::describe).orElse("device unknown");
-    return chain(s).anyMatch(d -> d.kind().equals("loop"))
+    Stream<BlockDevice> chain = s.directory().device().stream().flatMap(BlockDevice::chain);
+    return chain.anyMatch(d -> d.kind().equals("loop"))
         ? Symptom.warning(
             "the file system is on a loop device",
             evidence,

@@ -29,44 +29,43 @@ final class FileSystemChecks {
     return s.directory().fileSystem().equals(type);
   }
 
+  private static String type(ExaminedMachine s) {
+    return "file system type " + s.directory().fileSystem();
+  }
+
   /** Checks the type, because {@code O_DIRECT} and syncs succeed on tmpfs too. */
   private static Symptom memory(ExaminedMachine s) {
-    String evidence = "file system type " + s.directory().fileSystem();
     return s.directory().mount().map(Mount::memory).orElse(false)
         ? Symptom.refusal(
             "the directory is in memory: no write reaches a disk",
-            evidence,
+            type(s),
             "use --dir to choose a directory on the disk that you want to measure")
-        : Symptom.fine("not an in-memory file system", evidence);
+        : Symptom.fine("not an in-memory file system", type(s));
   }
 
   private static Symptom overlay(ExaminedMachine s) {
     boolean overlay = is(s, "overlay") || is(s, "aufs");
-    String evidence = "file system type " + s.directory().fileSystem();
     return overlay
         ? Symptom.warning(
             "the directory is on an overlay file system, as is common in containers",
-            evidence,
+            type(s),
             "mount a host volume and pass its path to --dir")
-        : Symptom.fine("not an overlay file system", evidence);
+        : Symptom.fine("not an overlay file system", type(s));
   }
 
   private static Symptom remote(ExaminedMachine s) {
-    String evidence = "file system type " + s.directory().fileSystem();
     return s.directory().mount().map(Mount::remote).orElse(false)
         ? Symptom.warning(
             "the directory is on a network or FUSE file system",
-            evidence,
+            type(s),
             "choose a local disk, unless you want to measure this file system")
-        : Symptom.fine("a local file system", evidence);
+        : Symptom.fine("a local file system", type(s));
   }
 
   private static Symptom journal(ExaminedMachine s) {
     Optional<Boolean> journal = s.directory().journal();
     if (journal.isEmpty()) {
-      return is(s, "ext4")
-          ? Symptom.unknown("ext4 journal")
-          : Symptom.fine("not ext4", "file system type " + s.directory().fileSystem());
+      return is(s, "ext4") ? Symptom.unknown("ext4 journal") : Symptom.fine("not ext4", type(s));
     }
     return journal.get()
         ? Symptom.fine("ext4 has a journal", "journal_task names a process")
@@ -126,13 +125,12 @@ final class FileSystemChecks {
   }
 
   private static Symptom preparation(ExaminedMachine s) {
-    String evidence = "file system type " + s.directory().fileSystem();
     return s.directory().mount().map(Mount::copiesOnWrite).orElse(false)
         ? Symptom.note(
             "the file system is copy-on-write, so zero-filling log files in advance only wastes"
                 + " time",
-            evidence,
+            type(s),
             "Ackmark preallocates log files instead; expect each sync to write block metadata too")
-        : Symptom.fine("log files can be zero-filled in advance", evidence);
+        : Symptom.fine("log files can be zero-filled in advance", type(s));
   }
 }

@@ -149,7 +149,7 @@ public final class MixedProbe implements Closeable {
       throws IOException, UnavailableException {
     for (StreamWriter writer : writers()) {
       if (paced && writer.stream().periodNs() > 0) {
-        writer.endBurst(); // so that the first burst finds room in the file
+        writer.startAgain(); // so that the first burst finds room in the file
       }
       writer.syncs().reset();
       writer.commits().reset();

@@ -59,7 +59,7 @@ final class PointRun {
     if (skipped != null) {
       return;
     }
-    try (LogFile file = files.open(setting.method())) {
+    try (LogFile file = files.open(setting.method().fileMethod(), setting.method().layout())) {
       measure(file, files.limitBytes(setting.method()), sliceNs, sliceBytes);
       file.sync();
     } catch (UnavailableException e) {

@@ -1,8 +1,9 @@
 package org.ackmark.bench.machine.probe;
 
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
@@ -58,10 +59,9 @@ public record Probe(MeasuredDirectory directory, ProbePlan plan) {
   }
 
   private void warmUp(ProbeFiles files) throws IOException {
-    List<ProbeMethod> seen = new ArrayList<>();
+    Set<ProbeMethod> seen = EnumSet.noneOf(ProbeMethod.class);
     for (Setting setting : plan.settings()) {
-      if (!seen.contains(setting.method())) {
-        seen.add(setting.method());
+      if (seen.add(setting.method())) {
         long warmUpNs = Math.min(WARM_UP_NS, plan.sliceNs());
         new PointRun(setting, directory).slice(files, warmUpNs, plan.sliceBytes());
       }

@@ -58,10 +58,6 @@ final class ProbeFiles implements AutoCloseable {
     return disk.blockBytes();
   }
 
-  LogFile open(ProbeMethod method) throws IOException, UnavailableException {
-    return open(method.fileMethod(), method.layout());
-  }
-
   LogFile open(FileMethod method, Layout layout) throws IOException, UnavailableException {
     if (method.missing().isPresent()) {
       throw new UnavailableException(method.missing().get());

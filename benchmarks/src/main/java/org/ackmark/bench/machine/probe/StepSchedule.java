@@ -67,7 +67,7 @@ final class StepSchedule {
     steps++;
     if (syncsAfterBursts
         && bursts.endedBefore(evenNs(steps)) > bursts.endedBefore(evenNs(steps - 1))) {
-      writer.endBurst();
+      writer.startAgain();
     } else if (syncPeriodNs > 0 && ticksBefore(dueNs(steps)) > ticksBefore(dueNs(steps - 1))) {
       writer.endRound();
     }

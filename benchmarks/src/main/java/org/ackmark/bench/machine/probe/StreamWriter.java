@@ -138,11 +138,17 @@ final class StreamWriter implements Closeable {
   }
 
   /**
-   * Makes a burst durable. A file that has grown is replaced, as after a rewrite or a compaction.
+   * Makes the writes durable and returns to the start of the file, as at the end of a burst. A file
+   * that has grown is replaced, as after a rewrite or a compaction.
    */
-  void endBurst() throws IOException, UnavailableException {
+  void startAgain() throws IOException, UnavailableException {
     settle();
-    startAgain();
+    offset = 0;
+    if (stream.layout() != Layout.ZEROED) {
+      file.close();
+      files.deleteNewest();
+      file = files.open(stream.method(), stream.layout());
+    }
   }
 
   /**
@@ -151,16 +157,6 @@ final class StreamWriter implements Closeable {
   void endRound() throws IOException {
     settle();
     offset = stream.layout() == Layout.ZEROED ? 0 : offset;
-  }
-
-  private void startAgain() throws IOException, UnavailableException {
-    settle();
-    offset = 0;
-    if (stream.layout() != Layout.ZEROED) {
-      file.close();
-      files.deleteNewest();
-      file = files.open(stream.method(), stream.layout());
-    }
   }
 
   /** Makes all that was written durable. */

@@ -23,26 +23,15 @@ final class WriteLoop {
   private final long blocks;
   private final boolean callsSync;
   private final boolean circular;
-  private final AtomicLong next; // block; shared by loops that write together
+  private final AtomicLong next = new AtomicLong(); // block; shared by the writing threads
   private final Payload payload;
 
   WriteLoop(LogFile file, int sizeBytes, long fileBytes, boolean callsSync, boolean circular) {
-    this(file, sizeBytes, fileBytes / sizeBytes, callsSync, circular, new AtomicLong());
-  }
-
-  private WriteLoop(
-      LogFile file,
-      int sizeBytes,
-      long blocks,
-      boolean callsSync,
-      boolean circular,
-      AtomicLong next) {
     this.file = file;
     this.sizeBytes = sizeBytes;
-    this.blocks = blocks;
+    this.blocks = fileBytes / sizeBytes;
     this.callsSync = callsSync;
     this.circular = circular;
-    this.next = next;
     this.payload = new Payload(sizeBytes);
   }
 
@@ -54,11 +43,16 @@ final class WriteLoop {
    * @throws IOException if a write or a sync failed
    */
   Slice run(long durationNs, long maxOperations, LatencyHistogram latencies) throws IOException {
+    return write(payload, durationNs, maxOperations, latencies);
+  }
+
+  private Slice write(Payload data, long durationNs, long maxOperations, LatencyHistogram latencies)
+      throws IOException {
     long start = System.nanoTime();
     long before = start;
     long operations = 0;
     do {
-      payload.write(file, sizeBytes, next.getAndIncrement() % blocks * sizeBytes);
+      data.write(file, sizeBytes, next.getAndIncrement() % blocks * sizeBytes);
       if (callsSync) {
         file.sync();
       }
@@ -83,13 +77,13 @@ final class WriteLoop {
     List<LatencyHistogram> each = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < depth; i++) {
-      WriteLoop loop = new WriteLoop(file, sizeBytes, blocks, callsSync, circular, next);
+      Payload data = new Payload(sizeBytes);
       LatencyHistogram own = new LatencyHistogram();
       each.add(own);
       FutureTask<Void> writer =
           Tasks.future(() -> {
             go.await();
-            loop.run(durationNs, maxOperations / depth, own);
+            write(data, durationNs, maxOperations / depth, own);
           });
       writers.add(writer);
       threads.add(Thread.ofPlatform().name("probe-writer-" + i).start(writer));

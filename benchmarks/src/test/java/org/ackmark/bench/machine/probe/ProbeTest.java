@@ -90,8 +90,9 @@ class ProbeTest {
   @Test
   void shouldReserveTheWholeSliceBeforeItIsWritten() throws Exception {
     ProbePlan plan = tiny(everyMethod(BLOCK_BYTES, 1));
+    ProbeMethod method = ProbeMethod.FALLOCATED_FDATASYNC;
     try (ProbeFiles files = new ProbeFiles(new PosixDisk(directory.path()), plan);
-        LogFile reserved = files.open(ProbeMethod.FALLOCATED_FDATASYNC)) {
+        LogFile reserved = files.open(method.fileMethod(), method.layout())) {
       assertEquals(plan.sliceBytes(), reserved.sizeBytes());
     }
   }
