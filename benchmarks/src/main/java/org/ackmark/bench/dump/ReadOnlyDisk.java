@@ -34,11 +34,9 @@ final class ReadOnlyDisk extends ForwardingDisk {
     public long read(MemorySegment target, long targetOffset, long lengthBytes, long fileOffset)
         throws IOException {
       ByteBuffer buffer = target.asSlice(targetOffset, lengthBytes).asByteBuffer();
-      long at = fileOffset;
       int bytes = 0;
       while (bytes >= 0 && buffer.hasRemaining()) {
-        bytes = channel.read(buffer, at);
-        at += Math.max(0, bytes);
+        bytes = channel.read(buffer, fileOffset + buffer.position());
       }
       return buffer.position();
     }

@@ -67,9 +67,8 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
   private void kill(Driver driver, CrashNotes notes) throws IOException, InterruptedException {
     SplittableRandom random = new SplittableRandom(seed);
     DirectoryTrees.delete(folder);
-    KillsBetweenSteps steps =
-        new KillsBetweenSteps(
-            driver.rehearse(action -> driver.preparedFor(action, folder)), folder);
+    RehearsedDriver rehearsed = driver.rehearse(action -> driver.preparedFor(action, folder));
+    KillsBetweenSteps steps = new KillsBetweenSteps(rehearsed, folder);
     Kills kills = driver.commands() == null ? new OfKeys(driver) : new OfCommand(driver);
     CrashTally tally = notes.tally(driver.log(), CrashClass.KILL, fileSystem);
     List<FailingState> failures = new ArrayList<>();
@@ -110,7 +109,7 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
         notes.add(loop.row(driver.log(), CrashClass.KILL, fileSystem, tally).lacking(gap));
       }
       failures.forEach(notes::add);
-      steps.limit().ifPresent(notes::warn);
+      rehearsed.limit().ifPresent(notes::warn);
     }
   }
 

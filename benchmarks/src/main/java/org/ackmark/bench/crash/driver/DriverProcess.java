@@ -40,8 +40,8 @@ final class DriverProcess implements AutoCloseable {
           listener.accept(line, ns);
           progress.add(line);
         });
-    this.output = reader("driver-output", this::readOutput);
-    this.errors = reader("driver-errors", this::readErrors);
+    this.output = Thread.ofPlatform().daemon().name("driver-output").start(this::readOutput);
+    this.errors = Thread.ofPlatform().daemon().name("driver-errors").start(this::readErrors);
   }
 
   /**
@@ -55,10 +55,6 @@ final class DriverProcess implements AutoCloseable {
     List<String> words = new ArrayList<>(isolation.prefix());
     words.addAll(command);
     return new DriverProcess(gate.start(new ProcessBuilder(words)), listener);
-  }
-
-  private static Thread reader(String name, Runnable task) {
-    return Thread.ofPlatform().daemon().name(name).start(task);
   }
 
   private void readOutput() {

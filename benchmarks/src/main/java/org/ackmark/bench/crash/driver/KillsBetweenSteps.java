@@ -25,10 +25,6 @@ final class KillsBetweenSteps {
     this.directory = directory;
   }
 
-  Optional<String> limit() {
-    return driver.limit();
-  }
-
   boolean hasNext() {
     return more;
   }

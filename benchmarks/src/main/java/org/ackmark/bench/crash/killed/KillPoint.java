@@ -53,7 +53,9 @@ enum KillPoint implements Label {
   private final Moment moment;
   private final Operation.Kind kind;
   private final String namePrefix;
-  private final int visits;
+
+  /** How many times a small log reaches this point within 100 ms, if it ever does. */
+  final int visits;
 
   KillPoint(Moment moment, Operation.Kind kind, String namePrefix, int visits) {
     this.moment = moment;
@@ -84,11 +86,6 @@ enum KillPoint implements Label {
     public String toString() {
       return point.label() + ", visit " + nth;
     }
-  }
-
-  /** Returns how many times a small log reaches this point within 100 ms, if it ever does. */
-  int visits() {
-    return visits;
   }
 
   /**

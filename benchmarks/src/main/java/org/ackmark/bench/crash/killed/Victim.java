@@ -153,7 +153,8 @@ final class Victim {
 
     private void write(ScriptedLog log, RecordScript script)
         throws IOException, InterruptedException {
-      SplittableRandom random = new SplittableRandom(script.seed() ^ foundLsn(script));
+      long foundLsn = script.resumptions().getLast();
+      SplittableRandom random = new SplittableRandom(script.seed() ^ foundLsn);
       CrashWorkload.Habits habits =
           CrashWorkload.Habits.any(
               random,
@@ -163,10 +164,6 @@ final class Victim {
               PAUSE,
               false);
       new CrashWorkload(log, ledger(script), habits, random).write(Long.MAX_VALUE);
-    }
-
-    private static long foundLsn(RecordScript script) {
-      return script.resumptions().getLast();
     }
 
     private CrashWorkload.Ledger ledger(RecordScript script) {

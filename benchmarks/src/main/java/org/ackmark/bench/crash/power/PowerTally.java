@@ -29,7 +29,8 @@ import org.ackmark.results.crash.CrashedLog;
  * check blocks until all lanes are free again. Not thread-safe.
  */
 final class PowerTally {
-  private final PowerHarness harness;
+  private final RecoveryLanes lanes;
+  private final TestedFileSystem testedFs;
   private final SmallestFailures failures;
   private final SplittableRandom random;
   private final CrashNotes notes;
@@ -51,7 +52,8 @@ final class PowerTally {
     this.fileSystem = harness.testedFs().type().text();
     EnumSet.of(CrashClass.KERNEL, notes.scope.worst())
         .forEach(each -> rows.put(each, notes.tally(log, each, fileSystem)));
-    this.harness = harness;
+    this.lanes = harness.lanes();
+    this.testedFs = harness.testedFs();
     this.failures = failures;
     this.random = random;
   }
@@ -113,17 +115,15 @@ final class PowerTally {
   /** Checks states of the current run until there are enough. */
   void check(CrashableRun run, List<StateSelection.Chosen> states, BooleanSupplier enough)
       throws IOException, InterruptedException {
-    harness
-        .lanes()
-        .judge(
-            run,
-            allowed(run, states),
-            () -> loop.isOver() || enough.getAsBoolean(),
-            (chosen, verdict, lane) -> {
-              count(chosen, verdict);
-              note(run, chosen.state(), verdict, lane);
-              countAsPowerLoss(run, chosen.state(), verdict);
-            });
+    lanes.judge(
+        run,
+        allowed(run, states),
+        () -> loop.isOver() || enough.getAsBoolean(),
+        (chosen, verdict, lane) -> {
+          count(chosen, verdict);
+          note(run, chosen.state(), verdict, lane);
+          countAsPowerLoss(run, chosen.state(), verdict);
+        });
   }
 
   /**
@@ -135,22 +135,20 @@ final class PowerTally {
     boolean counts =
         worst().isTelling(); // these states drop no write, and must not replace those that do
     beginRun();
-    harness
-        .lanes()
-        .judge(
-            run,
-            StateSelection.these(run.trace(), stepped.states()),
-            () -> isSettled() || overdue.getAsBoolean(),
-            (chosen, verdict, lane) -> {
-              for (CrashState state : List.of(chosen.state().asPowerLoss(), chosen.state())) {
-                if (rows.containsKey(state.crashClass())
-                    && !verdict.isUndecided(run.log(), state.crashClass())
-                    && (counts || !verdict.isIntact())) {
-                  of(state.crashClass()).add(chosen.fingerprint() ^ salt, verdict);
-                  note(run, state, verdict, lane);
-                }
-              }
-            });
+    lanes.judge(
+        run,
+        StateSelection.these(run.trace(), stepped.states()),
+        () -> isSettled() || overdue.getAsBoolean(),
+        (chosen, verdict, lane) -> {
+          for (CrashState state : List.of(chosen.state().asPowerLoss(), chosen.state())) {
+            if (rows.containsKey(state.crashClass())
+                && !verdict.isUndecided(run.log(), state.crashClass())
+                && (counts || !verdict.isIntact())) {
+              of(state.crashClass()).add(chosen.fingerprint() ^ salt, verdict);
+              note(run, state, verdict, lane);
+            }
+          }
+        });
     endRun();
   }
 
@@ -160,17 +158,15 @@ final class PowerTally {
    */
   void checkUncounted(CrashableRun run) throws IOException, InterruptedException {
     rows.values().forEach(CrashTally::addUncountedRun);
-    harness
-        .lanes()
-        .judge(
-            run,
-            allowed(run, StateSelection.these(run.trace(), run.suspicious())),
-            () -> false,
-            (chosen, verdict, lane) -> {
-              of(chosen.state().crashClass()).addUncounted(verdict);
-              note(run, chosen.state(), verdict, lane);
-              countAsPowerLoss(run, chosen.state(), verdict);
-            });
+    lanes.judge(
+        run,
+        allowed(run, StateSelection.these(run.trace(), run.suspicious())),
+        () -> false,
+        (chosen, verdict, lane) -> {
+          of(chosen.state().crashClass()).addUncounted(verdict);
+          note(run, chosen.state(), verdict, lane);
+          countAsPowerLoss(run, chosen.state(), verdict);
+        });
   }
 
   private synchronized void count(StateSelection.Chosen chosen, StateVerdict verdict) {
@@ -238,7 +234,7 @@ final class PowerTally {
     worst().add(random.nextLong(), failed);
     loop.note(failed, runs.log(), crash);
     failures.add(
-        SmallestFailures.beforeAnyCrash(crash, harness.testedFs(), failure),
+        SmallestFailures.beforeAnyCrash(crash, testedFs, failure),
         blame(
             runs.log(),
             crash,

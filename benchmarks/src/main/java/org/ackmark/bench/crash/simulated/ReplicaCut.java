@@ -76,7 +76,8 @@ final class ReplicaCut {
         Comparator.comparing((Integer number) -> !failure.stillLeads(number))
             .thenComparing(number -> !failure.hits(number))
             .thenComparing(number -> kept.get(disks.get(number))));
-    try (SimulatedReplicas replicas = new SimulatedReplicas(quorum, options)) {
+    try (SimulatedReplicas replicas =
+        new SimulatedReplicas(quorum, options, /* snapshots= */ false)) {
       for (int number : worstFirst.subList(0, failure.neededForStart())) {
         replicas.open(number, copy(disks.get(number)));
       }

@@ -71,20 +71,6 @@ public record ReplicaCutLab(long seed, long timeNs) {
       throw new IllegalStateException(
           "control experiment failed: no data loss was detected on disks that ignore syncs");
     }
-    return measure(cases, endNs);
-  }
-
-  /** Returns what a synced log loses on disks that ignore syncs. */
-  ReplicaLosses control() throws IOException, InterruptedException {
-    WalOptions options = WalOptions.of(Variant.GROUP).withPreallocation(Preallocation.APPEND, 0);
-    ReplicaTally tally = new ReplicaTally("control", Quorum.majority(3), options);
-    tally.add(Set.of(0, 1, 2), Fate.BACK);
-    tally.cut(seed, ThreadKind.CALLBACKS, false, true);
-    return new ReplicaLosses(tally.rows());
-  }
-
-  private ReplicaLosses measure(List<Case> cases, long endNs)
-      throws IOException, InterruptedException {
     Collection<ReplicaTally> tallies = tallies(cases);
     SplittableRandom seeds = new SplittableRandom(seed);
     List<Task> cuts = new ArrayList<>();
@@ -103,6 +89,15 @@ public record ReplicaCutLab(long seed, long timeNs) {
     }
     Tasks.forEach(Parallelism.simulated(), cuts, Task::run);
     return new ReplicaLosses(tallies.stream().flatMap(tally -> tally.rows().stream()).toList());
+  }
+
+  /** Returns what a synced log loses on disks that ignore syncs. */
+  ReplicaLosses control() throws IOException, InterruptedException {
+    WalOptions options = WalOptions.of(Variant.GROUP).withPreallocation(Preallocation.APPEND, 0);
+    ReplicaTally tally = new ReplicaTally("control", Quorum.majority(3), options);
+    tally.add(Set.of(0, 1, 2), Fate.BACK);
+    tally.cut(seed, ThreadKind.CALLBACKS, false, true);
+    return new ReplicaLosses(tally.rows());
   }
 
   private static Collection<ReplicaTally> tallies(List<Case> cases) {

@@ -71,7 +71,7 @@ final class ReplicaLoad {
     List<Integer> followers = new ArrayList<>(IntStream.range(1, quorum.n()).boxed().toList());
     Collections.shuffle(followers, random);
     this.laggards = followers.subList(0, lagging ? quorum.n() - quorum.w() : 0);
-    this.replicas = new SimulatedReplicas(quorum, options);
+    this.replicas = new SimulatedReplicas(quorum, options, /* snapshots= */ false);
   }
 
   /**

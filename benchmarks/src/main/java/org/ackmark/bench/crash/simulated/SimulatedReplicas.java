@@ -52,10 +52,6 @@ final class SimulatedReplicas implements Closeable {
   private final List<Wal> logs = new ArrayList<>();
   private final List<Closeable> opened = new ArrayList<>();
 
-  SimulatedReplicas(Quorum quorum, WalOptions options) {
-    this(quorum, options, false);
-  }
-
   SimulatedReplicas(Quorum quorum, WalOptions options, boolean snapshots) {
     this.snapshots = snapshots;
     this.quorum = quorum;

@@ -30,10 +30,10 @@ class KillPointTest {
     SimDisk sim = new SimDisk("sim");
     write(sim, subject(point), () -> false);
     AtomicBoolean onTrap = new AtomicBoolean();
-    KillPoint.Trap trap = new KillPoint.Trap(point, point.visits());
+    KillPoint.Trap trap = new KillPoint.Trap(point, point.visits);
     write(new TrappedDisk(sim, trap, () -> onTrap.set(true)), subject(point), onTrap::get);
 
-    assertTrue(onTrap.get(), () -> point.label() + ", visit " + point.visits());
+    assertTrue(onTrap.get(), () -> point.label() + ", visit " + point.visits);
   }
 
   /** A log that recycles files creates none after its first moments. */
