@@ -67,7 +67,7 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
           case CALLBACKS ->
               target.log() == null
                   ? putting(target, group.records())
-                  : new CallbackCaller(target, ticker, group.records(), bound, this);
+                  : new CallbackCaller(target, group.records());
           case EVENT_LOOP -> throw new IllegalArgumentException("threads=" + threads.label());
           case VIRTUAL ->
               new BlockedCallers(target, ticker, group, bound, Thread.ofVirtual(), this);
@@ -218,11 +218,9 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
    * of a record are stored at the low bits of its LSN. The sender writes them before it registers
    * the listener, and the completion thread reads them. Allocates nothing per record.
    */
-  private static final class CallbackCaller implements Callers, AckListener {
+  private final class CallbackCaller implements Callers, AckListener {
     private final Target target;
-    private final Ticker ticker;
     private final Records records;
-    private final InFlight load;
     private final long[] intendedNs;
     private final long[] sentNs;
     private final int[] inFront;
@@ -230,11 +228,9 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
     private final int mask;
 
     /** Creates a caller for a log that acknowledges in the order of LSNs. */
-    CallbackCaller(Target target, Ticker ticker, Records records, int bound, InFlight load) {
+    CallbackCaller(Target target, Records records) {
       this.target = target;
-      this.ticker = ticker;
       this.records = records;
-      this.load = load;
       int slots = Integer.highestOneBit(bound) << 1;
       this.mask = slots - 1;
       this.intendedNs = new long[slots];
@@ -258,7 +254,7 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
     @Override
     public void completed(long lsn, IOException failure) {
       int slot = (int) lsn & mask;
-      load.completed(intendedNs[slot], sentNs[slot], inFront[slot], sizes[slot], failure);
+      InFlight.this.completed(intendedNs[slot], sentNs[slot], inFront[slot], sizes[slot], failure);
     }
   }
 }

@@ -20,8 +20,11 @@ import org.ackmark.results.latency.LatencyHistogram;
  * The measured round trip includes message framing, checksums, both kernels and the network itself.
  * It includes no handoff between threads, because each reply is handled in a callback. The calling
  * thread blocks during the measurement. Not thread-safe.
+ *
+ * @param node a node that is reachable from {@code self}
+ * @param timeout how long it waits for the last replies
  */
-public final class NicProbe {
+public record NicProbe(TcpNetwork network, NodeId self, NodeId node, Duration timeout) {
   /** The method's name in results. */
   static final String METHOD = "network";
 
@@ -43,25 +46,7 @@ public final class NicProbe {
   private static final int WARM_UP_SHARE = 4; // the warm-up takes a quarter of a window
   private static final int FIRST_WARM_UPS = 3; // windows, for the compilers on both sides
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
-  private final TcpNetwork network;
-  private final NodeId self;
-  private final NodeId node;
-  private final Duration timeout;
-
-  /** Creates a probe from the node {@code self} to another, reachable one. */
-  NicProbe(TcpNetwork network, NodeId self, NodeId node) {
-    this(network, self, node, TIMEOUT);
-  }
-
-  /** Creates a probe that waits {@code timeout} for the last replies. */
-  NicProbe(TcpNetwork network, NodeId self, NodeId node, Duration timeout) {
-    this.network = network;
-    this.self = self;
-    this.node = node;
-    this.timeout = timeout;
-  }
+  static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** Returns the probe of the link itself, which suits links of any speed and length. */
   LinkProbe link() {
@@ -71,7 +56,7 @@ public final class NicProbe {
   /** Starts a node on this machine, and measures each point for {@code windowNs}. */
   public static List<ProbePoint> overLoopback(Path directory, long windowNs)
       throws IOException, InterruptedException {
-    try (RemoteNodes nodes = ReplicaStarter.started(2, directory, null)) {
+    try (RemoteNodes nodes = ReplicaStarter.started(2, directory, null, /* inThisJvm= */ false)) {
       nodes.ask(nodes.elsewhere().getFirst(), new ControlMessage.Count()); // waits until it answers
       return nodes.probe().run(windowNs);
     }

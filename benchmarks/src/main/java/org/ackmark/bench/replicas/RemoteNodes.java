@@ -193,7 +193,7 @@ final class RemoteNodes implements Nodes {
   }
 
   NicProbe probe() {
-    return new NicProbe(network, here(), elsewhere().getFirst());
+    return new NicProbe(network, here(), elsewhere().getFirst(), NicProbe.TIMEOUT);
   }
 
   /** Delays each sync of a node's log by this time from now on. */

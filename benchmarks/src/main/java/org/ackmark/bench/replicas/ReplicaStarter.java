@@ -43,9 +43,9 @@ public final class ReplicaStarter {
     }
     return switch (replication.placement()) {
       case ONE_PROCESS -> new LocalNodes(count, directory, disks);
-      case LOOPBACK -> started(count, directory, null, true);
-      case PROCESSES -> started(count, directory, null);
-      case NAMESPACES -> started(count, directory, replication.link());
+      case LOOPBACK -> started(count, directory, null, /* inThisJvm= */ true);
+      case PROCESSES -> started(count, directory, null, /* inThisJvm= */ false);
+      case NAMESPACES -> started(count, directory, replication.link(), /* inThisJvm= */ false);
       case HOSTS -> HostList.connect(hosts, hosts.first(count));
     };
   }
@@ -60,12 +60,7 @@ public final class ReplicaStarter {
    *
    * @param link the link to a network namespace for each node; null to start them without
    */
-  static RemoteNodes started(int count, Path directory, Link link)
-      throws IOException, InterruptedException {
-    return started(count, directory, link, false);
-  }
-
-  private static RemoteNodes started(int count, Path directory, Link link, boolean inThisJvm)
+  static RemoteNodes started(int count, Path directory, Link link, boolean inThisJvm)
       throws IOException, InterruptedException {
     OwnNodes own = ReusedNodes.wanted() ? ReusedNodes.in(directory, link) : new OwnNodes(false);
     String secret = own.secret;

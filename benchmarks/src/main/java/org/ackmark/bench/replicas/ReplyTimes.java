@@ -2,7 +2,6 @@ package org.ackmark.bench.replicas;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
@@ -13,7 +12,7 @@ import org.ackmark.quorum.net.NodeId;
  */
 final class ReplyTimes implements Network {
   private final Network network;
-  private final Map<NodeId, AtomicReference<Sums>> sums = new ConcurrentHashMap<>();
+  private final Map<NodeId, Sums> sums = new ConcurrentHashMap<>();
 
   ReplyTimes(Network network) {
     this.network = network;
@@ -31,11 +30,7 @@ final class ReplyTimes implements Network {
   }
 
   Sums of(NodeId node) {
-    return sum(node).get();
-  }
-
-  private AtomicReference<Sums> sum(NodeId node) {
-    return sums.computeIfAbsent(node, _ -> new AtomicReference<>(Sums.NONE));
+    return sums.getOrDefault(node, Sums.NONE);
   }
 
   @Override
@@ -48,7 +43,7 @@ final class ReplyTimes implements Network {
         request,
         (node, reply) -> {
           Sums one = new Sums(1, System.nanoTime() - sentNs, bytes);
-          sum(to).updateAndGet(sum -> sum.plus(one, 1));
+          sums.merge(to, one, (sum, more) -> sum.plus(more, 1));
           listener.replied(node, reply);
         });
   }

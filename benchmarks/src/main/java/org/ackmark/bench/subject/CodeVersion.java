@@ -17,6 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.process.Plugin;
 import org.ackmark.bench.process.PluginLoader;
 import org.ackmark.results.environment.Fingerprint;
@@ -110,10 +111,10 @@ final class CodeVersion {
   }
 
   static String hash(Path classes) throws IOException {
-    List<Path> files;
-    try (Stream<Path> all = Files.walk(classes)) {
-      files = all.filter(f -> f.toString().endsWith(".class")).sorted().toList();
-    }
+    List<Path> files =
+        DirectoryTrees.files(classes).stream()
+            .filter(f -> f.toString().endsWith(".class"))
+            .toList();
     MessageDigest digest = Fingerprint.sha256();
     for (Path file : files) {
       digest.update(classes.relativize(file).toString().getBytes(StandardCharsets.UTF_8));

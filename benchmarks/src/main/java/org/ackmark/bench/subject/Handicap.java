@@ -71,7 +71,7 @@ public record Handicap(String text, long syncDelayNs, int appendCopyBytes) {
   /** Returns the disk of a directory, with the delay of this handicap after each sync. */
   public Disk disk(Path directory) throws IOException {
     Disk disk = new PosixDisk(directory);
-    return syncDelayNs == 0 ? disk : new SlowDisk(disk, syncDelayNs);
+    return syncDelayNs == 0 ? disk : new SlowDisk(disk);
   }
 
   /** Copies the additional bytes, and returns the record or value unchanged. */
@@ -84,12 +84,9 @@ public record Handicap(String text, long syncDelayNs, int appendCopyBytes) {
   }
 
   /** A disk whose syncs take longer; the delay is on the thread that syncs. */
-  private static final class SlowDisk extends ForwardingDisk {
-    private final long delayNs;
-
-    SlowDisk(Disk below, long delayNs) {
+  private final class SlowDisk extends ForwardingDisk {
+    SlowDisk(Disk below) {
       super(below);
-      this.delayNs = delayNs;
     }
 
     @Override
@@ -98,7 +95,7 @@ public record Handicap(String text, long syncDelayNs, int appendCopyBytes) {
         @Override
         public void sync() throws IOException {
           super.sync();
-          long end = System.nanoTime() + delayNs;
+          long end = System.nanoTime() + syncDelayNs;
           while (System.nanoTime() - end < 0) {
             Thread.onSpinWait();
           }

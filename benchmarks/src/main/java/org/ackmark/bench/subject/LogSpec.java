@@ -88,7 +88,9 @@ public sealed interface LogSpec permits BuiltInLog, PluginLog, EngineLog {
   }
 
   /** Returns the replication; empty for a single log. */
-  Optional<Replication> replication();
+  default Optional<Replication> replication() {
+    return Optional.empty();
+  }
 
   /**
    * Returns this log with that replication.

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.replicas.spec.Replication;
@@ -37,11 +36,6 @@ record PluginLog(LogProvider plugin, Optional<String> missing, boolean underCore
   @Override
   public Optional<LogProvider> provider() {
     return Optional.of(plugin);
-  }
-
-  @Override
-  public Optional<Replication> replication() {
-    return Optional.empty();
   }
 
   @Override
@@ -91,13 +85,12 @@ record PluginLog(LogProvider plugin, Optional<String> missing, boolean underCore
 
   @Override
   public Parameters storeKnobs() {
+    Map<String, Object> stated = new TreeMap<>(knobs().values());
     if (underCoreStore) {
-      Map<String, Object> stated = new TreeMap<>(knobs().values());
       stated.put(CrashedLog.GROWS, grows());
       return Parameters.of(stated);
     }
-    Map<String, Object> stated =
-        new TreeMap<>(knobs().without(Set.of(ThirdPartyComparison.ADAPTER_WORK)).values());
+    stated.remove(ThirdPartyComparison.ADAPTER_WORK);
     plugin
         .store()
         .ifPresent(store -> {

@@ -22,7 +22,7 @@ import org.ackmark.wal.format.SegmentName;
  * <p>The pool never reads the files. As in production, their contents enter the page cache only by
  * being written.
  */
-final class SegmentPool {
+record SegmentPool(Path directory, WalOptions given, long logBytes) {
   /** The segment in use, the prepared one, one that is being recycled, and one in reserve. */
   private static final int SPARE_SEGMENTS = 4;
 
@@ -30,16 +30,6 @@ final class SegmentPool {
   private static final long FIRST_NUMBER = 900_000_000_000L;
 
   private static final int CHUNK_BYTES = 1 << 20;
-
-  private final Path directory;
-  private final WalOptions options;
-  private final int fileCount;
-
-  SegmentPool(Path directory, WalOptions options, long logBytes) {
-    this.directory = directory;
-    this.options = options;
-    this.fileCount = fileCount(options, logBytes);
-  }
 
   private static int fileCount(WalOptions options, long logBytes) {
     return Math.toIntExact(Math.ceilDiv(logBytes, options.segmentBytes())) + SPARE_SEGMENTS;
@@ -58,14 +48,14 @@ final class SegmentPool {
 
   /** Returns the options with room for the spares; unchanged if the log keeps none. */
   WalOptions options() {
-    return recycles() || options.preallocation() == Preallocation.PREPARED
-        ? options.withPreallocation(
-            options.preallocation(), Math.max(options.spareSegments(), fileCount))
-        : options;
+    int spares = Math.max(given.spareSegments(), fileCount(given, logBytes));
+    return recycles() || given.preallocation() == Preallocation.PREPARED
+        ? given.withPreallocation(given.preallocation(), spares)
+        : given;
   }
 
   private boolean recycles() {
-    return options.preallocation() == Preallocation.RECYCLED;
+    return given.preallocation() == Preallocation.RECYCLED;
   }
 
   /** Prepares the directory for a new log. Its files are synced when this returns. */
@@ -73,14 +63,14 @@ final class SegmentPool {
     Files.createDirectories(directory);
     List<Path> usable = new ArrayList<>();
     for (Path file : DirectoryTrees.entries(directory)) {
-      if (recycles() && isSegment(file) && Files.size(file) == options.segmentBytes()) {
+      if (recycles() && isSegment(file) && Files.size(file) == given.segmentBytes()) {
         usable.add(file);
       } else {
         Files.delete(file);
       }
     }
     rename(usable);
-    for (int i = usable.size(); recycles() && i < fileCount; i++) {
+    for (int i = usable.size(); recycles() && i < fileCount(given, logBytes); i++) {
       fill(spare(i));
     }
     force(directory);
@@ -109,7 +99,7 @@ final class SegmentPool {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       ByteBuffer zeros = ByteBuffer.allocateDirect(CHUNK_BYTES);
-      for (long left = options.segmentBytes(); left > 0; left -= zeros.capacity()) {
+      for (long left = given.segmentBytes(); left > 0; left -= zeros.capacity()) {
         zeros.clear().limit((int) Math.min(left, zeros.capacity()));
         while (zeros.hasRemaining()) {
           channel.write(zeros);
