@@ -71,15 +71,12 @@ final class ReportCommand extends AckmarkCommand {
       new ExportTarget(runs, Format.valueOf(form.name()), out, terminal).print(verbose);
       return ExitCode.OK;
     }
-    Path file = out != null ? out : runs.getFirst().resolve(name());
+    // A report of two runs must not replace the report of the first.
+    String name = runs.size() == 1 ? Report.FILE : Report.FILE_OF_TWO;
+    Path file = out != null ? out : runs.getFirst().resolve(name);
     runs.forEach(run -> KnownLosses.stored().renew(run, terminal.err()));
     Report.write(runs, file);
     terminal.out().println("Report: " + file);
     return ExitCode.OK;
-  }
-
-  /** A report of two runs must not replace the report of the first. */
-  private String name() {
-    return runs.size() == 1 ? Report.FILE : Report.FILE_OF_TWO;
   }
 }

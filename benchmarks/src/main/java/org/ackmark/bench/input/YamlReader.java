@@ -62,8 +62,10 @@ public record YamlReader(String file, String noun) {
   }
 
   private Node composed(String text) {
+    LoaderOptions limits = new LoaderOptions();
+    limits.setNestingDepthLimit(MAX_DEPTH);
     try {
-      return new Yaml(limits()).compose(new StringReader(text));
+      return new Yaml(limits).compose(new StringReader(text));
     } catch (MarkedYAMLException e) {
       int line = e.getProblemMark() == null ? 0 : e.getProblemMark().getLine();
       String context = e.getContext() == null ? "" : e.getContext() + ", ";
@@ -82,12 +84,6 @@ public record YamlReader(String file, String noun) {
               ? "lists and mappings are nested more than " + MAX_DEPTH + " deep"
               : "invalid YAML: " + oneLine(e.getMessage()));
     }
-  }
-
-  private static LoaderOptions limits() {
-    LoaderOptions limits = new LoaderOptions();
-    limits.setNestingDepthLimit(MAX_DEPTH);
-    return limits;
   }
 
   private YamlNode node(Node node) {

@@ -16,7 +16,8 @@ public abstract class RateExperiment implements Experiment {
 
   protected RateExperiment(LoadPlan loads) {
     this.loads = loads;
-    this.probe = BlockProbe.ofReferences(loads.session().directory());
+    // The reference writes suffice to detect a disturbed device.
+    this.probe = new BlockProbe(loads.session().directory(), /* others= */ List.of());
   }
 
   /** Creates the observer, which the caller closes. */

@@ -39,7 +39,8 @@ record ProfileSource(String name, Path file) {
   static ProfileSource named(String name, Path directory) {
     if (name.contains("/") || name.matches("(?is).*\\.ya?ml")) {
       Path file = directory.resolve(name).normalize();
-      return new ProfileSource(stem(file), file);
+      String stem = String.valueOf(file.getFileName()).replaceFirst("(?i)\\.ya?ml$", "");
+      return new ProfileSource(stem, file);
     }
     if (!EMBEDDED.contains(name)) {
       throw new IllegalArgumentException(
@@ -69,10 +70,5 @@ record ProfileSource(String name, Path file) {
           problem + "; specify a YAML file, or one of " + String.join(", ", EMBEDDED));
     }
     return YamlReader.read(file, PROFILE);
-  }
-
-  private static String stem(Path file) {
-    String name = String.valueOf(file.getFileName());
-    return name.replaceFirst("(?i)\\.ya?ml$", "");
   }
 }

@@ -70,7 +70,7 @@ public record WatchedWorkload(
 
   /** Returns the content of the file, which {@link #read} takes. */
   public String text() {
-    return WorkloadFileText.of(this);
+    return new WorkloadFileText().all(this);
   }
 
   /** Returns the first entry. */

@@ -10,13 +10,7 @@ import org.ackmark.results.Quantities;
 final class WorkloadFileText {
   private final List<String> lines = new ArrayList<>();
 
-  private WorkloadFileText() {}
-
-  static String of(WatchedWorkload workload) {
-    return new WorkloadFileText().all(workload);
-  }
-
-  private String all(WatchedWorkload workload) {
+  String all(WatchedWorkload workload) {
     lines.add("# A program's writes and syncs on one disk. To test another disk with them:");
     lines.add("#   ackmark check --workload " + WatchedWorkload.FILE);
     lines.add("version: " + WatchedWorkload.VERSION);

@@ -63,7 +63,10 @@ final class AmnesiaCommand extends ResultCommand {
     List<BlackoutCell> blackout = BlackoutTable.of(maxReplicas);
     List<AmnesiaCell> restarts = amnesia.values().stream().flatMap(List::stream).toList();
     if (json) {
-      print(JsonText.pretty(tree(restarts, blackout)));
+      Map<String, Object> tree = new LinkedHashMap<>();
+      tree.put("restarts", restarts.stream().map(AmnesiaCommand::tree).toList());
+      tree.put("blackouts", blackout.stream().map(AmnesiaCommand::tree).toList());
+      print(JsonText.pretty(tree));
     } else {
       amnesia.forEach((each, cells) -> print(AmnesiaText.render(each, cells)));
       print(BlackoutText.render(blackout));
@@ -92,13 +95,6 @@ final class AmnesiaCommand extends ResultCommand {
                   Gap.unless(tried, "a prediction was not tested", "report this as a bug");
             },
         "every combination of replicas behaved as predicted");
-  }
-
-  private static Map<String, Object> tree(List<AmnesiaCell> restarts, List<BlackoutCell> blackout) {
-    Map<String, Object> tree = new LinkedHashMap<>();
-    tree.put("restarts", restarts.stream().map(AmnesiaCommand::tree).toList());
-    tree.put("blackouts", blackout.stream().map(AmnesiaCommand::tree).toList());
-    return tree;
   }
 
   private static Map<String, Object> tree(AmnesiaCell cell) {

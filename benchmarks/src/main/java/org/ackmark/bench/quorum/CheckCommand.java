@@ -28,6 +28,7 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.PosixDisk;
 import org.ackmark.wal.store.KeyValue;
+import org.ackmark.wal.store.StoreOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -167,26 +168,20 @@ final class CheckCommand extends AckmarkCommand {
     if (changes == 0) {
       try (Replicas replicas =
               new Replicas(asked, options, folder, PosixDisk::new, places.hosts().orElse(null));
-          KeyValue store = replicas.store()) {
+          KeyValue store = replicas.store(StoreOptions.DEFAULTS)) {
         return history(asked, workload, store);
       }
     }
     long each = operations / (changes + 1) + 1;
     try (FailoverStore store = new FailoverStore(asked, options, folder, PosixDisk::new, each)) {
-      return historyWithChanges(asked, workload, store);
-    }
-  }
-
-  private History historyWithChanges(
-      Replication asked, RecordedClients workload, FailoverStore store)
-      throws IOException, InterruptedException {
-    try {
-      History history = history(asked, workload, store);
-      terminal.out().printf(Locale.ROOT, "%,d leader changes%n", store.changes());
-      lacksFailover = store.changes() == 0;
-      return history;
-    } catch (IOException e) {
-      throw store.failure().orElse(e); // the client's own error does not name the cause
+      try {
+        History history = history(asked, workload, store);
+        terminal.out().printf(Locale.ROOT, "%,d leader changes%n", store.changes());
+        lacksFailover = store.changes() == 0;
+        return history;
+      } catch (IOException e) {
+        throw store.failure().orElse(e); // the client's own error does not name the cause
+      }
     }
   }
 
@@ -246,10 +241,8 @@ final class CheckCommand extends AckmarkCommand {
             ? HistoryEvidence.judged(history, staleness, lacksFailover, "linearizable: " + tried)
             : new Verdict.Failed("NOT linearizable: " + tried);
     if (verdict instanceof Verdict.NotJudged) {
-      terminal
-          .style()
-          .wrapped("not judged: " + verdict.sentence(), 2)
-          .forEach(terminal.out()::println);
+      String sentence = "not judged: " + verdict.sentence();
+      terminal.style().wrapped(sentence, 2).forEach(terminal.out()::println);
       return verdict;
     }
     terminal.out().println(verdict.sentence());

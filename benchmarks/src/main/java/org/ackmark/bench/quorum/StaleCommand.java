@@ -127,7 +127,8 @@ final class StaleCommand extends ResultCommand {
 
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
-    StaleReport.Setting setting = setting();
+    long chosen = seed == null ? SessionOptions.newSeed() : seed;
+    StaleReport.Setting setting = new StaleReport.Setting(replication(), variant(), lag, chosen);
     OptionValues.within("--samples", reads, 1, MAX_READS);
     return directory.measure(
         "this command stores no results", terminal, work -> show(measure(setting, work)));
@@ -150,11 +151,6 @@ final class StaleCommand extends ResultCommand {
   private ExitCode show(StaleReport report) {
     print(json ? JsonText.pretty(report.tree()) : report.text(terminal.style()));
     return ExitCode.of(report.judged(), ExitCode.DATA_LOST);
-  }
-
-  private StaleReport.Setting setting() {
-    long chosen = seed == null ? SessionOptions.newSeed() : seed;
-    return new StaleReport.Setting(replication(), variant(), lag, chosen);
   }
 
   private Replication replication() {

@@ -292,10 +292,6 @@ public final class Replicas implements AutoCloseable {
     return afterOutage(leader(false).open(disk(), 0));
   }
 
-  public KeyValue store() throws IOException, InterruptedException {
-    return store(StoreOptions.DEFAULTS);
-  }
-
   public KeyValue store(StoreOptions onLog) throws IOException, InterruptedException {
     return switch (replication.protocol()) {
       case LOG -> afterOutage(LogStore.open(disk(), leader(true), onLog));

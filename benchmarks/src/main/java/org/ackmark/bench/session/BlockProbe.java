@@ -37,11 +37,6 @@ public final class BlockProbe {
   private final List<ProbePoint> taken = new ArrayList<>();
   private int lastBlock = -1;
 
-  /** Creates a probe of the reference writes only, which suffices to detect a disturbed device. */
-  public static BlockProbe ofReferences(Path directory) {
-    return new BlockProbe(directory, List.of());
-  }
-
   public BlockProbe(Path directory, Collection<Setting> others) {
     this.directory = MeasuredDirectory.of(directory);
     Set<Setting> settings = new LinkedHashSet<>(List.of(REFERENCE, DIRECT_REFERENCE));

@@ -172,7 +172,7 @@ record DiskCheck(
         carried.driftPercent(),
         need.empty() ? null : need.toString(),
         need.slo().map(Slo::toString).orElse(null),
-        need.source().orElse(null),
+        need.published().map(StorageSystem.Requirement::source).orElse(null),
         outcome,
         outcome == Outcome.INCONCLUSIVE || dropped.isPresent() || failsOnlyBeside
             ? verdict.sentence()
@@ -181,7 +181,7 @@ record DiskCheck(
             ? beside.map(it -> "With the background I/O, " + it.words() + ". ").orElse("")
                 + verdict.sentence()
             : null,
-        need.further().orElse(null),
+        need.published().map(StorageSystem.Requirement::further).orElse(null),
         outcome == Outcome.NOT_MET && !failsOnlyBeside && DurableSyncs.of(syncs).passed()
             ? instead(carried)
             : List.of(),

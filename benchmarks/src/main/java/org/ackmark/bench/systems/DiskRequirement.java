@@ -24,18 +24,9 @@ record DiskRequirement(
         slo.or(() -> published.map(each -> Slo.parse(each.slo()))), ratePerSecond, published);
   }
 
-  Optional<String> source() {
-    return published.map(StorageSystem.Requirement::source);
-  }
-
   /** Returns the minimum rate of writes with a sync, one after another. */
   Optional<Integer> syncsPerSecond() {
     return published.map(StorageSystem.Requirement::syncsPerSecond);
-  }
-
-  /** Returns the vendor requirements that a disk check cannot test. */
-  Optional<String> further() {
-    return published.map(StorageSystem.Requirement::further);
   }
 
   boolean empty() {

@@ -28,18 +28,15 @@ record Headroom(
   static Headroom of(double[] rounds, long roundNs) {
     List<Integer> drops = RateDrops.in(List.of(rounds));
     // The round in which the rate dropped may mix two levels.
-    double[] last = sorted(rounds, drops.isEmpty() ? 0 : drops.getLast() + 1, rounds.length);
+    int from = drops.isEmpty() ? 0 : drops.getLast() + 1;
+    double[] last = Arrays.stream(rounds, from, rounds.length).sorted().toArray();
     int tenth = last.length / 10;
     return new Headroom(
         Quartiles.of(last).median(),
         last[tenth],
         last[last.length - 1 - tenth],
         drops.isEmpty() ? null : drops.getFirst() * roundNs,
-        drops.isEmpty() ? null : Quartiles.of(sorted(rounds, 0, drops.getFirst())).median());
-  }
-
-  private static double[] sorted(double[] rounds, int from, int to) {
-    return Arrays.stream(rounds, from, to).sorted().toArray();
+        drops.isEmpty() ? null : Quartiles.of(Arrays.copyOf(rounds, drops.getFirst())).median());
   }
 
   double driftPercent() {

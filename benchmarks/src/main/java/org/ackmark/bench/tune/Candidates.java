@@ -189,13 +189,9 @@ record Candidates(
     return List.of(Variant.ASYNC, Variant.BUFFERED).stream()
         .map(WalOptions::of)
         .filter(options -> !requirement.isPromisedBy(options))
-        .filter(options -> options.variant() == Variant.ASYNC || losesSome(requirement))
+        .filter(options -> options.variant() == Variant.ASYNC || !requirement.maxLoss().isNothing())
         .findFirst()
         .map(Candidate::of);
-  }
-
-  private static boolean losesSome(Requirement requirement) {
-    return !requirement.maxLoss().equals(LossBound.NOTHING);
   }
 
   /** Returns why the setting needs no trial; null if it needs one. */

@@ -122,11 +122,9 @@ final class Tuner {
     if (loads >= (long) TimeBudget.MIN_BLOCKS * finalists.size()) {
       return finalists;
     }
-    finalists.stream()
-        .skip(1)
-        .forEach(each ->
-            ruledOut.addFirst(
-                RuledOut.untried(each.candidate(), "not verified within the time limit")));
+    for (Finalist each : finalists.subList(1, finalists.size())) {
+      ruledOut.addFirst(RuledOut.untried(each.candidate(), "not verified within the time limit"));
+    }
     return List.of(finalists.getFirst());
   }
 
@@ -162,7 +160,8 @@ final class Tuner {
   }
 
   private VerifiedSetting unverified(Finalist finalist, String brokenPromise) {
-    return new VerifiedSetting(finalist, requirement.slo(), List.of(), brokenPromise);
+    return new VerifiedSetting(
+        finalist, requirement.slo(), List.of(), List.of(), List.of(), brokenPromise);
   }
 
   /** Verifies one more rate, and leaves half of the time for further ones. */

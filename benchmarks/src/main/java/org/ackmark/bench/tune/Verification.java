@@ -162,16 +162,12 @@ final class Verification {
       List<Map<Finalist, LoadTestResult>> judged, Predicate<LoadTestResult> isLeftOut) {
     List<VerifiedSetting> verified = new ArrayList<>();
     for (Finalist each : finalists) {
-      List<LoadTestResult> loads = loads(each, judged);
+      List<LoadTestResult> loads =
+          judged.stream().map(block -> block.get(each)).filter(Objects::nonNull).toList();
       List<LoadTestResult> counted = loads.stream().filter(isLeftOut.negate()).toList();
       List<LoadTestResult> leftOut = loads.stream().filter(isLeftOut).toList();
       verified.add(new VerifiedSetting(each, slo, counted, leftOut, List.of(), null));
     }
     return verified.stream().map(each -> SharedStalls.addedTo(each, verified)).toList();
-  }
-
-  private static List<LoadTestResult> loads(
-      Finalist finalist, List<Map<Finalist, LoadTestResult>> from) {
-    return from.stream().map(block -> block.get(finalist)).filter(Objects::nonNull).toList();
   }
 }

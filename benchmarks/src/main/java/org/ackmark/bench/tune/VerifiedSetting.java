@@ -33,11 +33,6 @@ record VerifiedSetting(
     List<LoadTestResult> sharedStalls,
     String brokenPromise)
     implements VerifiedSettingBuilder.With {
-  /** Creates the result of a setting whose blocks all count. */
-  VerifiedSetting(
-      Finalist finalist, Optional<Slo> slo, List<LoadTestResult> blocks, String brokenPromise) {
-    this(finalist, slo, blocks, List.of(), List.of(), brokenPromise);
-  }
 
   /** Returns all of its loads, disturbed or not. */
   List<LoadTestResult> loads() {

@@ -27,6 +27,7 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.PosixDisk;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.KeyValue;
+import org.ackmark.wal.store.StoreOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -64,7 +65,7 @@ class RatisProcessesIT {
   void shouldCountTheSyncsOfEveryProcess() throws Exception {
     try (DiskFolder folder = new DiskFolder();
         Replicas replicas = replicas(folder, Fault.NONE, RatisReads.DEFAULT);
-        KeyValue store = replicas.store()) {
+        KeyValue store = replicas.store(StoreOptions.DEFAULTS)) {
       awaitLeader(store);
       WalCounters before = replicas.counters();
       for (int i = 0; i < PUTS; i++) {
@@ -83,7 +84,7 @@ class RatisProcessesIT {
     RecordedClients clients = new RecordedClients(4, 3, Long.MAX_VALUE, 50, SEED);
     try (DiskFolder folder = new DiskFolder();
         Replicas replicas = replicas(folder, Fault.BACK, RatisReads.LINEARIZABLE);
-        KeyValue store = replicas.store()) {
+        KeyValue store = replicas.store(StoreOptions.DEFAULTS)) {
       awaitLeader(store);
       Outage outage = replicas.outage(MEASURED_NS).orElseThrow();
       History history;

@@ -27,6 +27,8 @@ class HighestRateTest {
         new Finalist(Candidate.of(WalOptions.of(Variant.GROUP)), rate),
         Optional.of(Slo.parse("p99<10ms")),
         Collections.nCopies(TimeBudget.MIN_BLOCKS, block),
+        List.of(),
+        List.of(),
         null);
   }
 

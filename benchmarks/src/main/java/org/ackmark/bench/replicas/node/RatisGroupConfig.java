@@ -48,11 +48,6 @@ public record RatisGroupConfig(RatisSync sync, String group, List<String> addres
   }
 
   /** Starts the replica with that number, and recovers it if there are files in the directory. */
-  RunningReplica open(NodeId node, Path folder) throws IOException {
-    return running(start(node, folder));
-  }
-
-  /** Like {@link #open}, for a caller that also calls the replica. */
   public RatisReplica start(NodeId node, Path folder) throws IOException {
     RatisOptions options =
         RatisOptions.DEFAULTS.withSync(sync).withElection(ELECTION).withoutNotes();

@@ -67,7 +67,7 @@ public record ReplicaConfig(
         Service service = new StampService(new RegisterReplica(copy));
         yield new RunningReplica(service, () -> counters(logs), logs, List.of(copy));
       }
-      case RATIS -> ratis.open(node, folder);
+      case RATIS -> RatisGroupConfig.running(ratis.start(node, folder));
     };
   }
 
