@@ -146,11 +146,8 @@ final class BaselineCommand extends CommandGroup {
                       || (it.jmhMode().isPresent() && it.withJmhPackage().title().equals(name)))
               .toList();
       if (found.isEmpty()) {
-        throw new UsageException(
-            "the run has no benchmark '"
-                + name
-                + "'; "
-                + NearestName.hint(name, all.stream().map(Point::title).toList()));
+        String hint = NearestName.hint(name, all.stream().map(Point::title).toList());
+        throw new UsageException("the run has no benchmark '" + name + "'; " + hint);
       }
       return found.stream();
     }

@@ -166,10 +166,8 @@ final class ExportCommand extends AckmarkCommand {
     if (arm == null) {
       if (arms.size() > 1) {
         throw new UsageException(
-            run
-                + " compared several builds: "
-                + String.join(", ", arms)
-                + "; choose one with --arm");
+            "%s compared several builds: %s; choose one with --arm"
+                .formatted(run, String.join(", ", arms)));
       }
       return arms.isEmpty() ? null : arms.getFirst();
     }

@@ -69,8 +69,7 @@ final class GateCommand extends AckmarkCommand {
       throw e;
     }
     show(result);
-    ExitCode code = ComparisonOptions.exitCode(result.outcome());
-    return advisory ? ExitCode.OK : code;
+    return advisory ? ExitCode.OK : ComparisonOptions.exitCode(result.outcome());
   }
 
   private GateResult speed(StoredRun candidate) {

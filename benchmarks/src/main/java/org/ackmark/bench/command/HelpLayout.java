@@ -85,13 +85,11 @@ public record HelpLayout(CommandSpec command) {
 
   private Stream<String> exitCodes() {
     List<String> lines = new ArrayList<>();
-    command
-        .usageMessage()
-        .exitCodeList()
-        .forEach((code, meaning) -> {
-          String number = " ".repeat(CODE_COLUMNS - code.length()) + code;
-          lines.addAll(Wrapping.definition(number, CODE_COLUMNS, printed(meaning), width()));
-        });
+    Map<String, String> codes = command.usageMessage().exitCodeList();
+    codes.forEach((code, meaning) -> {
+      String number = " ".repeat(CODE_COLUMNS - code.length()) + code;
+      lines.addAll(Wrapping.definition(number, CODE_COLUMNS, printed(meaning), width()));
+    });
     return lines.isEmpty()
         ? Stream.empty()
         : Stream.concat(Stream.of("", "Exit codes:"), lines.stream());

@@ -39,12 +39,11 @@ public final class TunedOption {
     try {
       return Optional.of(WalOptions.read(file));
     } catch (IllegalArgumentException e) {
-      throw new UsageException(
-          "--tuned: "
-              + (TunedFile.isOfThirdParty(file)
-                  ? file + " names a third-party log; pass that name to --log instead"
-                  : e.getMessage()),
-          e);
+      String why =
+          TunedFile.isOfThirdParty(file)
+              ? file + " names a third-party log; pass that name to --log instead"
+              : e.getMessage();
+      throw new UsageException("--tuned: " + why, e);
     } catch (IOException e) {
       throw new UsageException("--tuned: " + ResultsException.unreadable(file, e).getMessage(), e);
     }

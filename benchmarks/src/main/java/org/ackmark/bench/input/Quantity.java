@@ -147,9 +147,8 @@ public final class Quantity {
     requireOneReading(typed);
     if (COMMA.matcher(typed).matches()) {
       throw new IllegalArgumentException(
-          "has a comma in '"
-              + text
-              + "'; use a decimal point, as in 1.5, and no thousands separator");
+          "has a comma in '%s'; use a decimal point, as in 1.5, and no thousands separator"
+              .formatted(text));
     }
     Matcher matcher = NUMBER_AND_UNIT.matcher(typed);
     if (!matcher.matches()) {

@@ -211,9 +211,8 @@ record LoadMetrics(
     add(builder, Metric.RESPONSE_P999_NS.label(), load.response().p999Ns());
     add(builder, Metric.RESPONSE_MAX_NS.label(), load.response().maxNs());
     add(builder, "recordsBehind", load.offered() - load.acknowledgedInTime());
-    builder.metric(
-        Metric.OFFERED_PER_SECOND.label(), result().readings().perSecond(load.offered()));
-    builder.metric(Metric.ACHIEVED_PER_SECOND.label(), load.achievedPerSecond());
+    builder.metric(Metric.OFFERED_PER_SECOND, result().readings().perSecond(load.offered()));
+    builder.metric(Metric.ACHIEVED_PER_SECOND, load.achievedPerSecond());
   }
 
   private static void add(ObservationBuilder builder, String name, Long value) {

@@ -88,11 +88,8 @@ public record ReplicaTerms(
     String nearest = n + "/" + (n - w + 1) + "/" + w;
     if (!nearest.equals(matcher.group())) {
       throw new IllegalArgumentException(
-          "can't be %s: N must be from %s to %s, W at most N, and R equal to N - W + 1; did"
-                  .formatted(text, MIN_REPLICAS, Quorum.MOST_REPLICAS)
-              + " you mean "
-              + nearest
-              + "?");
+          "can't be %s: N must be from %s to %s, W at most N, and R equal to N - W + 1; did you mean %s?"
+              .formatted(text, MIN_REPLICAS, Quorum.MOST_REPLICAS, nearest));
     }
     return new ReplicaTerms(n, OptionalInt.of(w), failures, placement, Optional.empty(), others);
   }

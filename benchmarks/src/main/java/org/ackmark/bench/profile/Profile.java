@@ -113,16 +113,12 @@ public record Profile(
     }
     boolean lone = point.writers() == 1 && points().stream().anyMatch(it -> it.writers() > 1);
     long timeNs = lone ? Math.min(LONE_WINDOW_NS, limits.timeNs()) : limits.timeNs();
+    LimitsBuilder timed = limits.with().timeNs(timeNs);
     if (point.log().grows()) {
-      return limits
-          .with()
-          .timeNs(timeNs)
-          .bytes(limits.growthBytes())
-          .warmUpBytes(limits.bytes())
-          .build();
+      return timed.bytes(limits.growthBytes()).warmUpBytes(limits.bytes()).build();
     }
     long bytes = Math.max(limits.bytes(), MAX_BYTES_PER_NS * timeNs);
-    return limits.with().timeNs(timeNs).bytes(bytes).warmUpBytes(bytes).build();
+    return timed.bytes(bytes).warmUpBytes(bytes).build();
   }
 
   public boolean sustains() {

@@ -65,16 +65,10 @@ public final class TunedFile {
     if (result.best().replication() != null) {
       lines.add(REPLICATION + ": " + result.best().replication());
     }
-    result
-        .best()
-        .options()
-        .forEach((key, value) ->
-            lines.add(
-                key
-                    + ": "
-                    + (result.best().options().containsKey(LOG)
-                        ? JsonText.pretty(value).strip()
-                        : value)));
+    Map<String, String> options = result.best().options();
+    boolean quoted = options.containsKey(LOG);
+    options.forEach(
+        (key, value) -> lines.add(key + ": " + (quoted ? JsonText.pretty(value).strip() : value)));
     return lines;
   }
 

@@ -20,10 +20,9 @@ public record WorkloadScenario(WatchedWorkload workload) {
 
   /** Returns the sizes of the log's commits; empty unless each sync is one, and they differ. */
   public Optional<SizeMix> sizes() {
-    return workload
-        .log()
-        .sizes(1, MAX_RECORD_BYTES)
-        .filter(mix -> workload.log().syncsEachCommit() && mix.sizes().size() > 1);
+    WatchedFiles log = workload.log();
+    return log.sizes(1, MAX_RECORD_BYTES)
+        .filter(mix -> log.syncsEachCommit() && mix.sizes().size() > 1);
   }
 
   /** Returns the bursts of the log's commits, with shorter pauses. */

@@ -131,10 +131,8 @@ final class HostList implements AutoCloseable {
     Instant now = Instant.now();
     if (!(answer instanceof ControlMessage.Description description)) {
       throw new NodeException(
-          "node "
-              + node
-              + " sent an unexpected reply to the request for its version and machine details: "
-              + answer);
+          "node %s sent an unexpected reply to the request for its version and machine details: %s"
+              .formatted(node, answer));
     }
     long hereMicros = TimeUnit.SECONDS.toMicros(now.getEpochSecond()) + now.getNano() / 1_000;
     long aheadNs = (description.wallMicros() - hereMicros) * 1_000 + roundTripNs / 2;

@@ -86,9 +86,8 @@ public record BackgroundIo(
     if (bytes * 1e9 / periodNs > MAX_BYTES) {
       throw new UsageException(
           node.place(),
-          "'bytes' and 'period' ask for more than "
-              + Quantity.ofBytes(MAX_BYTES)
-              + "/s; lengthen the period");
+          "'bytes' and 'period' ask for more than %s/s; lengthen the period"
+              .formatted(Quantity.ofBytes(MAX_BYTES)));
     }
     return new BackgroundIo(
         bytes,

@@ -23,9 +23,8 @@ record EngineLog(Replication group) implements LogSpec {
   EngineLog {
     if (!group.onEngine()) {
       throw new IllegalArgumentException(
-          "replication="
-              + group.label()
-              + ", but an EngineLog requires replication by Ratis or etcd");
+          "replication=%s, but an EngineLog requires replication by Ratis or etcd"
+              .formatted(group.label()));
     }
   }
 

@@ -19,6 +19,7 @@ import org.ackmark.results.ResultsException;
 import org.ackmark.results.answer.CandidateLog;
 import org.ackmark.results.compare.EnvironmentDifference;
 import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossLabels;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.environment.Environment;
@@ -108,21 +109,15 @@ record LocalCosts(Path runs, Environment here) {
     Losses losses = loads.isEmpty() ? Losses.unknown() : KnownLosses.stored().read(run.path());
     Gap dropped = droppedSyncs(run);
     Map<String, MeasuredVariant> measured = new LinkedHashMap<>();
-    loads.forEach((variant, each) ->
-        measured.put(
-            variant,
-            new MeasuredVariant(
-                variant,
-                run.run().id(),
-                each,
-                losses
-                    .of(variant)
-                    .map(row ->
-                        LossLabels.found(row)
-                            + (row.crashClass() == CrashClass.SIMULATED ? " (simulated)" : ""))
-                    .orElse(null),
-                dropped)));
+    loads.forEach((variant, each) -> {
+      String lost = losses.of(variant).map(LocalCosts::lost).orElse(null);
+      measured.put(variant, new MeasuredVariant(variant, run.run().id(), each, lost, dropped));
+    });
     return measured;
+  }
+
+  private static String lost(CrashRow row) {
+    return LossLabels.found(row) + (row.crashClass() == CrashClass.SIMULATED ? " (simulated)" : "");
   }
 
   private static Gap droppedSyncs(StoredRun run) {

@@ -61,10 +61,8 @@ record Recovery(long withinNs, double bytesPerSecond, int recordBytes, boolean c
               : opened.log().replay(1, (_, _) -> {});
       if (last != records) {
         throw new IOException(
-            "replay of the test log ended at lsn="
-                + last
-                + ", but should have ended at "
-                + records);
+            "replay of the test log ended at lsn=%s, but should have ended at %s"
+                .formatted(last, records));
       }
     }
     double seconds = (System.nanoTime() - startNs) / 1e9;

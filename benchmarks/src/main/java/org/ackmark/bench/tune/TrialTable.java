@@ -61,13 +61,11 @@ final class TrialTable {
   /** Returns the settings that were tried, the best first. */
   List<Candidate> ranking() {
     Map<Candidate, Double> scores = new HashMap<>();
-    tried()
-        .forEach(each ->
-            scores.put(
-                each,
-                estimate(each)
-                    + LUCK_PENALTY / of(each).size()
-                    + CHANGE_PENALTY * changes.get(each)));
+    for (Candidate each : tried()) {
+      scores.put(
+          each,
+          estimate(each) + LUCK_PENALTY / of(each).size() + CHANGE_PENALTY * changes.get(each));
+    }
     return tried().stream().sorted(Comparator.comparingDouble(scores::get)).toList();
   }
 

@@ -10,6 +10,7 @@ import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.replicas.MeasuredRoutes;
 import org.ackmark.bench.scenario.Scenario;
@@ -114,16 +115,15 @@ record TunePlan(
   Map<String, Object> tree() {
     Map<String, Object> tree = new LinkedHashMap<>();
     tree.put("requirement", requirement.toString());
-    requirement
-        .replicas()
-        .ifPresent(replicas -> tree.put("placement", replicas.placement().label()));
-    requirement
-        .replicas()
-        .filter(on -> on.zones().isPresent())
-        .ifPresent(on ->
-            tree.put(
-                "layouts",
-                on.layouts().stream().map(it -> it.zoning(on.writes()).parameters()).toList()));
+    if (requirement.replicas().isPresent()) {
+      ReplicaTerms on = requirement.replicas().get();
+      tree.put("placement", on.placement().label());
+      if (on.zones().isPresent()) {
+        tree.put(
+            "layouts",
+            on.layouts().stream().map(it -> it.zoning(on.writes()).parameters()).toList());
+      }
+    }
     tree.put("budgetNs", budgetNs);
     tree.put("recordBytes", recordBytes);
     tree.putAll(loads().parameters());

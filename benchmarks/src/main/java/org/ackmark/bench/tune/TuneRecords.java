@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashRow;
@@ -95,20 +96,18 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
   }
 
   private List<String> notes(TuningResult tuning) {
-    List<String> notes = new ArrayList<>(unboundedP99(tuning.best()));
+    VerifiedSetting best = tuning.best();
+    LogSpec log = best.candidate().log();
+    List<String> notes = new ArrayList<>(unboundedP99(best));
     if (!notes.isEmpty()) {
       ranking(tuning).ifPresent(notes::add);
     }
-    tuning
-        .best()
-        .candidate()
-        .log()
-        .provider()
+    log.provider()
         .flatMap(LogProvider::settings)
         .ifPresent(text -> notes.add("In the log's own terms: " + text + "."));
     ownRanking(tuning.trials()).ifPresent(notes::add);
-    notes.addAll(new StallNotes(tuning.best()).notes());
-    losses.covered(tuning.best().candidate()).ifPresent(notes::add);
+    notes.addAll(new StallNotes(best).notes());
+    losses.covered(best.candidate()).ifPresent(notes::add);
     tuning
         .unverifiedRate()
         .ifPresent(rate ->
@@ -118,12 +117,8 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
     space
         .facts()
         .recovery()
-        .ifPresent(each -> notes.add(each.note(tuning.best().finalist().ratePerSecond())));
-    tuning
-        .best()
-        .candidate()
-        .log()
-        .replication()
+        .ifPresent(each -> notes.add(each.note(best.finalist().ratePerSecond())));
+    log.replication()
         .ifPresent(on -> notes.addAll(requirement().replicas().orElseThrow().of(on).notes(on)));
     return notes;
   }
@@ -147,11 +142,9 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
                 it.isForeign() && trials.ns(it, Slo.Statistic.P99) <= LatencyHistogram.LONGEST_NS)
             .map(it -> it.title() + " " + Quantities.time(trials.ns(it, Slo.Statistic.P99)))
             .toList();
-    return Optional.of(
-            "Your settings, ranked by short trials, with their p99: "
-                + String.join(", ", ranked)
-                + ".")
-        .filter(_ -> ranked.size() > 1);
+    String sentence =
+        "Your settings, ranked by short trials, with their p99: " + String.join(", ", ranked) + ".";
+    return ranked.size() > 1 ? Optional.of(sentence) : Optional.empty();
   }
 
   /** By the bounded statistic alone, the runner-up may look better. */

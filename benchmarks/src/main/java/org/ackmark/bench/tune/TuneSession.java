@@ -131,8 +131,7 @@ final class TuneSession extends RateExperiment {
       List<String> background = compareBackground(tuning.best().finalist(), trials);
       sizes =
           SizeLatencies.in(
-              tuning.best().blocks().stream()
-                  .filter(block -> !block.failed())
+              PooledLatency.measured(tuning.best().blocks()).stream()
                   .map(block -> observations().get(block.number()))
                   .toList());
       recording.throwIfStopped();

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.replicas.node.NodeException;
 
@@ -54,10 +55,8 @@ final class EtcdMember implements AutoCloseable {
     ProcessBuilder launch =
         new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(output.toFile());
     // Each option is also a variable: one could switch off syncs, or open another port.
-    launch
-        .environment()
-        .keySet()
-        .removeIf(name -> name.startsWith("ETCD_") && !name.equals("ETCD_UNSUPPORTED_ARCH"));
+    Set<String> variables = launch.environment().keySet();
+    variables.removeIf(name -> name.startsWith("ETCD_") && !name.equals("ETCD_UNSUPPORTED_ARCH"));
     this.process = launch.start();
   }
 
