@@ -39,7 +39,10 @@ final class Families {
       return family(new Key(Kind.UNNAMED, null, null));
     }
     Kind kind = folder ? Kind.FOLDERS : Kind.FILES;
-    return byPath.getOrCreate(path, _ -> sort(new Key(kind, disk, redactor.redact(path))));
+    Family known = byPath.get(path);
+    return known != null
+        ? known
+        : byPath.getOrCreate(path, _ -> sort(new Key(kind, disk, redactor.redact(path))));
   }
 
   /** Returns the family for the syncs of a whole file system, or of all if the disk is null. */
