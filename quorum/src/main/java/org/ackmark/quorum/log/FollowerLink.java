@@ -202,7 +202,7 @@ final class FollowerLink {
 
   /** Called once in each retry interval. */
   synchronized void tick() {
-    if (session != null && (!session.isCurrent() || silenceNs() >= timeoutNs())) {
+    if (session != null && (!session.isCurrent() || silenceNs() >= cluster.timeoutNs())) {
       fail(""); // which also gives up what is kept for the follower
     }
     noteLag();
@@ -229,10 +229,6 @@ final class FollowerLink {
       reachedLsn = lsn;
       keptUpNs = cluster.timer().nowNs();
     }
-  }
-
-  private long timeoutNs() {
-    return cluster.options().timeout().toNanos();
   }
 
   /** Tells the follower of the members' progress. */
@@ -302,7 +298,7 @@ final class FollowerLink {
       return "the replica is catching up";
     }
     long stuckNs = cluster.timer().nowNs() - keptUpNs;
-    return stuckNs < timeoutNs()
+    return stuckNs < cluster.timeoutNs()
         ? ""
         : "it answers, but no record after lsn=%s has reached %s for %s ms"
             .formatted(reachedLsn, cluster.quorum().level(), stuckNs / 1_000_000);

@@ -1,7 +1,5 @@
 package org.ackmark.quorum.log;
 
-import java.util.Set;
-import java.util.function.Consumer;
 import org.ackmark.quorum.log.LogReply.Fetched;
 import org.ackmark.quorum.log.LogReply.Promise;
 import org.ackmark.quorum.log.LogReply.Stands;
@@ -15,25 +13,8 @@ import org.ackmark.wal.Level;
  * the steps of a {@link LeaderStart}, for one attempt.
  */
 final class HistoryFetch {
-  /** The start to which this belongs. Replies come back as steps of the same attempt. */
-  interface Start {
-    void ask(NodeId node, LogRequest request, Consumer<LogReply> answered);
-
-    /** The own replica has received that much more. */
-    void received(long lsn, long snapshotBytes);
-
-    /** The own replica has adopted the term. */
-    void adopted();
-
-    /** Replicas that could not supply their history to an earlier attempt. */
-    Set<NodeId> failedHolders();
-
-    /** Handles a reply that ends this attempt. */
-    void stoppedBy(NodeId node, LogReply reply);
-  }
-
   private final LogCluster cluster;
-  private final Start start;
+  private final LeaderStart start;
   private final Term term;
   private final History history;
   final NodeId holder;
@@ -44,7 +25,8 @@ final class HistoryFetch {
   private long askedNs;
   private boolean installing;
 
-  HistoryFetch(LogCluster cluster, Start start, History history, NodeId holder, Promise promise) {
+  HistoryFetch(
+      LogCluster cluster, LeaderStart start, History history, NodeId holder, Promise promise) {
     this.cluster = cluster;
     this.start = start;
     this.term = promise.term();

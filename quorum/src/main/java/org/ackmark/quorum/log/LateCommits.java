@@ -37,10 +37,7 @@ final class LateCommits {
     }
     wantedLsns[oldest] = lead.wanted.lsnAt(Level.SYNCED);
     oldest = (oldest + 1) % wantedLsns.length;
-    lead.cluster
-        .timer()
-        .schedule(
-            lead.cluster.options().timeout().toNanos() / LOOKS_PER_TIMEOUT,
-            () -> lead.guarded(this::look));
+    long delayNs = lead.cluster.timeoutNs() / LOOKS_PER_TIMEOUT;
+    lead.cluster.timer().schedule(delayNs, () -> lead.guarded(this::look));
   }
 }

@@ -49,8 +49,7 @@ final class Leader implements Acknowledgements.Source {
     this.gate = new AppendGate(this, cluster, ownDisk, own);
     this.returning = new ReturningCallers(this, cluster.quorum().level(), cluster.timer());
     this.acknowledgements =
-        new Acknowledgements(
-            this, cluster.workers(), cluster.timer(), cluster.options().timeout().toNanos());
+        new Acknowledgements(this, cluster.workers(), cluster.timer(), cluster.timeoutNs());
   }
 
   /** {@inheritDoc} Once the log has failed, only durable records count. */
@@ -99,7 +98,7 @@ final class Leader implements Acknowledgements.Source {
 
   /** The {@link System#nanoTime} at which a call that begins now times out. */
   long deadlineNs() {
-    return System.nanoTime() + cluster.options().timeout().toNanos();
+    return System.nanoTime() + cluster.timeoutNs();
   }
 
   private TooFewReplicasException tooFew(String what) {

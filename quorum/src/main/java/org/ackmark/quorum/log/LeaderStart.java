@@ -26,7 +26,7 @@ import org.ackmark.quorum.net.Timer.Pending;
  * still higher term. The start fails when it has made no progress for the timeout. Single use.
  * Thread-safe; runs on the threads that deliver the replies.
  */
-final class LeaderStart implements Promises.Start, HistoryFetch.Start {
+final class LeaderStart {
   /** The retry intervals without a reply after which another replica's history is first chosen. */
   private static final int FIRST_PATIENCE = 5;
 
@@ -88,18 +88,18 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
     return steps.outcome();
   }
 
-  @Override
-  public boolean isRenewal() {
+  /** Whether callers are being served, who would rather wait for an operator than fail. */
+  boolean isRenewal() {
     return cut.isPresent() && cut.get().keepsAll();
   }
 
-  @Override
-  public Set<NodeId> failedHolders() {
+  /** Replicas that could not supply their history to an earlier attempt. */
+  Set<NodeId> failedHolders() {
     return failedHolders.keySet();
   }
 
-  @Override
-  public Optional<IOException> ownDamage() {
+  /** Why no store could open on the own replica; empty if one can, or is open. */
+  Optional<IOException> ownDamage() {
     return own.snapshot()
         .flatMap(StoredSnapshot::fatalDamage)
         .filter(_ -> cut.isEmpty() && rules.guards(Rules.Guard.LEADER_WITHOUT_SNAPSHOT));
@@ -140,7 +140,7 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
     if (fetch != null && fetch.isInstalling()) {
       progressed();
     }
-    long leftNs = progressNs + cluster.options().timeout().toNanos() - cluster.timer().nowNs();
+    long leftNs = progressNs + cluster.timeoutNs() - cluster.timer().nowNs();
     if (leftNs > 0) {
       Runnable check = this::giveUpIfStalled;
       deadline = cluster.timer().schedule(leftNs, () -> steps.take(check));
@@ -160,8 +160,7 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
     }
   }
 
-  @Override
-  public boolean abandon(IOException how) {
+  boolean abandon(IOException how) {
     return steps.fail(how);
   }
 
@@ -241,11 +240,11 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
   }
 
   private void afterGrace(long graceNs, Runnable step) {
-    later(Math.min(graceNs, cluster.options().timeout().toNanos() / 4), step);
+    later(Math.min(graceNs, cluster.timeoutNs() / 4), step);
   }
 
-  @Override
-  public void ask(NodeId node, LogRequest request, Consumer<LogReply> answered) {
+  /** The reply comes back as a step of the same attempt. */
+  void ask(NodeId node, LogRequest request, Consumer<LogReply> answered) {
     int present = attempt;
     Replier replier =
         message -> {
@@ -267,8 +266,8 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
     }
   }
 
-  @Override
-  public Optional<Promise> promiseOwn(Term highest) {
+  /** Returns the own replica's promise of a term above {@code highest}; empty ends the attempt. */
+  Optional<Promise> promiseOwn(Term highest) {
     if (cut.isPresent()) { // it must not depose a leader that has started since
       Term adopted = promises.survey.highest(ReplicaStatus::adopted);
       if (adopted.isAbove(cut.get().term()) || !own.promised().equals(term)) {
@@ -286,8 +285,8 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
     return Optional.empty();
   }
 
-  @Override
-  public void stoppedBy(NodeId node, LogReply reply) {
+  /** Handles a reply that ends this attempt. */
+  void stoppedBy(NodeId node, LogReply reply) {
     if (node.equals(cluster.self()) && reply instanceof Failed failed) {
       abandon(new IOException(node + ": " + failed.reason()));
       return;
@@ -298,8 +297,8 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
     attemptLater();
   }
 
-  @Override
-  public void chosen(NodeId best) {
+  /** The history of {@code best} holds every acknowledged record. */
+  void chosen(NodeId best) {
     Promise promise = promises.of(best);
     Term adopted = promise.standing().adopted();
     if (cut.isPresent() && !(best.equals(cluster.self()) && adopted.equals(cut.get().term()))) {
@@ -336,9 +335,11 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
     return new LogRequest.Enrol(term, log, cluster.self().number(), 0, roster, true);
   }
 
-  /** Only what no earlier attempt has achieved is progress, so that the start comes to an end. */
-  @Override
-  public void received(long lsn, long snapshotBytes) {
+  /**
+   * The own replica has received that much more. Only what no earlier attempt has achieved is
+   * progress, so that the start comes to an end.
+   */
+  void received(long lsn, long snapshotBytes) {
     if (lsn > furthestLsn || snapshotBytes > furthestSnapshotBytes) {
       furthestLsn = Math.max(furthestLsn, lsn);
       furthestSnapshotBytes = Math.max(furthestSnapshotBytes, snapshotBytes);
@@ -346,9 +347,11 @@ final class LeaderStart implements Promises.Start, HistoryFetch.Start {
     }
   }
 
-  /** The local copy may know terms that the holder of the best history no longer has. */
-  @Override
-  public void adopted() {
+  /**
+   * The own replica has adopted the term. It may know terms that the holder of the best history no
+   * longer has.
+   */
+  void adopted() {
     History known = own.copy().history().upTo(history.lastLsn());
     if (!own.promised().equals(term)) { // it may be another leader's history
       attemptLater();

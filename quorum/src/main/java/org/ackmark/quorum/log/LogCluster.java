@@ -49,6 +49,10 @@ public record LogCluster(
     return members.stream().map(node -> node.number() + ":" + node).toList();
   }
 
+  long timeoutNs() {
+    return options.timeout().toNanos();
+  }
+
   List<NodeId> others() {
     return members.stream().filter(node -> !node.equals(self)).toList();
   }

@@ -1,5 +1,8 @@
 package org.ackmark.quorum.log;
 
+import static org.ackmark.quorum.log.MembershipCodec.flag;
+import static org.ackmark.quorum.log.MembershipCodec.term;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,10 +142,6 @@ public final class LogCodec implements Codec {
 
   private static void begin(int type, Term term, WireOut out) {
     out.u8(type);
-    write(term, out);
-  }
-
-  private static void write(Term term, WireOut out) {
     MembershipCodec.write(term, out);
   }
 
@@ -158,14 +157,14 @@ public final class LogCodec implements Codec {
     out.i64(history.lastLsn());
     out.i32(history.runs().size());
     for (TermRun run : history.runs()) {
-      write(run.term(), out);
+      MembershipCodec.write(run.term(), out);
       out.i64(run.firstLsn());
     }
   }
 
   private static void write(ReplicaStatus standing, WireOut out) {
-    write(standing.promised(), out);
-    write(standing.adopted(), out);
+    MembershipCodec.write(standing.promised(), out);
+    MembershipCodec.write(standing.adopted(), out);
     out.i64(standing.opening());
     out.i64(standing.firstLsn());
     out.i64(standing.receivedLsn());
@@ -219,11 +218,7 @@ public final class LogCodec implements Codec {
 
   private static LogReply.Description description(WireIn in) throws BadMessageException {
     return new LogReply.Description(
-        in.i64(),
-        MembershipCodec.flag(in),
-        MembershipCodec.membership(in),
-        standing(in),
-        in.text());
+        in.i64(), flag(in), MembershipCodec.membership(in), standing(in), in.text());
   }
 
   private static LogRequest request(int type, WireIn in) throws BadMessageException {
@@ -235,7 +230,7 @@ public final class LogCodec implements Codec {
               in.i32(),
               ordinal(in),
               MembershipCodec.roster(in),
-              MembershipCodec.flag(in));
+              flag(in));
       case PREPARE -> new LogRequest.Prepare(term(in));
       case FETCH -> new LogRequest.Fetch(term(in), ordinal(in), in.i32());
       case FETCH_SNAPSHOT ->
@@ -278,10 +273,6 @@ public final class LogCodec implements Codec {
       throw new BadMessageException("ordinal=" + ordinal);
     }
     return ordinal;
-  }
-
-  private static Term term(WireIn in) throws BadMessageException {
-    return MembershipCodec.term(in);
   }
 
   private static History history(WireIn in) throws BadMessageException {
@@ -337,7 +328,7 @@ public final class LogCodec implements Codec {
       throw new BadMessageException("lsn=" + lsn);
     }
     long offset = ordinal(in);
-    boolean last = MembershipCodec.flag(in);
+    boolean last = flag(in);
     return new LogRequest.Part(lsn, offset, in.slice(), last);
   }
 }

@@ -1,5 +1,7 @@
 package org.ackmark.quorum.log;
 
+import static org.ackmark.quorum.log.LogCodec.ordinal;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -121,9 +123,5 @@ final class MembershipCodec {
       throw new BadMessageException("flag=" + flag);
     }
     return flag == 1;
-  }
-
-  private static long ordinal(WireIn in) throws BadMessageException {
-    return LogCodec.ordinal(in);
   }
 }

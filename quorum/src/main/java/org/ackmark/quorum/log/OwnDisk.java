@@ -48,11 +48,7 @@ final class OwnDisk implements AutoCloseable {
 
   /** Waits until the local log has written {@code lsn}, for as long as it makes progress. */
   void awaitWritten(long lsn) throws IOException {
-    if (cluster.workers().mayBlock()) {
-      run(() -> Uninterrupted.run(() -> log.await(lsn, Level.WRITTEN)));
-    } else {
-      Uninterrupted.run(() -> log.await(lsn, Level.WRITTEN));
-    }
+    run(() -> Uninterrupted.run(() -> log.await(lsn, Level.WRITTEN)));
   }
 
   /**
@@ -77,7 +73,7 @@ final class OwnDisk implements AutoCloseable {
       }
     });
     long before = progress();
-    while (!Futures.awaitUntil(done, System.nanoTime() + cluster.options().timeout().toNanos())) {
+    while (!Futures.awaitUntil(done, System.nanoTime() + cluster.timeoutNs())) {
       if (progress() == before && done.cancel(false)) {
         throw stuck();
       }

@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import org.ackmark.quorum.log.LogReply.Description;
 import org.ackmark.quorum.log.LogReply.Promise;
 import org.ackmark.quorum.log.LogReply.Refused;
@@ -20,37 +18,10 @@ import org.ackmark.quorum.net.NodeId;
  * within the steps of a {@link LeaderStart}.
  */
 final class Promises {
-  /** The start to which this belongs. Replies come back as steps of the same attempt. */
-  interface Start {
-    void ask(NodeId node, LogRequest request, Consumer<LogReply> answered);
-
-    /**
-     * Returns the own replica's promise of a term above {@code highest}; empty ends the attempt.
-     */
-    Optional<Promise> promiseOwn(Term highest);
-
-    /** The history of {@code best} holds every acknowledged record. */
-    void chosen(NodeId best);
-
-    /** Handles a reply that ends this attempt. */
-    void stoppedBy(NodeId node, LogReply reply);
-
-    boolean abandon(IOException how);
-
-    /** Whether callers are being served, who would rather wait for an operator than fail. */
-    boolean isRenewal();
-
-    /** Replicas that could not supply their history to an earlier attempt. */
-    Set<NodeId> failedHolders();
-
-    /** Why no store could open on the own replica; empty if one can, or is open. */
-    Optional<IOException> ownDamage();
-  }
-
   private final LogCluster cluster;
   private final Replica own;
   private final Rules rules;
-  private final Start start;
+  private final LeaderStart start;
   final Survey survey;
   private final Map<NodeId, Promise> promises = new TreeMap<>();
 
@@ -60,7 +31,7 @@ final class Promises {
   private String shortfall = "";
   private boolean over;
 
-  Promises(LogCluster cluster, Replica own, Rules rules, Start start) {
+  Promises(LogCluster cluster, Replica own, Rules rules, LeaderStart start) {
     this.cluster = cluster;
     this.own = own;
     this.rules = rules;
