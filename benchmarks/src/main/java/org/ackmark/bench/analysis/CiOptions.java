@@ -1,7 +1,6 @@
 package org.ackmark.bench.analysis;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -48,10 +47,10 @@ final class CiOptions {
     }
     if (markdown != null) {
       String text = StepSummary.render(result, MAX_COMMENT_BYTES);
-      DurableFile.replace(markdown, text.getBytes(StandardCharsets.UTF_8));
+      DurableFile.replace(markdown, text);
     }
     if (junit != null) {
-      DurableFile.replace(junit, JUnitReport.render(result).getBytes(StandardCharsets.UTF_8));
+      DurableFile.replace(junit, JUnitReport.render(result));
     }
   }
 

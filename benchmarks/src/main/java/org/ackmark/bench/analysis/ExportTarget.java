@@ -1,7 +1,6 @@
 package org.ackmark.bench.analysis;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +75,7 @@ record ExportTarget(List<Path> runs, Format to, Path out, Terminal terminal) {
       Path file = folder ? out.resolve(document.name()) : out;
       if (document.lacking().isEmpty()) {
         createFolder(folder);
-        DurableFile.replace(file, document.text().getBytes(StandardCharsets.UTF_8));
+        DurableFile.replace(file, document.text());
         terminal.err().println("Written: " + file);
       } else {
         remove(file);

@@ -1,6 +1,5 @@
 package org.ackmark.bench.analysis;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -165,7 +164,7 @@ final class MachinesCommand extends ResultCommand {
     }
     if (out != null) {
       String text = format.writer.apply(machines, TableStyle.plain());
-      DurableFile.replace(out, text.getBytes(StandardCharsets.UTF_8));
+      DurableFile.replace(out, text);
       terminal.err().println("Written: " + out);
     } else if (!json) {
       print(format.writer.apply(machines, terminal.style()));

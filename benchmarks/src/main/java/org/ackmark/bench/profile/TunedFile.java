@@ -1,6 +1,5 @@
 package org.ackmark.bench.profile;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,7 +49,7 @@ public final class TunedFile {
     if (result.outcome() != Outcome.NOT_MET && !result.best().options().isEmpty()) {
       String name = result.outcome() == Outcome.MET ? NAME : UNVERIFIED;
       String text = String.join("\n", lines(result)) + "\n";
-      DurableFile.replace(run.resolve(name), text.getBytes(StandardCharsets.UTF_8));
+      DurableFile.replace(run.resolve(name), text);
     }
   }
 

@@ -1,7 +1,6 @@
 package org.ackmark.bench.systems;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -197,7 +196,7 @@ public final class SystemsCommand extends ResultCommand {
     List<String> order = settings().stream().map(ListedSetting::title).toList();
     String page =
         Markdown.render(SystemsTable.page(MeasuredSystems.in(List.of(folder())).settings(order)));
-    DurableFile.replace(folder().resolve(PAGE), page.getBytes(StandardCharsets.UTF_8));
+    DurableFile.replace(folder().resolve(PAGE), page);
   }
 
   private List<ListedSetting> settings() {

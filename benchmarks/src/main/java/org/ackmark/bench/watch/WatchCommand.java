@@ -1,7 +1,5 @@
 package org.ackmark.bench.watch;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -190,7 +188,7 @@ public final class WatchCommand extends ResultCommand {
     WatchedWorkload.of(result, DiskIdentity::of)
         .ifPresent(workload -> {
           Path file = folder.file(WatchedWorkload.FILE);
-          DurableFile.replace(file, workload.text().getBytes(UTF_8));
+          DurableFile.replace(file, workload.text());
           notes().println("To test a disk with this workload: ackmark check --workload " + file);
         });
   }
