@@ -115,7 +115,7 @@ public final class TimeSliceCoordinator implements AutoCloseable {
         seat.say(TimeSliceRunner.GO + SLICE_NS);
         seat.hear(TimeSliceRunner.DONE);
       }
-      if (seats.stream().noneMatch(Seat::taken)) {
+      if (seats.stream().noneMatch(seat -> seat.taken)) {
         return;
       }
     }
@@ -160,10 +160,6 @@ public final class TimeSliceCoordinator implements AutoCloseable {
     Seat(SocketChannel channel) {
       this.channel = channel;
       this.words = new BufferedReader(Channels.newReader(channel, US_ASCII));
-    }
-
-    boolean taken() {
-      return taken;
     }
 
     void say(String word) {

@@ -47,22 +47,16 @@ public abstract class WritersState extends HarnessState {
   /** Opens the trial, and warms it up with the {@link WriterOperation} of that name. */
   final Target openTrial(BenchmarkParams params, String name, int keys, int getPercent)
       throws Exception {
+    int threads = params.getThreads();
     openTrial(
         params,
         directory ->
             Assignment.byHand(
-                variant,
-                replication,
-                directory,
-                recordBytes,
-                params.getThreads(),
-                keys,
-                getPercent,
-                0),
-        new ClosedLoop(ThreadKind.PLATFORM, params.getThreads(), name));
+                variant, replication, directory, recordBytes, threads, keys, getPercent, 0),
+        new ClosedLoop(ThreadKind.PLATFORM, threads, name));
     group = trial().group();
     writers = group.writers().toArray(Writer[]::new);
-    rest = new IdleThreads(group, params.getThreads());
+    rest = new IdleThreads(group, threads);
     return trial().target();
   }
 

@@ -31,14 +31,11 @@ public record ClosedLoop(ThreadKind threads, int writers, String work) implement
   @Override
   public Load on(Target target, WriterGroup group, boolean smallGroups) {
     int count = smallGroups ? Math.min(writers, Load.FEW_WRITERS) : writers;
-    return threads == ThreadKind.CALLBACKS && work.equals(PUT)
-        ? new AsyncPutLoad(
-            target.opened().store(),
-            target::isFull,
-            new StoreKeys(target.assignment().keys()),
-            group,
-            count)
-        : load(threads, count, target, WriterOperation.named(work, target), group);
+    if (threads == ThreadKind.CALLBACKS && work.equals(PUT)) {
+      StoreKeys keys = new StoreKeys(target.assignment().keys());
+      return new AsyncPutLoad(target.opened().store(), target::isFull, keys, group, count);
+    }
+    return load(threads, count, target, WriterOperation.named(work, target), group);
   }
 
   /** Returns the load of the benchmark {@code commit}, on any log. */

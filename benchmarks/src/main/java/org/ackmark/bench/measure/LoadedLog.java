@@ -47,11 +47,10 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
     this.watchdog = watchdog;
     this.commits = commits;
     this.warmUpLimit = ByteLimit.of(target.assignment(), target.spec(), true);
-    this.device =
-        UsageCounter.of(MeasuredDirectory.of(Path.of(target.assignment().log().directory())));
+    Path directory = Path.of(target.assignment().log().directory());
+    this.device = UsageCounter.of(MeasuredDirectory.of(directory));
     this.syncs =
-        SyncCounter.of(Path.of(target.assignment().log().directory()), KernelFiles.live())
-            .filter(_ -> target.syncsEachCommit());
+        SyncCounter.of(directory, KernelFiles.live()).filter(_ -> target.syncsEachCommit());
     this.loggedAtStart = target.loggedBytes();
     this.onDeviceAtStart = device.deviceBytes().orElse(0);
   }
@@ -70,13 +69,10 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
       AtomicLong commits,
       int maxRecordBytes)
       throws IOException, InterruptedException {
+    int recordBytes = assignment.log().recordBytes();
     WriterGroup group =
         new WriterGroup(
-            assignment.log().recordBytes(),
-            rules.compatible(),
-            rules.scenario(),
-            rules.seed(),
-            maxRecordBytes);
+            recordBytes, rules.compatible(), rules.scenario(), rules.seed(), maxRecordBytes);
     watchdog.watch("open");
     OpenedLog opened = opener.open(assignment.log());
     // Older builds never clean a store.
@@ -87,17 +83,13 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
         watchdog.watch("put", puts::get);
         StoreKeys keys = new StoreKeys(assignment.keys());
         if ((rules.rehearsed() || cleans) && opened.store() instanceof LogStore store) {
-          keys.fillInBatches(
-              store, group.records(), assignment.log().recordBytes(), puts::incrementAndGet);
+          keys.fillInBatches(store, group.records(), recordBytes, puts::incrementAndGet);
         } else {
           keys.fill(opened, group.records(), puts::incrementAndGet);
         }
       }
-      return new LoadedLog(
-          new Target(assignment, opened, rules.withCleans(cleans), group),
-          group,
-          watchdog,
-          commits);
+      Target target = new Target(assignment, opened, rules.withCleans(cleans), group);
+      return new LoadedLog(target, group, watchdog, commits);
     } catch (IOException | InterruptedException | RuntimeException e) {
       try (opened) {
         throw e;

@@ -64,19 +64,12 @@ public record TrialRules(
 
   /** Returns the rules for windows of exactly the requested length. */
   public static TrialRules of(WarmUp warmUp, boolean cleans) {
-    return new TrialRules(
-        warmUp,
-        cleans,
-        0,
-        false,
-        Watchdog.timeoutNs(),
-        Scenario.PLAIN,
-        0,
-        null,
-        false,
-        false,
-        false,
-        0);
+    return TrialRulesBuilder.builder()
+        .warmUp(warmUp)
+        .cleans(cleans)
+        .stuckAfterNs(Watchdog.timeoutNs())
+        .scenario(Scenario.PLAIN)
+        .build();
   }
 
   /** Returns the rules for a comparison with an older build that lacks {@code TrialRules}. */

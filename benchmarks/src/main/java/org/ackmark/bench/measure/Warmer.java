@@ -83,15 +83,15 @@ final class Warmer {
   LoadedLog open() throws IOException, InterruptedException {
     if (rules.warmUp().automatic() && cold) {
       long startNs = System.nanoTime();
+      long endNs = startNs + maxNs / 2;
       inMemory(
-          startNs + maxNs / 2,
+          endNs,
           scratch -> {
             // Closing a log must be in the compiler's profiles, or the next closing discards code.
             scratch.run(4 * WarmUpRounds.ROUND_NS, byteShare);
             return isBuiltIn()
                 || new WarmUpRounds(scratch)
-                    .untilWarm(
-                        WarmUp.COMMITS, WarmUpRounds.ROUND_NS, startNs + maxNs / 2, byteShare);
+                    .untilWarm(WarmUp.COMMITS, WarmUpRounds.ROUND_NS, endNs, byteShare);
           });
       spentNs = System.nanoTime() - startNs;
     }

@@ -153,10 +153,8 @@ public final class Worker implements AutoCloseable {
     try (Stream<String> lines = Files.lines(errors, StandardCharsets.ISO_8859_1)) {
       Optional<String> last =
           lines.filter(line -> line.matches("(?!WARNING)\\S.*")).reduce((_, later) -> later);
-      return "the benchmark JVM "
-          + how
-          + " and left no result"
-          + last.map(line -> ": " + line).orElse("");
+      return "the benchmark JVM %s and left no result%s"
+          .formatted(how, last.map(line -> ": " + line).orElse(""));
     }
   }
 

@@ -20,7 +20,6 @@ import org.ackmark.bench.process.BuildStep;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.ClassPath;
 import org.ackmark.bench.profile.Point;
-import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.session.RunConsole;
 import org.ackmark.bench.subject.Handicap;
@@ -59,24 +58,18 @@ final class ArmHosts implements AutoCloseable {
    *
    * @throws UsageException if one of them is too old for the profile
    */
-  static ArmHosts of(
-      List<RunArm> arms,
-      Optional<LogBuilds> logs,
-      JvmReuse reuse,
-      boolean armsKeepJvms,
-      Profile profile,
-      RunConsole console)
-      throws IOException, InterruptedException {
-    ArmHosts all = new ArmHosts(reuse);
+  static ArmHosts of(RunPlan plan, RunConsole console) throws IOException, InterruptedException {
+    Optional<LogBuilds> logs = plan.builds();
+    ArmHosts all = new ArmHosts(plan.reuse());
     Map<String, ArmBuild> builds = new HashMap<>(); // by jar or reference; null for this one
-    for (RunArm arm : arms) {
+    for (RunArm arm : plan.arms()) {
       String against = arm.against();
       if (!builds.containsKey(against)) {
         builds.put(against, against == null ? ArmBuild.own() : ArmBuild.of(against, console));
       }
       ArmBuild build = builds.get(against);
       if (!build.can.contains(BuildProtocol.TRADEOFFS)
-          && profile.points().stream().anyMatch(ArmHosts::needsTradeoffs)) {
+          && plan.profile().points().stream().anyMatch(ArmHosts::needsTradeoffs)) {
         throw new UsageException(
             "the build '%s' has neither puts by callback nor the placement 'loopback'; compare with a newer build, or use the profile gate"
                 .formatted(against));
@@ -100,10 +93,11 @@ final class ArmHosts implements AutoCloseable {
               .map(log -> new Arm(arm.name(), arm.role(), log.title(), handicap, log.git()))
               .orElse(new Arm(arm.name(), arm.role(), build.title(), handicap, build.git())));
     }
+    boolean armsKeepJvms = plan.question().blocksPerJvm() > 1;
     if (!armsKeepJvms || all.compatible) {
       all.kept.clear();
     }
-    if (arms.isEmpty()) {
+    if (plan.arms().isEmpty()) {
       all.hosts.put(null, new ArmHost(Worker.of(HostMain.class), List.of(), true));
     }
     return all;

@@ -63,18 +63,11 @@ record ClosedLoopBottleneck(
             .withCost(cost, caps, copiesOnWrite);
     boolean commitsWait = log.guarantee() == Guarantee.POWER_LOSS || log.replication().isPresent();
     boolean mapped = log.fileMethod().equals(Optional.of(FileMethod.MAPPED));
-    Limit seen =
-        machine.limitOfRate(
-            new LogUse(
-                syncs,
-                logBytes,
-                busyShare,
-                null,
-                null,
-                smallSyncNs,
-                commitsWait,
-                mapped,
-                syncNs != null));
+    boolean seenWhole = syncNs != null;
+    LogUse use =
+        new LogUse(
+            syncs, logBytes, busyShare, null, null, smallSyncNs, commitsWait, mapped, seenWhole);
+    Limit seen = machine.limitOfRate(use);
     return log.replication()
         .filter(_ -> seen.cause() == Limit.Cause.UNKNOWN)
         .filter(on -> result.hosts().isEmpty() || on.link().emulated() || on.zoning().isPresent())

@@ -110,11 +110,8 @@ record ComparedBuilds(String against, String command, ThirdPartyLogOptions logs)
             .flatMap(Repository::head)
             .orElse(null);
     Run.Git git = repository.flatMap(Repository::head).orElse(null);
-    return both(
-        base(fileName(old), oldGit, List.of(old)),
-        fileName(plugins.getFirst().own().getFirst()),
-        git,
-        plugins);
+    LogBuild base = base(fileName(old), oldGit, List.of(old));
+    return both(base, fileName(plugins.getFirst().own().getFirst()), git, plugins);
   }
 
   private static String fileName(Path place) {

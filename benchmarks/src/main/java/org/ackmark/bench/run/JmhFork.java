@@ -115,13 +115,9 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
     }
     readings.put(Metric.SCORE, results.getFirst().at("/primaryMetric/score").asDouble());
     Assignment.Details details = assignment.takeDetails();
+    Latency latency = latency(assignment.log());
     return new TrialResult(
-        null,
-        readings,
-        latency(assignment.log()),
-        assignment.remark(),
-        details.hosts(),
-        details.breakdown());
+        null, readings, latency, assignment.remark(), details.hosts(), details.breakdown());
   }
 
   /** JMH carries only some percentiles, so all are read from the histograms, if there are any. */

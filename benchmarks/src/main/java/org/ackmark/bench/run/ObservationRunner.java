@@ -109,11 +109,8 @@ record ObservationRunner(
     limits = limits.withTimeNs(Math.min(MAX_REHEARSED_NS, limits.timeNs()));
     WarmUp warmUp = arms.reuse().warmUp(point, limits, true);
     long windowNs = point.scenario().windowNs(2 * limits.timeNs());
-    return new JmhFork(
-            arms.of(subject),
-            parts.file("rehearsal.part"),
-            parts.file("rehearsal.txt"),
-            files.logBytes)
+    Path resultFile = parts.file("rehearsal.part");
+    return new JmhFork(arms.of(subject), resultFile, parts.file("rehearsal.txt"), files.logBytes)
         .run(
             point,
             assignment(subject, files, null, true, windowNs, null),
@@ -126,11 +123,8 @@ record ObservationRunner(
       throws IOException, InterruptedException {
     Floors floors = new Floors(List.of());
     Limits limits = profile.limits();
-    Profile longer =
-        profile.withLimits(
-            limits
-                .withTimeNs(windowNs)
-                .withWarmUp(arms.reuse().warmUp(subject.point(), limits, false)));
+    WarmUp warmUp = arms.reuse().warmUp(subject.point(), limits, false);
+    Profile longer = profile.withLimits(limits.withTimeNs(windowNs).withWarmUp(warmUp));
     return new ObservationRunner(arms, replicaHosts, recording, parts, longer, pulse)
         .run(List.of(subject), floors)
         .getFirst()
@@ -235,36 +229,24 @@ record ObservationRunner(
         arms.compatible() ? warmUp.expectedNs(subject.log(), true) : warmUp.lastIterationNs();
     Assignment assignment =
         assignment(subject, files, table, host.isFresh(), iterationNs, recording.results().path());
-    TrialResult result =
-        new JmhFork(host, resultFile, outputFile, files.logBytes)
-            .run(
-                subject.point(),
-                assignment,
-                rules(subject, warmUp),
-                new JmhFork.Iterations(warmUpNs, iterationNs, takers));
+    JmhFork fork = new JmhFork(host, resultFile, outputFile, files.logBytes);
+    JmhFork.Iterations iterations = new JmhFork.Iterations(warmUpNs, iterationNs, takers);
+    TrialResult result = fork.run(subject.point(), assignment, rules(subject, warmUp), iterations);
     result = ObservationFactory.examined(result, files.log, files.folder, recording.results());
-    if (profile.showsResults() && !profile.limits().sustains(subject.point())) {
+    boolean sustains = profile.limits().sustains(subject.point());
+    if (profile.showsResults() && !sustains) {
       result = result.markedIfShort(profile.limits().timeNs());
     }
 
     if (result.failure() == null && !subject.isSustained()) {
       ScoreCorrection.apply(
-          resultFile,
-          result,
-          table != null
-              || subject.log().syncsOnlyOnRequest()
-              || profile.limits().sustains(subject.point()));
+          resultFile, result, table != null || subject.log().syncsOnlyOnRequest() || sustains);
       parts.done(resultFile, subject.fileName());
     }
+    ClosedLoopBottleneck limit =
+        ClosedLoopBottleneck.in(files.folder, Optional.ofNullable(replicaHosts));
     return new ObservationAttempt(
-        subject,
-        files.log,
-        files.startedAt,
-        null,
-        result,
-        null,
-        null,
-        ClosedLoopBottleneck.in(files.folder, Optional.ofNullable(replicaHosts)));
+        subject, files.log, files.startedAt, null, result, null, null, limit);
   }
 
   private TrialRules rules(PlannedObservation subject, WarmUp warmUp) throws IOException {
@@ -304,15 +286,11 @@ record ObservationRunner(
       Path histograms) {
     Point point = subject.point();
     Limits limits = profile.limitsOf(point);
+    int recordBytes = Math.toIntExact(point.recordBytes());
     return new Assignment(
         point.log().name(),
         MeasuredLog.of(
-            files.log,
-            files.folder,
-            Math.toIntExact(point.recordBytes()),
-            replicaHosts,
-            histograms,
-            subject.fileName()),
+            files.log, files.folder, recordBytes, replicaHosts, histograms, subject.fileName()),
         point.writers(),
         point.value(Parameter.BACKGROUND_WRITER),
         Math.toIntExact(point.value(Parameter.KEYS)),

@@ -41,13 +41,10 @@ record RunOutcome(
     RunDirectory directory = RunDirectory.open(recorded.results().path());
     ReplicaLosses ofReplicas = ReplicaLosses.read(directory);
     LossEvidence evidence = new LossEvidence(losses, ofReplicas, directory.findings());
-    return new RunOutcome(
-        plan,
-        recorded,
-        losses,
-        ofReplicas,
+    RunSections sections =
         RunSections.of(
-            directory.run(), recorded.observations(), evidence, recorded.results().path()));
+            directory.run(), recorded.observations(), evidence, recorded.results().path());
+    return new RunOutcome(plan, recorded, losses, ofReplicas, sections);
   }
 
   String json() {

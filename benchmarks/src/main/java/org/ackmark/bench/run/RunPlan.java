@@ -140,13 +140,8 @@ record RunPlan(
     List<RunArm> arms = choice.arms();
     profile.points().forEach(point -> requirePlayable(point.scenario(), profile.limits(), arms));
     arms.forEach(arm -> requireReached(arm, profile));
-    return new RunPlan(
-        session,
-        profile,
-        schedule(profile, SessionOptions.newSeed(), arms, choice.logs()),
-        arms,
-        choice.logs(),
-        GateQuestion.NONE);
+    Schedule schedule = schedule(profile, SessionOptions.newSeed(), arms, choice.logs());
+    return new RunPlan(session, profile, schedule, arms, choice.logs(), GateQuestion.NONE);
   }
 
   private static Schedule schedule(

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.MeasuredDirectory;
@@ -103,25 +102,16 @@ sealed class RunSession implements Experiment permits CostAndLoss {
 
   @Override
   public List<String> announcement() {
-    return Stream.of(
-            Stream.of(plan.summary()),
-            plan.notes().stream(),
-            plan.notesOnBuilds().stream(),
-            PortableVariants.sentence().stream())
-        .flatMap(Function.identity())
-        .toList();
+    List<String> lines = new ArrayList<>(List.of(plan.summary()));
+    lines.addAll(plan.notes());
+    lines.addAll(plan.notesOnBuilds());
+    PortableVariants.sentence().ifPresent(lines::add);
+    return List.copyOf(lines);
   }
 
   @Override
   public List<Arm> arms(RunConsole console) throws IOException, InterruptedException {
-    hosts =
-        ArmHosts.of(
-            plan.arms(),
-            plan.builds(),
-            plan.reuse(),
-            plan.question().blocksPerJvm() > 1,
-            plan.profile(),
-            console);
+    hosts = ArmHosts.of(plan, console);
     if (hosts.compatible()) {
       console
           .notes()
@@ -134,8 +124,6 @@ sealed class RunSession implements Experiment permits CostAndLoss {
 
   @Override
   public ExperimentEnd measure(Recording recording) throws IOException, InterruptedException {
-    int blocks = plan.profile().blocks();
-
     RemainingBlocks agenda =
         RemainingBlocks.rest(
             subjects,
@@ -163,12 +151,10 @@ sealed class RunSession implements Experiment permits CostAndLoss {
           (double) (estimate.timeNs() - plan.laterStagesNs() - plan.reuse().rehearsalNs())
               * left
               / estimate.schedule().observations().size();
-      measure(
-          agenda.blocks(),
-          Math.max(blocks, 1 + agenda.lastNumber()),
-          runner,
-          new ProgressLine(recording.console(), isSequential() ? 0 : left, leftNs),
-          recording);
+      ProgressLine progress =
+          new ProgressLine(recording.console(), isSequential() ? 0 : left, leftNs);
+      int last = Math.max(plan.profile().blocks(), 1 + agenda.lastNumber());
+      measure(agenda.blocks(), last, runner, progress, recording);
       if (plan.profile().sustains() && plan.profile().showsResults()) {
         new SustainedRows(runner, rehearsal).measure(observations());
       }
@@ -186,13 +172,12 @@ sealed class RunSession implements Experiment permits CostAndLoss {
 
   /** Returns how many observations these blocks will have; it is known only for the first. */
   private int observationsLeft(List<List<PlannedObservation>> blocks) {
+    if (blocks.isEmpty()) {
+      return 0;
+    }
     Finalists finalists = plan.finalists();
     int next =
-        blocks.isEmpty()
-            ? 0
-            : finalists
-                .of(blocks.getFirst(), PlannedObservation::resultPoint, observations())
-                .size();
+        finalists.of(blocks.getFirst(), PlannedObservation::resultPoint, observations()).size();
     return next
         + blocks.stream()
             .skip(1)
@@ -289,14 +274,10 @@ sealed class RunSession implements Experiment permits CostAndLoss {
             .filter(each -> each.block() < firstInJvm || each.status() == Status.FAILED)
             .filter(each -> each.disturbedBy() != Observation.DisturbedBy.STOP)
             .toList();
-    Set<Point> decided =
-        StoppingRule.decided(
-            new StoredRun(
-                recording.results().path(),
-                recording.run(),
-                recording.environment(),
-                soFar,
-                false));
+    StoredRun run =
+        new StoredRun(
+            recording.results().path(), recording.run(), recording.environment(), soFar, false);
+    Set<Point> decided = StoppingRule.decided(run);
     List<PlannedObservation> open =
         byPoint(block).stream()
             .filter(arms -> arms.stream().noneMatch(arm -> decided.contains(arm.resultPoint())))
@@ -321,10 +302,8 @@ sealed class RunSession implements Experiment permits CostAndLoss {
   }
 
   private String title(PlannedObservation subject, int blocks) {
-    return subject.title()
-        + " block "
-        + (subject.block() + 1)
-        + (isSequential() ? "" : "/" + blocks);
+    String total = isSequential() ? "" : "/" + blocks;
+    return subject.title() + " block " + (subject.block() + 1) + total;
   }
 
   /** Groups the arms of each point, which are neighbours within a block. */

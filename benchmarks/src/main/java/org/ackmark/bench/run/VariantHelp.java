@@ -27,7 +27,8 @@ final class VariantHelp {
     List<String> lines =
         new ArrayList<>(List.of("", "Variants, and what an acknowledged write survives:"));
     for (Variant variant : Variant.values()) {
-      lines.add(String.format(Locale.ROOT, "  %-16s%s", variant.label(), line(variant)));
+      String what = does(variant) + ": " + survived(variant.guarantee());
+      lines.add(String.format(Locale.ROOT, "  %-16s%s", variant.label(), what));
     }
     PortableVariants.sentence().ifPresent(only -> add(only, lines));
     if (own) {
@@ -50,10 +51,6 @@ final class VariantHelp {
     } catch (UsageException e) {
       add(e.getMessage(), lines);
     }
-  }
-
-  private static String line(Variant variant) {
-    return does(variant) + ": " + survived(variant.guarantee());
   }
 
   private static String survived(org.ackmark.wal.Guarantee guarantee) {
