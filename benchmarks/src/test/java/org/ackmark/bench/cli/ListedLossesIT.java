@@ -18,7 +18,7 @@ class ListedLossesIT {
   private static final String AS_RECORDED =
       """
       return "rocksdb-unsynced"; }
-      public Optional<String> version() { return Optional.of("%s"); }
+      public Optional<String> version() { return Optional.of("VERSION"); }
       public Optional<String> settings() {
         return Optional.of("write_buffer_size for the whole run");
       }
@@ -39,7 +39,7 @@ class ListedLossesIT {
     try (DiskFolder folder = new DiskFolder()) {
       Path log =
           OwnLogSource.template()
-              .with("return \"my-log\";", AS_RECORDED.formatted(version))
+              .with("return \"my-log\";", AS_RECORDED.replace("VERSION", version))
               .compile(folder.path().resolve("own"));
       folder.profile("group", "- {benchmark: commit, threadKind: platform, writers: 1}");
       List<String> words = new ArrayList<>(List.of(command.split(" ")));
