@@ -194,11 +194,13 @@
   </build>
 
   <profiles>
-    <!-- The tests' hundreds of JVMs would mostly compile. .ci/first-commands has the launcher's own flags. -->
+    <!-- The integration tests' hundreds of JVMs would mostly compile, but the long unit tests gain from that.
+         .ci/first-commands has the launcher's own flags. -->
     <profile>
       <id>rest</id>
       <properties>
-        <ackmark.test-flags>${ackmark.fast-start}</ackmark.test-flags>
+        <ackmark.test-flags>-XX:+UseSerialGC</ackmark.test-flags>
+        <ackmark.integration-flags>${ackmark.fast-start}</ackmark.integration-flags>
         <!-- The longest unit tests, of the package cli, come first. -->
         <surefire.runOrder>alphabetical</surefire.runOrder>
       </properties>
