@@ -70,7 +70,6 @@
     <plugins>
       <!-- BookKeeper's classes have annotations that its artifacts don't bring. -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <compilerArgs combine.children="append">
@@ -80,7 +79,6 @@
       </plugin>
       <!-- These logs want different versions of the same libraries. Maven's choice is good enough: nothing depends on this module. -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
@@ -91,14 +89,12 @@
       </plugin>
       <!-- All jars in one folder, target/lib: the option log-path takes it. -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <outputDirectory>${project.build.directory}/lib</outputDirectory>
         </configuration>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
