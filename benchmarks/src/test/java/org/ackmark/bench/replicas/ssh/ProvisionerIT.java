@@ -111,6 +111,9 @@ class ProvisionerIT {
         "mkdir -p few; ln -s /bin/* /usr/bin/* few 2>/dev/null; rm few/cksum; PATH=$PWD/few");
     assumeTrue(Files.exists(Path.of("/usr/bin/md5sum")), "SKIPPED: there is no md5sum");
     assertCopiesOnlyIfDamaged();
+    for (String link : namesIn(home.resolve("few"))) {
+      Files.delete(home.resolve("few").resolve(link)); // JUnit would print a warning for each
+    }
   }
 
   @Test
