@@ -77,8 +77,9 @@ final class Replicas implements AutoCloseable {
   }
 
   /**
-   * Waits for one that leads, and until all have an entry. Ratis ignores the vote of a replica with
-   * an empty log, so one that is stopped earlier can't help to elect the next leader.
+   * Waits for one that leads, and until all have written an entry. Ratis drops queued entries when
+   * it closes, and ignores the vote of a replica with an empty log, so one that is stopped earlier
+   * can't help to elect the next leader.
    */
   int leader() {
     AtomicInteger found = new AtomicInteger(); // a second check may fall into the next election
@@ -88,7 +89,7 @@ final class Replicas implements AutoCloseable {
           () -> {
             found.set(leading().findAny().orElse(-1));
             return found.get() >= 0
-                && up().stream().allMatch(it -> it.division().getRaftLog().getNextIndex() > 0);
+                && up().stream().allMatch(it -> it.division().getRaftLog().getFlushIndex() >= 0);
           });
     } catch (AssertionError e) { // the tests turn off Ratis' own log
       String roles = up().stream().map(each -> each.division().toString()).toList().toString();
