@@ -1,6 +1,7 @@
 package org.ackmark.results.baseline;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,10 @@ import org.ackmark.results.text.Shell;
 public record BaselineGate(BaselineStore store, String name, String options) {
   /** The name of a baseline unless the user gives one. */
   public static final String MAIN = "main";
+
+  public BaselineGate(Path root, String name) {
+    this(new BaselineStore(root), name, "");
+  }
 
   /**
    * Returns the verdict. A run passes only against a valid baseline, but can fail an expired one.

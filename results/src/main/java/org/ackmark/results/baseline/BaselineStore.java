@@ -27,6 +27,8 @@ import org.ackmark.results.ResultsException;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 import org.ackmark.results.compare.Acceptance;
+import org.ackmark.results.compare.Margin;
+import org.ackmark.results.compare.Margins;
 import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
@@ -75,6 +77,12 @@ public final class BaselineStore {
       throw new ResultsException(copy.get(), "is already in the baseline");
     }
     return copy(run, name);
+  }
+
+  /** Accepts a run for the benchmarks that fail by the default margin. */
+  public Path accept(StoredRun run, String name) {
+    return accept(
+        run, name, new BaselineGate(this, name, "").toAccept(run, Margins.all(Margin.DEFAULT)));
   }
 
   /**

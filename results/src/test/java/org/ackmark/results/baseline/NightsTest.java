@@ -51,7 +51,7 @@ class NightsTest {
 
   @BeforeEach
   void open() {
-    gate = new BaselineGate(new BaselineStore(folder.resolve("baselines")), "main", "");
+    gate = new BaselineGate(folder.resolve("baselines"), "main");
     store = new BaselineStore(folder.resolve("baselines"));
   }
 
@@ -78,7 +78,7 @@ class NightsTest {
       assertSaid("kernel.release from 6.1 to 6.2");
       assertSaid("/baselines --accept");
     }
-    accept(last);
+    store.accept(last, "main");
     assertEquals(Outcome.REGRESSED, job(0.25), "the accepted level guards at once");
     assertSaid("the reference is only the run of 20");
     for (int i = 0; i < 9; i++) {
@@ -90,7 +90,7 @@ class NightsTest {
   void shouldNotCallABenchmarkGuardedWhoseNoiseIsUnknown() {
     for (int i = 0; i < 3; i++) {
       job(1);
-      accept(last);
+      store.accept(last, "main");
     }
     assertEquals(Outcome.INCONCLUSIVE, job(1), said);
     assertSaid("its noise is not known yet");
@@ -144,7 +144,7 @@ class NightsTest {
     night.guarantee = Guarantee.PROCESS_CRASH;
     StoredRun weaker = Night.written(night.next(50), folder.resolve("weaker"));
     assertEquals(Guarantee.POWER_LOSS, store.latestPoints(weaker, "main").getFirst().guarantee());
-    accept(weaker);
+    store.accept(weaker, "main");
     assertEquals(
         Guarantee.PROCESS_CRASH, store.latestPoints(night.next(50), "main").getFirst().guarantee());
   }
@@ -189,7 +189,7 @@ class NightsTest {
       store.promote(last, "main");
     }
     assertTrue(gate.caveat(last).orElseThrow().endsWith("--accept"));
-    accept(last);
+    store.accept(last, "main");
     assertFalse(fails(job(0.7)), said);
   }
 
@@ -252,7 +252,7 @@ class NightsTest {
   void shouldNotLeaveAnAcceptanceToASweeperOfUnusedFiles() throws IOException {
     steady();
     job(0.7);
-    Path mark = accept(last).resolve("accepted");
+    Path mark = store.accept(last, "main").resolve("accepted");
     FileTime longAgo = FileTime.fromMillis(0);
     Files.setAttribute(mark, "lastAccessTime", longAgo);
     open();
@@ -376,8 +376,8 @@ class NightsTest {
       job(speed, speed);
     }
     assertEquals(Outcome.REGRESSED, job(0.4, 0.8), said);
-    Path copy = accept(last);
-    accept(last);
+    Path copy = store.accept(last, "main");
+    store.accept(last, "main");
     assertEquals(Outcome.INCONCLUSIVE, job(0.4, 0.8), said);
     assertEquals(Outcome.REGRESSED, job(0.4, 0.8), said);
 
@@ -394,7 +394,7 @@ class NightsTest {
     }
     night.day--;
     assertEquals(Outcome.REGRESSED, job(0.5), said);
-    accept(last);
+    store.accept(last, "main");
     assertEquals(Outcome.SAME, job(0.5), said);
   }
 
@@ -485,11 +485,5 @@ class NightsTest {
 
   private void assertSaid(String words) {
     assertTrue(said.contains(words), said);
-  }
-
-  /** Accepts a run for the benchmarks that fail by the default margin. */
-  private Path accept(StoredRun run) {
-    BaselineGate onStore = new BaselineGate(store, "main", "");
-    return store.accept(run, "main", onStore.toAccept(run, Margins.all(Margin.DEFAULT)));
   }
 }
