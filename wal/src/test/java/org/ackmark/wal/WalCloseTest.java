@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -98,7 +98,7 @@ class WalCloseTest {
   }
 
   @Test
-  @EnabledOnOs(value = OS.LINUX, disabledReason = "SKIPPED: it reads /proc/locks")
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "SKIPPED: it reads /proc")
   void shouldStayLockedForOtherProcessesWhenThisOneIsRefused(@TempDir Path directory)
       throws Exception {
     try (Wal wal = Wal.open(new PosixDisk(directory), Harness.small(Variant.GROUP))) {
@@ -113,15 +113,20 @@ class WalCloseTest {
     assertEquals(0, kernelLocks(directory));
   }
 
-  /** How many locks the kernel holds on the log's lock file. */
+  /**
+   * How many locks the kernel holds on the log's lock file. It asks the open descriptors, because
+   * on btrfs the kernel's table of locks has another device number than the file.
+   */
   private static long kernelLocks(Path directory) throws IOException {
-    Object inode = Files.getAttribute(directory.resolve(PosixDisk.LOCK_NAME), "unix:ino");
-    long device = (Long) Files.getAttribute(directory, "unix:dev"); // inodes repeat on others
-    String file =
-        String.format(Locale.ROOT, "%02x:%s ", device & 0xff | device >> 12 & 0xfff00, inode);
-    try (Stream<String> locks = Files.lines(Path.of("/proc/locks"))) {
-      return locks.filter(line -> line.contains(file)).count();
+    Path lockFile = directory.resolve(PosixDisk.LOCK_NAME).toRealPath();
+    long locks = 0;
+    for (File descriptor : new File("/proc/self/fd").listFiles()) {
+      if (descriptor.getCanonicalFile().toPath().equals(lockFile)) {
+        List<String> facts = Files.readAllLines(Path.of("/proc/self/fdinfo", descriptor.getName()));
+        locks += facts.stream().filter(line -> line.startsWith("lock:")).count();
+      }
     }
+    return locks;
   }
 
   @ParameterizedTest
