@@ -95,6 +95,9 @@ public final class EnvironmentReader {
 
   private static boolean isHypervisor(String vendor) {
     String lower = vendor.toLowerCase(Locale.ROOT);
+    if (lower.contains("amazon ec2")) { // its servers without a hypervisor have the same vendor
+      return !lower.contains(".metal");
+    }
     return Stream.of("qemu", "kvm", "vmware", "virtual", "xen", "bochs", "google compute engine")
         .anyMatch(lower::contains);
   }

@@ -105,6 +105,10 @@ class MachineTest {
             root);
     assertEquals("ARM 0x41 0xd40", machine(files).cpu().model());
     assertNull(machine(files).kernel().virtualization());
+
+    Files.writeString(root.resolve("sys/class/dmi/id/product_name"), "m7g.large");
+    assertEquals(
+        "virtual machine (Amazon EC2 m7g.large)", machine(files).kernel().virtualization());
   }
 
   @Test
