@@ -69,7 +69,7 @@ final class LossCheck {
       throws IOException, InterruptedException {
 
     List<LogSpec> unknown = untested(builtIn, crash);
-    PowerCuts.simulate(unknown, new StateBudget(Long.MAX_VALUE, SIMULATED_NS), recording);
+    PowerCuts.simulate(unknown, StateBudget.ofElapsedTime(SIMULATED_NS), recording);
     Losses all = recorded(logs);
     CrashResult.write(recording.results(), all.results()); // so that the run can be read alone
     return new CrashTests(all, null, this::load);

@@ -10,10 +10,20 @@ import org.ackmark.results.verdict.Gap;
  * may run out before enough states have been tested for a meaningful result. The time is then
  * extended, unless the budget was created by {@link #ofTime}.
  *
- * @param byClock whether the time limit is strict and is never extended
+ * @param clock how the time is counted
  * @param timeIsUp whether the time of the whole command has run out, which ends any test
  */
-public record StateBudget(long states, long timeNs, boolean byClock, BooleanSupplier timeIsUp) {
+public record StateBudget(long states, long timeNs, Clock clock, BooleanSupplier timeIsUp) {
+  /** How the time of a simulation is counted. */
+  public enum Clock {
+    /** By CPU time, so that a busy machine tests about as much as an idle one. */
+    CPU,
+    /** By elapsed time, for a command that has a time limit of its own. */
+    ELAPSED,
+    /** By elapsed time, which is not even extended for a verdict. */
+    STRICT
+  }
+
   public static final Gap OUT_OF_TIME =
       new Gap("the time ran out before a verdict was reached", "increase --time");
   public static final Gap NO_STATE =
@@ -31,7 +41,7 @@ public record StateBudget(long states, long timeNs, boolean byClock, BooleanSupp
   private static final int MAX_RUNS = 2 * CrashOutcome.MIN_STATES;
 
   public StateBudget(long states, long timeNs) {
-    this(states, timeNs, false, () -> false);
+    this(states, timeNs, Clock.CPU, () -> false);
   }
 
   public StateBudget {
@@ -42,7 +52,12 @@ public record StateBudget(long states, long timeNs, boolean byClock, BooleanSupp
 
   /** Returns a budget of a fixed time, even on a busy machine. */
   public static StateBudget ofTime(long timeNs) {
-    return new StateBudget(Long.MAX_VALUE, timeNs, true, () -> false);
+    return new StateBudget(Long.MAX_VALUE, timeNs, Clock.STRICT, () -> false);
+  }
+
+  /** Returns a budget of elapsed time, which is extended only as far as a verdict needs. */
+  public static StateBudget ofElapsedTime(long timeNs) {
+    return new StateBudget(Long.MAX_VALUE, timeNs, Clock.ELAPSED, () -> false);
   }
 
   /** Returns a budget of a number of states, without a time limit. */
@@ -52,11 +67,11 @@ public record StateBudget(long states, long timeNs, boolean byClock, BooleanSupp
 
   /** Returns the same budget with no more states than a verdict needs. */
   public StateBudget forAVerdict() {
-    return new StateBudget(Math.min(states, CrashOutcome.MIN_STATES), timeNs, byClock, timeIsUp);
+    return new StateBudget(Math.min(states, CrashOutcome.MIN_STATES), timeNs, clock, timeIsUp);
   }
 
   public StateBudget until(BooleanSupplier deadline) {
-    return new StateBudget(states, timeNs, byClock, deadline);
+    return new StateBudget(states, timeNs, clock, deadline);
   }
 
   public boolean isTimeUp() {
@@ -84,6 +99,6 @@ public record StateBudget(long states, long timeNs, boolean byClock, BooleanSupp
     boolean futile = tookNs / MAX_TIMES >= timeNs && tally.runsBegun() >= MAX_RUNS;
     return isTimeUp()
         || (tally.distinct() >= states && (!allowsAVerdict() || tally.isTelling()))
-        || tookNs >= timeNs && (byClock || tally.isTelling() || futile);
+        || tookNs >= timeNs && (clock == Clock.STRICT || tally.isTelling() || futile);
   }
 }

@@ -36,7 +36,8 @@ public record PowerLab(long seed, StateBudget budget, FileSystemLike spec, Path 
   @Override
   public void run(List<Subject> subjects, CrashNotes notes)
       throws IOException, InterruptedException {
-    if (budget.byClock() && budget.timeNs() >= THOROUGH_NS / subjects.size()) {
+    if (budget.clock() == StateBudget.Clock.STRICT
+        && budget.timeNs() >= THOROUGH_NS / subjects.size()) {
       failDevices(subjects, notes); // first, because only a sample can stop on time
     }
     order(notes)
@@ -49,7 +50,7 @@ public record PowerLab(long seed, StateBudget budget, FileSystemLike spec, Path 
                   new PowerTrial(harness, new SmallestFailures(failed), random)
                       .run(runs, budget, notes);
             });
-    if (!budget.byClock() && budget.states() >= THOROUGH_STATES) {
+    if (budget.clock() != StateBudget.Clock.STRICT && budget.states() >= THOROUGH_STATES) {
       failDevices(subjects, notes);
     }
   }

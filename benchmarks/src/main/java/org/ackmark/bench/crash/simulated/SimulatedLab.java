@@ -190,7 +190,7 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
               new LogLifetime(subject, scales, places, checker, own, lying).run();
             }
             afterEach.run();
-          } while (!enough.spentAfter(tally, time.tookNs(enough.byClock()))
+          } while (!enough.spentAfter(tally, time.tookNs(enough.clock() != StateBudget.Clock.CPU))
               && !Thread.currentThread().isInterrupted());
         });
     return tally;
