@@ -33,10 +33,12 @@ public final class CpuLoss {
 
   /** Names the cause of {@link Conditions#lostCpuPercent}, as the subject of a sentence. */
   public static String withheldBy(Observation observation) {
-    boolean quota =
-        Metric.THROTTLED_CORES.of(observation).orElse(0) > 0
-            || (observation.limit() != null
-                && observation.limit().cause() == Limit.Cause.CPU_QUOTA);
-    return quota ? "a CPU quota" : "the hypervisor";
+    return byQuota(observation) ? "a CPU quota" : "the hypervisor";
+  }
+
+  /** Returns whether a cgroup quota withheld CPU time. */
+  public static boolean byQuota(Observation observation) {
+    return Metric.THROTTLED_CORES.of(observation).orElse(0) > 0
+        || (observation.limit() != null && observation.limit().cause() == Limit.Cause.CPU_QUOTA);
   }
 }

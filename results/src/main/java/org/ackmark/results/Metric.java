@@ -167,6 +167,19 @@ public enum Metric {
   COMPILER_CORES("compilerCores", "cores", Use.STORED),
   /** CPU time of the one thread that starts all asynchronous puts. */
   GENERATOR_CPU_NS("generatorCpuNs", "ns", Use.STORED),
+  /** Minor and major page faults of the measuring JVM, those on mapped log files included. */
+  PAGE_FAULTS("pageFaults", "faults", Use.STORED),
+  /** Time for which the garbage collector paused the measuring JVM. */
+  GC_NS("gcNs", "ns", Use.STORED),
+  /** By how much its committed heap grew. It is 0 unless the log needs more than was planned. */
+  HEAP_GROWTH_BYTES("heapGrowthBytes", "bytes", Use.STORED),
+  /**
+   * The time of the final write-back of a store that never syncs, divided by the time in which it
+   * logs the writes for one snapshot. Above 1, the disk does not keep up.
+   */
+  WRITE_BACK_RATIO("writeBackRatio", "ratio", Use.STORED),
+  /** 1 if replicas talked through Java's selector, because Netty could not load epoll. */
+  WITHOUT_EPOLL("withoutEpoll", "flag", Use.STORED),
   /** Start of the measuring JVM, in milliseconds since 1970. It tells which values shared one. */
   JVM_STARTED_AT_MS("jvmStartedAtMs", "ms", Use.STORED),
   WARM_UP_NS("warmUpNs", "ns", Use.EXPORTED),

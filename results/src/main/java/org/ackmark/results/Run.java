@@ -30,8 +30,7 @@ import java.util.List;
  *     not ended
  * @param logGit the commit of the measured third-party log, or of its candidate if two builds were
  *     compared; absent if it is not known. Since 1.4
- * @param outOfTime true if a comparison of builds measured until its time limit, and otherwise
- *     absent. Since 1.6
+ * @param outOfTime true if its time limit ended the measurements, and otherwise absent. Since 1.6
  */
 @RecordBuilder
 public record Run(

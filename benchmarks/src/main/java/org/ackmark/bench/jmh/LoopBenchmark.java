@@ -1,6 +1,7 @@
 package org.ackmark.bench.jmh;
 
 import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.process.Heap;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -22,7 +23,10 @@ import org.openjdk.jmh.infra.Control;
  */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
-@Fork(value = 1, jvmArgsAppend = "--enable-native-access=ALL-UNNAMED")
+@Fork(
+    value = 1,
+    jvmArgsPrepend = {Heap.BY_HAND, Heap.PRE_TOUCH, Heap.NO_SHRINKING, Heap.LATE_GROWTH},
+    jvmArgsAppend = "--enable-native-access=ALL-UNNAMED")
 @Warmup(iterations = 1, time = 1)
 @Measurement(iterations = 3, time = 2)
 public class LoopBenchmark {

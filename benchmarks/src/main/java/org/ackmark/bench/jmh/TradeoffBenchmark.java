@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.Label;
 import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.process.Heap;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.OpenedLog;
 import org.ackmark.wal.Variant;
@@ -41,7 +42,10 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  */
 @State(Scope.Benchmark)
 @OutputTimeUnit(TimeUnit.SECONDS)
-@Fork(value = 3, jvmArgsAppend = "--enable-native-access=ALL-UNNAMED")
+@Fork(
+    value = 3,
+    jvmArgsPrepend = {Heap.BY_HAND, Heap.PRE_TOUCH, Heap.NO_SHRINKING, Heap.LATE_GROWTH},
+    jvmArgsAppend = "--enable-native-access=ALL-UNNAMED")
 @Warmup(iterations = 6, time = 5) // two cores compile the replicas' code for half a minute
 @Measurement(iterations = 3, time = 5)
 public class TradeoffBenchmark extends HarnessState {
@@ -65,7 +69,7 @@ public class TradeoffBenchmark extends HarnessState {
   private OpenedLog opened;
   private LogStore store;
 
-  /** The column "lone put": one caller waits for each acknowledgement. */
+  /** The column "1-writer p50": one caller waits for each acknowledgement. */
   @Benchmark
   @BenchmarkMode(Mode.SampleTime)
   @OutputTimeUnit(TimeUnit.MICROSECONDS)

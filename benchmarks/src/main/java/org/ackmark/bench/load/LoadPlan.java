@@ -115,16 +115,6 @@ public record LoadPlan(
     return log.syncsOnlyOnRequest() && (log.replication().isPresent() || grows(log));
   }
 
-  /**
-   * Returns one of four versions from {@code plain} on: bursts and the wait for write-back each
-   * change the figures.
-   */
-  public int methodVersion(int plain) {
-    return plain
-        + (scenario.bursts() == null ? 0 : 1)
-        + (subjects.stream().anyMatch(this::paysWriteBack) ? 2 : 0);
-  }
-
   /** Returns how much of the expected bytes a log stores at once. */
   long storedBytes(LogSpec log, long expectedBytes) {
     return grows(log) ? expectedBytes : new LogFiles(log).cleanedBytes(expectedBytes);

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.session.ExperimentEnd;
+import org.ackmark.bench.session.MeasurementMethod;
 import org.ackmark.bench.session.ProgressLine;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.session.UsualConditions;
@@ -26,8 +27,6 @@ import org.ackmark.results.verdict.SyncDoubts;
  * thread-safe; single use.
  */
 public final class LoadSession extends RateExperiment {
-  /** The next change of method takes a number above 8. */
-  private static final int METHOD_VERSION = 5;
 
   private final LoadPlan plan;
   private final List<VariantOutcome> variants = new ArrayList<>();
@@ -54,7 +53,7 @@ public final class LoadSession extends RateExperiment {
 
   @Override
   public Identity identity() {
-    int version = plan.methodVersion(METHOD_VERSION);
+    int version = MeasurementMethod.OPEN_LOOP.version();
     return new Identity(version, LoadMetrics.BENCHMARK, plan.resolvedTree(), plan.seed());
   }
 

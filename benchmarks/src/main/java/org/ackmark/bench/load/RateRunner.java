@@ -14,6 +14,7 @@ import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.measure.Watchdog;
 import org.ackmark.bench.measure.Worker;
 import org.ackmark.bench.process.DirectoryTrees;
+import org.ackmark.bench.process.Heap;
 import org.ackmark.bench.replicas.Replicas;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.ObservationFactory;
@@ -37,7 +38,8 @@ final class RateRunner implements AutoCloseable {
   private static final long MAX_PREPARED_BYTES = 1L << 30;
 
   private final Recording recording;
-  private final WarmWorkers workers = new WarmWorkers(LoadMain.class);
+  private final WarmWorkers workers =
+      new WarmWorkers(LoadMain.class, Heap.usual()); // its stores are small
   private final LoadPlan plan;
   private final Map<Path, Integer> used = new HashMap<>(); // the replicas in each directory
 

@@ -17,6 +17,9 @@ public record TaskStat(List<String> fields) {
 
   public static final int START_TIME = 19;
 
+  private static final int MINOR_FAULTS = 7;
+  private static final int MAJOR_FAULTS = 9;
+
   /** Reads the file in a task's directory; empty if the task is gone. */
   public static Optional<TaskStat> of(Path task) {
     return KernelFiles.text(task.resolve("stat"))
@@ -31,5 +34,9 @@ public record TaskStat(List<String> fields) {
 
   public long ticks(int field) {
     return Long.parseLong(fields.get(field));
+  }
+
+  public long pageFaults() {
+    return Long.parseLong(fields.get(MINOR_FAULTS)) + Long.parseLong(fields.get(MAJOR_FAULTS));
   }
 }

@@ -1,6 +1,7 @@
 package org.ackmark.bench.measure;
 
 import com.sun.management.ThreadMXBean;
+import io.netty.channel.epoll.Epoll;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -20,7 +21,9 @@ import org.ackmark.bench.replicas.HostMeter;
 import org.ackmark.bench.replicas.Outage;
 import org.ackmark.bench.replicas.Replicas;
 import org.ackmark.bench.replicas.spec.Fault;
+import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Protocol;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.results.Breakdown;
 import org.ackmark.results.Metric;
@@ -125,7 +128,10 @@ final class Meter {
         now.compiler.flatMap(
             sum -> compiler.flatMap(after -> now.compilerBefore.map(after::since)).map(sum::plus));
     WorkInterval work = WorkInterval.of(group.writers(), stoppedNs);
-    now.work = now.work.plus(syncedAtNs.isPresent() ? work.until(syncedAtNs.getAsLong()) : work);
+    WorkInterval paid = syncedAtNs.isPresent() ? work.until(syncedAtNs.getAsLong()) : work;
+    now.writeBack = target.finalWriteBack(work, paid.activeNs() - work.activeNs());
+    long overlapNs = now.writeBack.map(FinalWriteBack::overlapNs).orElse(0L);
+    now.work = now.work.plus(work.until(paid.startNs() + paid.activeNs() - overlapNs));
     Readings counted = workCounters().since(now.atResume);
     now.counted = now.counted == null ? counted : now.counted.plus(counted);
   }
@@ -168,6 +174,8 @@ final class Meter {
         .put(Metric.STARTED_AT_MS, System.currentTimeMillis() - agoMs)
         .put(Metric.JVM_STARTED_AT_MS, ManagementFactory.getRuntimeMXBean().getStartTime())
         .put(Metric.ACTIVE_NS, work.activeNs())
+        .put(Metric.WRITE_BACK_RATIO, ended.writeBack.map(FinalWriteBack::ratio).orElse(null))
+        .put(Metric.WITHOUT_EPOLL, lacksEpoll() ? 1 : null)
         .put(Metric.COMMITS, work.commits())
         .put(Metric.OPERATIONS, work.operations())
         .put(Metric.ENDED_AT_BYTES, ended.watch.sawEnd() ? 1 : 0)
@@ -186,6 +194,14 @@ final class Meter {
         ended.series.perSecond(),
         ended.hosts == null ? List.of() : ended.hosts.finish(ended.work.activeNs(), forecast),
         breakdown);
+  }
+
+  private boolean lacksEpoll() {
+    Replication on = log.replication();
+    return on != null
+        && !on.onEngine()
+        && on.placement() != Placement.ONE_PROCESS
+        && !Epoll.isAvailable();
   }
 
   private static void addReplicas(Readings readings, Forecast forecast, Outage outage) {
@@ -227,7 +243,7 @@ final class Meter {
 
   /** Reads the counters whose growth counts only while the writers work. */
   private Readings workCounters() {
-    Readings now = new Readings();
+    Readings now = MemoryCounters.read();
     long cpuNs =
         iteration.generator == null ? -1 : THREADS.getThreadCpuTime(iteration.generator.threadId());
     now.put(Metric.GENERATOR_CPU_NS, cpuNs < 0 ? null : cpuNs);
@@ -265,6 +281,7 @@ final class Meter {
     Readings counted; // null until the first pause
     Optional<CompilerTime> compilerBefore;
     long allocatedBytes;
+    Optional<FinalWriteBack> writeBack = Optional.empty(); // at the last pause
 
     Optional<CompilerTime> compiler = Optional.of(CompilerTime.NONE);
     WorkInterval work = WorkInterval.NONE;

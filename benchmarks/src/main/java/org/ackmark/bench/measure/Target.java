@@ -32,10 +32,12 @@ public final class Target implements CommitTarget, AutoCloseable {
   private final WriteBack writeBack;
   private final boolean paysWriteBack;
   private final long roomRecords;
+  private final long recordsPerSnapshot;
   private boolean replicaIsSilent;
 
   Target(Assignment assignment, OpenedLog opened, TrialRules rules, WriterGroup group) {
     this.roomRecords = rules.roomRecords();
+    this.recordsPerSnapshot = rules.recordsPerSnapshot();
     this.assignment = assignment;
     this.spec = assignment.log().spec();
     this.opened = opened;
@@ -115,6 +117,16 @@ public final class Target implements CommitTarget, AutoCloseable {
       throw new IOException("a snapshot failed: " + cause.getMessage(), cause);
     }
     return store.visibleLsn() - store.snapshotLsn() > roomRecords;
+  }
+
+  /**
+   * Describes the last {@link #awaitSynced}; empty unless only a store's snapshots sync the log.
+   */
+  Optional<FinalWriteBack> finalWriteBack(WorkInterval load, long writeBackNs) {
+    return recordsPerSnapshot > 0 && spec.syncsOnlyOnRequest()
+        ? Optional.of(
+            FinalWriteBack.after(load, writeBackNs, recordsPerSnapshot, writeBack.lastIdleShare()))
+        : Optional.empty();
   }
 
   /** Returns null under a store. */

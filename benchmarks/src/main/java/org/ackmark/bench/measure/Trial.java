@@ -1,12 +1,9 @@
 package org.ackmark.bench.measure;
 
-import io.netty.channel.epoll.Epoll;
 import java.io.IOException;
 import org.ackmark.bench.replicas.Forecast;
 import org.ackmark.bench.replicas.Outage;
 import org.ackmark.bench.replicas.Replicas;
-import org.ackmark.bench.replicas.spec.Placement;
-import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.bench.subject.OpenedLog;
 
@@ -53,14 +50,7 @@ public final class Trial implements AutoCloseable {
     BackgroundWriter bursts = TrialBackground.prepare(assignment, rules); // holds no open file yet
     this.log = warmer.open();
     this.replicas = log.target().opened().replicas();
-    Replication on = assignment.log().replication();
-    if (on != null
-        && !on.onEngine()
-        && on.placement() != Placement.ONE_PROCESS
-        && !Epoll.isAvailable()) {
-      leaveRemark(
-          "TCP used Java's selector, because Netty could not load epoll; is /tmp mounted noexec?");
-    }
+
     this.meter = new Meter(log, bursts != null);
     this.background = TrialBackground.of(assignment, log.group(), bursts);
   }

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.Objects;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.latency.Quantile;
 
 /**
  * Settings for running a benchmark trial: warm-up, log truncation, minimum sample count and hang
@@ -28,6 +27,7 @@ import org.ackmark.results.latency.Quantile;
  * @param paysWriteBack whether a window lasts until every replica has synced its records
  * @param roomRecords if positive, a store takes snapshots by itself, and the writers wait while
  *     more records than this await one
+ * @param recordsPerSnapshot after about how many records such a store takes a snapshot; otherwise 0
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @RecordBuilder
@@ -43,7 +43,8 @@ public record TrialRules(
     boolean rehearsed,
     boolean warmsInTurns,
     boolean paysWriteBack,
-    long roomRecords)
+    long roomRecords,
+    long recordsPerSnapshot)
     implements TrialRulesBuilder.With {
   /** The system property that passes the rules to a JVM of JMH. */
   public static final String PROPERTY = "ackmark.rules";
@@ -75,11 +76,6 @@ public record TrialRules(
   /** Returns the rules for a comparison with an older build that lacks {@code TrialRules}. */
   public static TrialRules compatibleFor(LogSpec log) {
     return of(WarmUp.NONE, log.recycles() && log.syncs()).withCompatible(true);
-  }
-
-  /** Returns a copy whose windows are extended until they have a 99th percentile. */
-  public TrialRules withP99() {
-    return withMinOperations(Quantile.P99.minCount());
   }
 
   /** Returns a copy for a rehearsed trial, whose window is extended to this many operations. */

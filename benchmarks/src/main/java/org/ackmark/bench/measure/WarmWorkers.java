@@ -1,8 +1,6 @@
 package org.ackmark.bench.measure;
 
-import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -10,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import org.ackmark.bench.process.Heap;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 
@@ -19,8 +18,6 @@ import org.ackmark.bench.subject.LogSpec;
  * JVM would distort the profiling data that the JIT compiler uses. Not thread-safe.
  */
 public final class WarmWorkers implements AutoCloseable {
-  /** An idle worker takes about a quarter of this. */
-  private static final long MEMORY_PER_WORKER_BYTES = 768L << 20;
 
   private static final int MAX_WORKERS = 32;
 
@@ -32,8 +29,8 @@ public final class WarmWorkers implements AutoCloseable {
   private final Map<String, Worker> workers = new LinkedHashMap<>(); // the last used one last
   private final Map<Worker, Long> idleCpuNs = new HashMap<>();
 
-  public WarmWorkers(Class<?> main) {
-    this(() -> Worker.of(main), fitting());
+  public WarmWorkers(Class<?> main, Heap heap) {
+    this(() -> Worker.of(main, heap.flags()), fitting(heap));
   }
 
   WarmWorkers(Supplier<Worker> newWorker, int capacity) {
@@ -42,21 +39,18 @@ public final class WarmWorkers implements AutoCloseable {
   }
 
   /** Returns how many workers fit into this machine's memory. */
-  public static int fitting() {
-    return Math.clamp(
-        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize()
-            / MEMORY_PER_WORKER_BYTES,
-        1,
-        MAX_WORKERS);
+  public static int fitting(Heap heap) {
+    return (int) Math.min(heap.fitting(), MAX_WORKERS);
   }
 
   /** Returns a pool for few JVMs that each have much to compile, and so take long to replace. */
-  public static WarmWorkers compilingEagerly(Class<?> main) {
+  public static WarmWorkers compilingEagerly(Class<?> main, Heap heap) {
     // These change when a method is compiled, not how: HotSpot would drop what waits in its queue
     // while another log runs, put off methods while the queue is long, and use one thread.
     List<String> flags =
         new ArrayList<>(
             List.of("-XX:TieredCompileTaskTimeout=600000", "-XX:Tier4LoadFeedback=1000"));
+    flags.addAll(heap.flags());
     if (Runtime.getRuntime().availableProcessors() < 4) {
       flags.add("-XX:CICompilerCount=3");
     }
@@ -64,8 +58,9 @@ public final class WarmWorkers implements AutoCloseable {
   }
 
   /** Returns a pool for one of several builds. The caller checks that their JVMs fit. */
-  public static WarmWorkers ofBuild(String classPath, Class<?> main, List<String> flags) {
-    return new WarmWorkers(() -> new Worker(classPath, main, List.of(), flags), MAX_WORKERS);
+  public static WarmWorkers ofBuild(
+      String classPath, Class<?> main, Heap heap, List<String> flags) {
+    return new WarmWorkers(() -> new Worker(classPath, main, heap.flags(), flags), MAX_WORKERS);
   }
 
   /**

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,8 +56,7 @@ public final class Worker implements AutoCloseable {
    */
   Worker(String classPath, Class<?> main, List<String> defaults, List<String> overrides) {
     List<String> flags = new ArrayList<>(JavaCommand.inherited());
-    // The collection between two trials must not shrink the heap below that of a fresh JVM.
-    flags.addFirst("-Xms" + ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getInit());
+
     flags.addAll(0, defaults);
     flags.addAll(overrides);
     flags.add("-XX:CompileCommand=quiet");

@@ -18,6 +18,7 @@ import org.ackmark.bench.process.ForkFailure;
  */
 public final class WorkerLoop {
   private static final JsonMapper JSON = new JsonMapper();
+  private static final long MAX_GARBAGE_BYTES = 64L << 20;
 
   private WorkerLoop() {}
 
@@ -38,10 +39,17 @@ public final class WorkerLoop {
     System.setOut(System.err);
     BlockingQueue<String> requests = new LinkedBlockingQueue<>(); // one at a time
     Thread.ofPlatform().daemon().name("ackmark-parent").start(() -> read(requests));
+    long retainedBytes = 0;
     while (true) {
       String answer =
           JSON.writeValueAsString(answer(handler, JSON.readValue(requests.take(), type)));
-      System.gc(); // the next trial inherits no garbage, and an idle worker holds little memory
+      // No trial may inherit much old garbage. But G1 grows the heap after frequent full
+      // collections.
+      if (MemoryCounters.retainedBytes() - retainedBytes > MAX_GARBAGE_BYTES) {
+        System.gc();
+        retainedBytes = Long.MAX_VALUE;
+      }
+      retainedBytes = Math.min(retainedBytes, MemoryCounters.retainedBytes());
       answers.println(answer);
     }
   }

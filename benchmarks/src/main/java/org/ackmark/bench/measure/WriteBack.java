@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import org.ackmark.bench.machine.IdleCpu;
 import org.ackmark.bench.replicas.Replicas;
 
 /**
@@ -16,6 +17,7 @@ final class WriteBack {
   private final CleanedLog log;
   private final Optional<Replicas> replicas;
   private final LongAdder spentNs = new LongAdder();
+  private volatile double idleShare;
 
   WriteBack(CleanedLog log, Optional<Replicas> replicas) {
     this.log = log;
@@ -33,6 +35,7 @@ final class WriteBack {
    */
   long await() throws IOException, InterruptedException {
     long startNs = System.nanoTime();
+    IdleCpu idle = IdleCpu.fromNow();
     long lsn = log.lastLsn();
     if (lsn > 0) {
       log.sync(lsn);
@@ -41,6 +44,13 @@ final class WriteBack {
       TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL_NS);
     }
     spentNs.add(System.nanoTime() - startNs);
-    return System.nanoTime();
+    long endNs = System.nanoTime();
+    idleShare = idle.share();
+    return endNs;
+  }
+
+  /** Returns how idle the CPUs were during the last wait. */
+  double lastIdleShare() {
+    return idleShare;
   }
 }

@@ -17,8 +17,9 @@ import org.ackmark.bench.subject.LogSpec;
  * @param warmUpBytes largest number of bytes that the log may write during the warm-up
  * @param ratisWarmUp how long Apache Ratis runs before it is measured. JIT compilation takes
  *     several times as long for Ratis as for any other log
- * @param sustainNs if positive, stores run as in production, and the advised ones also for this
- *     long on end. Then {@code bytes} limits the log that awaits a snapshot, and ends no window
+ * @param sustainNs if positive, stores run as in production, and the advised ones get a sustained
+ *     run of this length. Then {@code bytes} limits the log that awaits a snapshot, and ends no
+ *     window
  */
 @RecordBuilder
 public record Limits(

@@ -195,7 +195,7 @@ public record Profile(
                             && !w.replicates(entry.log())))
             .map(entry ->
                 entry.label()
-                    + " runs only alone: "
+                    + " runs only unreplicated: "
                     + (entry.log().hasFiles()
                         ? "a third-party log can't be replicated"
                         : "add --level received to replicate it"));

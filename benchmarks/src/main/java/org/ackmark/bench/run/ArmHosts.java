@@ -13,14 +13,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.zip.ZipFile;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.measure.Worker;
 import org.ackmark.bench.process.BuildStep;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.ClassPath;
+import org.ackmark.bench.process.Heap;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.replicas.spec.Placement;
+import org.ackmark.bench.session.MeasurementMethod;
 import org.ackmark.bench.session.RunConsole;
 import org.ackmark.bench.subject.Handicap;
 import org.ackmark.results.Arm;
@@ -41,16 +42,16 @@ final class ArmHosts implements AutoCloseable {
   private final List<Arm> arms = new ArrayList<>();
 
   private final WarmWorkers reused;
-  private final JvmReuse reuse;
-  private boolean compatible;
+  private JvmReuse reuse; // as planned, unless a build turns out to be too old for that
   private boolean warmInTurns = true;
 
   private ArmHosts(JvmReuse reuse) {
     this.reuse = reuse;
+    long jvms = reuse.profile().points().stream().map(reuse::jvm).distinct().count();
     this.reused =
         reuse.rehearsalNs() > 0
-            ? WarmWorkers.compilingEagerly(HostMain.class)
-            : new WarmWorkers(HostMain.class);
+            ? WarmWorkers.compilingEagerly(HostMain.class, reuse.heap().oneOf(jvms))
+            : new WarmWorkers(HostMain.class, reuse.heap());
   }
 
   /**
@@ -61,6 +62,7 @@ final class ArmHosts implements AutoCloseable {
   static ArmHosts of(RunPlan plan, RunConsole console) throws IOException, InterruptedException {
     Optional<LogBuilds> logs = plan.builds();
     ArmHosts all = new ArmHosts(plan.reuse());
+    Heap heap = plan.reuse().heap().oneOf(plan.arms().size());
     Map<String, ArmBuild> builds = new HashMap<>(); // by jar or reference; null for this one
     for (RunArm arm : plan.arms()) {
       String against = arm.against();
@@ -82,10 +84,12 @@ final class ArmHosts implements AutoCloseable {
       }
       all.hosts.put(
           arm.name(),
-          new ArmHost(new Worker(build.classPath(), HostMain.class), jvmArguments, true));
+          new ArmHost(new Worker(build.classPath(), HostMain.class), jvmArguments, heap));
       all.kept.put(
-          arm.name(), WarmWorkers.ofBuild(build.classPath(), HostMain.class, jvmArguments));
-      all.compatible |= !build.can.contains(BuildProtocol.RULES);
+          arm.name(), WarmWorkers.ofBuild(build.classPath(), HostMain.class, heap, jvmArguments));
+      if (!build.can.contains(BuildProtocol.RULES)) {
+        all.reuse = new JvmReuse(MeasurementMethod.OLDER_BUILD, plan.profile());
+      }
       all.warmInTurns &= build.can.contains(BuildProtocol.WARM_UP_IN_TURNS);
       String handicap = arm.handicap().map(Handicap::text).orElse(null);
       all.arms.add(
@@ -94,11 +98,11 @@ final class ArmHosts implements AutoCloseable {
               .orElse(new Arm(arm.name(), arm.role(), build.title(), handicap, build.git())));
     }
     boolean armsKeepJvms = plan.question().blocksPerJvm() > 1;
-    if (!armsKeepJvms || all.compatible) {
+    if (!armsKeepJvms || all.reuse.method() == MeasurementMethod.OLDER_BUILD) {
       all.kept.clear();
     }
     if (plan.arms().isEmpty()) {
-      all.hosts.put(null, new ArmHost(Worker.of(HostMain.class), List.of(), true));
+      all.hosts.put(null, new ArmHost(Worker.of(HostMain.class), List.of(), heap));
     }
     return all;
   }
@@ -142,14 +146,6 @@ final class ArmHosts implements AutoCloseable {
     return List.copyOf(arms);
   }
 
-  /**
-   * Returns whether a compared build predates {@link TrialRules}, so that all builds must use its
-   * measurement method.
-   */
-  boolean compatible() {
-    return compatible;
-  }
-
   /** Returns whether all builds can take turns in their warm-up. */
   boolean warmInTurns() {
     return warmInTurns;
@@ -162,10 +158,10 @@ final class ArmHosts implements AutoCloseable {
   ArmHost of(PlannedObservation subject) throws IOException {
     WarmWorkers ofArm = kept.get(subject.arm());
     if (ofArm != null) {
-      return new ArmHost(ofArm.of(subject.point().id()), List.of(), false);
+      return new ArmHost(ofArm.of(subject.point().id()), List.of(), null);
     }
     return reuse.includes(subject.point())
-        ? new ArmHost(reused.of(reuse.jvm(subject.point())), List.of(), false)
+        ? new ArmHost(reused.of(reuse.jvm(subject.point())), List.of(), null)
         : hosts.get(subject.arm());
   }
 

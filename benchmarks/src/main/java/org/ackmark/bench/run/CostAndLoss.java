@@ -25,6 +25,11 @@ final class CostAndLoss extends RunSession {
   }
 
   @Override
+  boolean isVerbose() {
+    return verbose;
+  }
+
+  @Override
   public String describe(Diagnosis diagnosis) {
     return verbose ? super.describe(diagnosis) : diagnosis.briefText();
   }

@@ -18,44 +18,74 @@ import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.WalOptions;
 
 /**
- * The estimated duration of a benchmark run, and an upper bound on the bytes that it writes to the
- * device. Immutable.
+ * The estimated duration of a benchmark run, and the bytes that it writes to the device: at most,
+ * and probably. Immutable.
  */
-record Estimate(Schedule schedule, long timeNs, long maxBytes) {
-  static Estimate of(Profile profile, JvmReuse reuse, Schedule schedule, CostModel cost) {
+record Estimate(Schedule schedule, long timeNs, long maxBytes, long likelyBytes) {
+  static Estimate of(
+      Profile profile, JvmReuse reuse, Schedule schedule, CostModel cost, DiskSpeed disk) {
     int probes = profile.blocks() + 1;
-    double timeNs = (double) probes * cost.probeNs();
+    double probeNs =
+        reuse.rehearsalNs() > 0
+            ? CostModel.PROBE_SLICES_NS + cost.probeBytes() / 2.0 / disk.bytesPerNs()
+            : (double) cost.probeNs();
+    double timeNs = probes * probeNs;
     double bytes = (double) probes * cost.probeBytes() + stockBytes(schedule, profile.limits());
+    double likely = bytes / 2;
     Set<String> running = new HashSet<>();
     for (List<Point> block : schedule.blocks()) {
       for (Point point : block) {
         Limits limits = profile.limitsOf(point);
+        WindowCost window = new WindowCost(point, reuse, disk);
+        double windowNs = (double) point.scenario().windowNs(limits.timeNs());
         if (reuse.rehearses(point)) {
-          double eachNs =
-              point.scenario().windowNs(limits.timeNs())
-                  + reuse.warmUp(point, limits, false).ns()
-                  + CostModel.REHEARSED_NS;
-          timeNs +=
-              eachNs
-                  + (running.add(reuse.jvm(point))
-                      ? Math.max(reuse.rehearsalNs(), CostModel.FIRST_ROUND_NS)
-                      : 0);
+          double eachNs = window.rehearsedNs(windowNs);
+          timeNs += eachNs;
+          if (running.add(reuse.jvm(point))) {
+            Estimate rehearsal = ofRehearsal(reuse.jvm(point), reuse, schedule, disk);
+            timeNs += rehearsal.timeNs;
+            likely += rehearsal.likelyBytes;
+          }
           double rehearsals = 1 + reuse.rehearsalNs() / eachNs / block.size();
           bytes += cost.maxBytes(point, limits, false) * (1 + rehearsals / profile.blocks());
+          likely += window.bytes(windowNs);
           continue;
         }
         boolean fresh = !reuse.includes(point) || running.add(WarmWorkers.key(point.log()));
         bytes += cost.maxBytes(point, limits, fresh);
+        likely += Math.min(cost.maxBytes(point, limits, fresh), window.bytes(windowNs));
         timeNs +=
             cost.timeNs(point, limits, fresh)
+                + window.extensionNs(windowNs)
                 + reuse.warmUp(point, limits, fresh).expectedNs(point.log(), fresh);
       }
       if (!reuse.acrossBlocks()) {
         running.clear();
       }
     }
+    return new Estimate(schedule, (long) timeNs, (long) bytes, (long) likely);
+  }
 
-    return new Estimate(schedule, (long) timeNs, (long) bytes);
+  /** A rehearsal fills the stock of segments, and runs each point of its JVM at least once. */
+  private static Estimate ofRehearsal(
+      String jvm, JvmReuse reuse, Schedule schedule, DiskSpeed disk) {
+    double roundNs = 0;
+    double roundBytes = 0;
+    for (Point point : schedule.blocks().getFirst()) {
+      if (reuse.jvm(point).equals(jvm)) {
+        Limits limits = Rehearsal.limits(reuse.profile().limitsOf(point));
+        JvmReuse shorter = new JvmReuse(reuse.method(), reuse.profile().withLimits(limits));
+        WindowCost window = new WindowCost(point, shorter, disk);
+        roundNs += window.rehearsedNs(2.0 * limits.timeNs());
+        roundBytes += window.bytes(2.0 * limits.timeNs());
+      }
+    }
+    double startNs =
+        CostModel.COLD_JVM_NS
+            + stockBytes(schedule, reuse.profile().limits()) / 2 / disk.bytesPerNs();
+    double rounds = Math.max(1, (reuse.rehearsalNs() - startNs) / roundNs);
+    return new Estimate(
+        schedule, (long) (startNs + rounds * roundNs), 0, (long) (rounds * roundBytes));
   }
 
   /**
@@ -120,13 +150,11 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
     /** Opening and closing a log in a JVM that runs already. */
     private static final long REOPEN_NS = 800_000_000L;
 
-    /**
-     * Opening, closing and settling, without the probes and waits of an unrehearsed observation.
-     */
-    private static final long REHEARSED_NS = 400_000_000L;
+    /** A probe of the two reference writes, without the filling of its files. */
+    private static final long PROBE_SLICES_NS = 600_000_000L;
 
-    /** The shortest rehearsal, in which a cold JVM runs each point once. */
-    private static final long FIRST_ROUND_NS = 30_000_000_000L;
+    /** What the first round of a rehearsal takes longer than the later ones. */
+    private static final long COLD_JVM_NS = 12_000_000_000L;
 
     private static final double NS_PER_SECOND = 1e9;
 

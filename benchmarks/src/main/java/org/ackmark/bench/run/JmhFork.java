@@ -82,6 +82,9 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
     words.addAll(List.of("-p", "variant=" + assignment.label()));
     words.addAll(List.of("-p", "recordBytes=" + assignment.log().recordBytes()));
     words.addAll(List.of("-f", host.forks() ? "1" : "0", "-foe", "true", "-to", ITERATION_TIMEOUT));
+    if (host.forks()) { // the worker only waits for its fork, and needs no such heap
+      words.add("-jvmArgsPrepend=" + String.join(" ", host.forkHeap().flags()));
+    }
     // Else JMH's clock runs while the log opens, and one that prepares files gets no warm-up.
     // Arms that take turns open alike, and the time slice coordinator has the clock.
     words.addAll(List.of("-si", Boolean.toString(assignment.turns() == null)));

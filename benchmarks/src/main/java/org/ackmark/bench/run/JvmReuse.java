@@ -4,26 +4,20 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.WarmWorkers;
+import org.ackmark.bench.process.Heap;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.bench.session.MeasurementMethod;
 import org.ackmark.bench.subject.LogFiles;
 
 /**
- * Decides which measurements of a run share a JVM. Reuse saves time, because JIT warm-up takes
- * several times as long as a measurement. Each measurement still opens a new log and warms up until
- * the JIT compiler is idle.
- *
- * @param singleLogs whether the measurements of one unreplicated log share a JVM
- * @param replicatedWarmUpNs the minimum warm-up time of the JVMs that are reused for replicated
- *     logs; 0 if those JVMs are not reused
- * @param acrossBlocks whether the JVMs are also reused from one round of measurements to the next
- * @param rehearsalNs how long a new JVM may run its points unrecorded; 0 if each measurement warms
- *     up by itself
+ * The {@link MeasurementMethod} of a run, and what follows from it for each point: its JVM and its
+ * warm-up. Reuse saves time, because JIT warm-up takes several times as long as a measurement. Each
+ * measurement still opens a new log.
  */
-record JvmReuse(
-    boolean singleLogs, long replicatedWarmUpNs, boolean acrossBlocks, long rehearsalNs) {
+record JvmReuse(MeasurementMethod method, Profile profile) {
   /** More blocks yield confidence intervals, which assume independent blocks. */
   private static final int MAX_SHARING_BLOCKS = 2;
 
@@ -32,26 +26,70 @@ record JvmReuse(
 
   /** Compared builds get forks, and so does a fixed warm-up, which must be equal for all points. */
   static JvmReuse of(Profile profile, List<RunArm> arms) {
+    if (!arms.isEmpty()) {
+      return new JvmReuse(MeasurementMethod.INTERLEAVED, profile);
+    }
     List<Point> points =
         profile.points().stream().filter(point -> point.log().replication().isPresent()).toList();
     boolean keepsNodes =
-        arms.isEmpty()
-            && points.stream().allMatch(JvmReuse::leavesNodes)
+        points.stream().allMatch(JvmReuse::leavesNodes)
             && points.stream().map(JvmReuse::place).distinct().count() <= 1;
     if (keepsNodes && profile.rehearsalNs() > 0) {
-      return new JvmReuse(true, 0, true, profile.rehearsalNs());
+      return new JvmReuse(MeasurementMethod.SHARED_JVM, profile);
     }
     boolean replicated = keepsNodes && profile.keptWarmUpNs() > 0 && !points.isEmpty();
     return new JvmReuse(
-        arms.isEmpty() && profile.limits().warmUp().automatic(),
-        replicated ? profile.keptWarmUpNs() : 0,
-        replicated || profile.blocks() <= MAX_SHARING_BLOCKS,
-        0);
+        replicated ? MeasurementMethod.KEPT_REPLICAS : ofSingleLogs(profile), profile);
+  }
+
+  private static MeasurementMethod ofSingleLogs(Profile profile) {
+    return profile.limits().warmUp().automatic()
+        ? MeasurementMethod.JVM_PER_LOG
+        : MeasurementMethod.FORKED;
+  }
+
+  /** Returns the method of one point. A recovery or a snapshot needs a cold JVM. */
+  MeasurementMethod methodOf(Point point) {
+    boolean replicated = point.log().replication().isPresent();
+    if (method == MeasurementMethod.OLDER_BUILD) {
+      return method;
+    }
+    if (point.benchmark().needsFiles() || (method == MeasurementMethod.JVM_PER_LOG && replicated)) {
+      return MeasurementMethod.FORKED;
+    }
+    return method == MeasurementMethod.KEPT_REPLICAS && !replicated
+        ? ofSingleLogs(profile)
+        : method;
   }
 
   /** Returns whether a point's JVM is warmed up once, for all its measurements. */
   boolean rehearses(Point point) {
-    return rehearsalNs > 0 && !point.benchmark().needsFiles();
+    return methodOf(point) == MeasurementMethod.SHARED_JVM;
+  }
+
+  /** Returns how long a new JVM may run its points unrecorded; 0 if none does. */
+  long rehearsalNs() {
+    return method == MeasurementMethod.SHARED_JVM ? profile.rehearsalNs() : 0;
+  }
+
+  /** Returns the first warm-up of replicas that keep their JVMs; 0 if none do. */
+  long replicatedWarmUpNs() {
+    return method == MeasurementMethod.KEPT_REPLICAS ? profile.keptWarmUpNs() : 0;
+  }
+
+  /** Returns whether reused JVMs also last from one block to the next. */
+  boolean acrossBlocks() {
+    return rehearsalNs() + replicatedWarmUpNs() > 0 || profile.blocks() <= MAX_SHARING_BLOCKS;
+  }
+
+  /** Returns the heap of every measuring JVM, which suits the largest store. */
+  Heap heap() {
+    return Heap.holding(
+        profile.points().stream()
+            .filter(it -> it.benchmark().usesStore())
+            .mapToLong(LogSpace::storedBytes)
+            .max()
+            .orElse(0));
   }
 
   /**
@@ -64,12 +102,12 @@ record JvmReuse(
         : WarmWorkers.key(point.log());
   }
 
-  /** Returns whether a point runs in a reused JVM. A recovery or a snapshot needs a cold one. */
+  /** Returns whether a point runs in a reused JVM. */
   boolean includes(Point point) {
-    return !point.benchmark().needsFiles()
-        && (point.log().replication().isPresent()
-            ? replicatedWarmUpNs + rehearsalNs > 0
-            : singleLogs);
+    return switch (methodOf(point)) {
+      case JVM_PER_LOG, KEPT_REPLICAS, SHARED_JVM -> true;
+      default -> false;
+    };
   }
 
   /** Returns the warm-up of a point; {@code fresh} says whether it is the first in its JVM. */
@@ -81,10 +119,10 @@ record JvmReuse(
     if (rehearses(point)) {
       return given.automatic() ? WarmUp.fixed(limits.timeNs() / REHEARSED_WARM_UP_SHARE) : given;
     }
-    if (replicatedWarmUpNs > 0 && !given.automatic()) { // that one is meant for forks
+    if (replicatedWarmUpNs() > 0 && !given.automatic()) { // that one is meant for forks
       given = WarmUp.fixed(Math.min(given.ns(), limits.timeNs() / 2));
     }
-    return fresh ? given.atLeast(replicatedWarmUpNs) : given;
+    return fresh ? given.atLeast(replicatedWarmUpNs()) : given;
   }
 
   private static boolean leavesNodes(Point point) {

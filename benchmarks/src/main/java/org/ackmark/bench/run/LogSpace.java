@@ -93,7 +93,7 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
     return point.log().provider().isPresent() ? point.value(Parameter.KEYS) / 2 * PAGE_BYTES : 0;
   }
 
-  private static long storedBytes(Point point) {
+  static long storedBytes(Point point) {
     return point.value(Parameter.KEYS) * (point.recordBytes() + BYTES_BESIDE_VALUE);
   }
 
@@ -110,7 +110,7 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
         : 0;
   }
 
-  private long recordsPerSnapshot() {
+  long recordsPerSnapshot() {
     return Math.max(SNAPSHOT_EVERY_BYTES, storedBytes(point))
         / (point.recordBytes() + MIN_BYTES_BESIDE_VALUE);
   }

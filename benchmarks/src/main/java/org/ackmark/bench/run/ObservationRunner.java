@@ -25,6 +25,7 @@ import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.Floors;
+import org.ackmark.bench.session.MeasurementMethod;
 import org.ackmark.bench.session.ObservationFactory;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogSpec;
@@ -56,9 +57,6 @@ record ObservationRunner(
   /** A commit may take this much longer than the probed sync. */
   private static final double SYNC_TIME_MARGIN = 1.3;
 
-  /** The compiler gains more from another round than from a longer window. */
-  private static final long MAX_REHEARSED_NS = 250_000_000;
-
   /**
    * Makes the observations of one point: one, or one for each arm. A failure inside a JVM becomes
    * part of its result.
@@ -70,10 +68,8 @@ record ObservationRunner(
     List<ObservationAttempt> attempts = new ArrayList<>();
     List<PlannedObservation> able = new ArrayList<>();
     for (PlannedObservation arm : arms) {
-      arm.log()
-          .fileMethod()
-          .map(floors::refused)
-          .or(arm.log()::missing)
+      floors
+          .obstacle(arm.log())
           .ifPresentOrElse(
               why -> attempts.add(ObservationAttempt.skipped(arm, Instant.now(), why)),
               () -> able.add(arm));
@@ -105,8 +101,7 @@ record ObservationRunner(
   TrialResult unrecorded(PlannedObservation subject) throws IOException, InterruptedException {
     Point point = subject.point();
     Preparation files = prepare(subject, subject.folderName(), new Floors(List.of()));
-    Limits limits = profile.limitsOf(point);
-    limits = limits.withTimeNs(Math.min(MAX_REHEARSED_NS, limits.timeNs()));
+    Limits limits = Rehearsal.limits(profile.limitsOf(point));
     WarmUp warmUp = arms.reuse().warmUp(point, limits, true);
     long windowNs = point.scenario().windowNs(2 * limits.timeNs());
     Path resultFile = parts.file("rehearsal.part");
@@ -118,17 +113,28 @@ record ObservationRunner(
             new JmhFork.Iterations(warmUp.lastIterationNs(), windowNs, 1));
   }
 
-  /** Measures a point in one long window, whose score is none of the blocks'. */
-  Observation sustained(PlannedObservation subject, long windowNs)
+  /**
+   * Measures a point after the blocks, in a window whose score is none of theirs.
+   *
+   * @param ownSpares whether the log keeps only as many spare segments as its options say. It
+   *     otherwise keeps the whole stock, which the next window needs
+   */
+  Observation followUp(PlannedObservation subject, long windowNs, boolean ownSpares)
       throws IOException, InterruptedException {
     Floors floors = new Floors(List.of());
     Limits limits = profile.limits();
     WarmUp warmUp = arms.reuse().warmUp(subject.point(), limits, false);
     Profile longer = profile.withLimits(limits.withTimeNs(windowNs).withWarmUp(warmUp));
-    return new ObservationRunner(arms, replicaHosts, recording, parts, longer, pulse)
-        .run(List.of(subject), floors)
-        .getFirst()
-        .observation(floors, null);
+    Preparation stocked = prepare(subject, subject.folderName(), floors);
+    Preparation files =
+        ownSpares
+            ? new Preparation(stocked.folder, subject.log(), stocked.logBytes, stocked.startedAt)
+            : stocked;
+    ObservationAttempt attempt =
+        new ObservationRunner(arms, replicaHosts, recording, parts, longer, pulse)
+            .measure(subject, files, null, windowNs, 1);
+    recording.settle(List.of(files.folder));
+    return attempt.observation(floors, null);
   }
 
   /** Lets each arm warm up while the others rest, then measures them in alternating slices. */
@@ -209,7 +215,7 @@ record ObservationRunner(
     Instant startedAt = Instant.now();
     Path folder = recording.folder(folderName);
     long logBytes =
-        new LogSpace(subject.point(), profile.limits(), arms.compatible()).likelyBytes(floors);
+        new LogSpace(subject.point(), profile.limits(), besideOlderBuild()).likelyBytes(floors);
     return new Preparation(folder, subject.files().prepare(folder, logBytes), logBytes, startedAt);
   }
 
@@ -226,7 +232,7 @@ record ObservationRunner(
     WarmUp warmUp =
         arms.reuse().warmUp(subject.point(), profile.limitsOf(subject.point()), host.isFresh());
     long warmUpNs =
-        arms.compatible() ? warmUp.expectedNs(subject.log(), true) : warmUp.lastIterationNs();
+        besideOlderBuild() ? warmUp.expectedNs(subject.log(), true) : warmUp.lastIterationNs();
     Assignment assignment =
         assignment(subject, files, table, host.isFresh(), iterationNs, recording.results().path());
     JmhFork fork = new JmhFork(host, resultFile, outputFile, files.logBytes);
@@ -238,7 +244,7 @@ record ObservationRunner(
       result = result.markedIfShort(profile.limits().timeNs());
     }
 
-    if (result.failure() == null && !subject.isSustained()) {
+    if (result.failure() == null && !subject.isFollowUp()) {
       ScoreCorrection.apply(
           resultFile, result, table != null || subject.log().syncsOnlyOnRequest() || sustains);
       parts.done(resultFile, subject.fileName());
@@ -250,9 +256,7 @@ record ObservationRunner(
   }
 
   private TrialRules rules(PlannedObservation subject, WarmUp warmUp) throws IOException {
-    if (arms.compatible()) {
-      return TrialRules.compatibleFor(subject.log());
-    }
+
     Scenario scenario = subject.point().scenario();
     LogSpace space = new LogSpace(subject.point(), profile.limits(), false);
     TrialRules rules =
@@ -260,21 +264,19 @@ record ObservationRunner(
             .with(scenario, recording.run().seed(), recording.backgroundFolder(scenario))
             .withWarmsInTurns(warmsInTurns(subject))
             .withPaysWriteBack(subject.arm() == null && space.paysWriteBack())
-            .withRoomRecords(space.roomRecords());
-    boolean extended =
-        profile.showsResults() && !subject.inTurns() && scenario.background() == null;
-    if (arms.reuse().rehearses(subject.point())) {
-      return rules.rehearsedWith(
-          extended ? Math.max(pooledOperations(subject.point()), space.minRecords()) : 0);
-    }
-    return extended ? rules.withP99() : rules;
+            .withRoomRecords(space.roomRecords())
+            .withRecordsPerSnapshot(space.roomRecords() > 0 ? space.recordsPerSnapshot() : 0);
+    long minOperations = WindowCost.minOperations(subject.point(), arms.reuse());
+    return switch (arms.reuse().methodOf(subject.point())) {
+      case OLDER_BUILD -> TrialRules.compatibleFor(subject.log());
+      case INTERLEAVED -> rules;
+      case SHARED_JVM -> rules.rehearsedWith(minOperations);
+      default -> rules.withMinOperations(minOperations);
+    };
   }
 
-  /** Returns a window's share of the samples for the table, even if some windows are dropped. */
-  private long pooledOperations(Point point) {
-    Quantile shown =
-        point.writers() == 1 && point.benchmark().usesStore() ? Quantile.P50 : Quantile.P99;
-    return Math.ceilDiv(shown.minCount(), Math.ceilDiv(2 * profile.blocks(), 3));
+  private boolean besideOlderBuild() {
+    return arms.reuse().method() == MeasurementMethod.OLDER_BUILD;
   }
 
   private Assignment assignment(
@@ -296,7 +298,7 @@ record ObservationRunner(
         Math.toIntExact(point.value(Parameter.KEYS)),
         Math.toIntExact(point.value(Parameter.GET_PERCENT)),
         point.value(Parameter.LOG_BYTES),
-        new LogSpace(point, limits, arms.compatible()).warmUpBytes(freshJvm)
+        new LogSpace(point, limits, besideOlderBuild()).warmUpBytes(freshJvm)
             * point.log().replicas(),
         limits.bytes() * point.log().replicas() - point.scenario().backgroundBytes(windowNs),
         table == null ? null : table.toString());

@@ -28,15 +28,15 @@ import org.ackmark.wal.io.FileMethod;
 record PlannedObservation(int block, int position, Point point, String arm) {
   private static final long MAX_PROBED_BYTES = 16L << 20;
   private static final int DIRECT_BLOCK_BYTES = 4096;
-  private static final int SUSTAINED_POSITION = Integer.MAX_VALUE;
+  private static final int FOLLOW_UP_POSITION = Integer.MAX_VALUE;
 
-  /** Returns the long window of a point, which follows the last block. */
-  static PlannedObservation sustained(Point point, int lastBlock) {
-    return new PlannedObservation(lastBlock, SUSTAINED_POSITION, point, null);
+  /** Returns a window that follows the blocks; its number is above theirs. */
+  static PlannedObservation followUp(Point point, int number) {
+    return new PlannedObservation(number, FOLLOW_UP_POSITION, point, null);
   }
 
-  boolean isSustained() {
-    return position == SUSTAINED_POSITION;
+  boolean isFollowUp() {
+    return position == FOLLOW_UP_POSITION;
   }
 
   LogSpec log() {
@@ -123,6 +123,6 @@ record PlannedObservation(int block, int position, Point point, String arm) {
 
   String fileName() {
     String point = arm() == null ? point().id() : point().id() + "_" + arm();
-    return point + (isSustained() ? "_sustained" : "_block-" + (block + 1));
+    return point + (isFollowUp() ? "_follow-up-" : "_block-") + (block + 1);
   }
 }

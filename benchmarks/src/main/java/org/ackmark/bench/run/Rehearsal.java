@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.WarmUpStats;
+import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Point;
+import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
@@ -27,19 +29,39 @@ final class Rehearsal {
   /** One in so many windows of a point may stay cold, and one in so many of a run be repeated. */
   private static final int SHARE = 4;
 
+  /** The compiler gains more from another round than from a longer window. */
+  private static final long MAX_REHEARSED_NS = 250_000_000;
+
+  private static final long BESIDE_WINDOW_NS = 500_000_000;
+
   private final ObservationRunner runner;
+  private final Deadline deadline;
   private final JvmReuse reuse;
   private final Recording recording;
   private final Map<String, Integer> starts = new HashMap<>();
-  private final Set<Point> failed = new HashSet<>();
+  private final Set<Point> failed = new HashSet<>(); // or can't run here
   private final Map<Point, Integer> coldWindows = new HashMap<>();
-  private int repeatsLeft;
+  private long repeatsLeft;
 
-  Rehearsal(ObservationRunner runner) {
+  Rehearsal(ObservationRunner runner, Floors floors, Deadline deadline) {
+    this.deadline = deadline;
     this.runner = runner;
     this.reuse = runner.arms().reuse();
     this.recording = runner.recording();
-    this.repeatsLeft = runner.profile().points().size() * runner.profile().blocks() / SHARE;
+    // A run of few windows may repeat them for about as long as it rehearsed.
+    long windows = (long) runner.profile().points().size() * runner.profile().blocks();
+    this.repeatsLeft =
+        Math.max(
+            windows / SHARE,
+            reuse.rehearsalNs() / (BESIDE_WINDOW_NS + runner.profile().limits().timeNs()));
+    runner.profile().points().stream()
+        .filter(it -> floors.obstacle(it.log()).isPresent())
+        .forEach(failed::add);
+  }
+
+  /** Returns the limits of a rehearsed window, which lasts twice their time. */
+  static Limits limits(Limits measured) {
+    return measured.withTimeNs(Math.min(MAX_REHEARSED_NS, measured.timeNs()));
   }
 
   /** Rehearses if the JVM of this observation needs it. Blocks for at least one round then. */
@@ -71,13 +93,12 @@ final class Rehearsal {
   private void run(List<Point> points) throws IOException, InterruptedException {
     recording
         .console()
-        .progress(
-            "warming up for up to "
-                + Quantities.duration(reuse.rehearsalNs())
-                + ", but at least once for each row");
+        .progress("warming up the JVM, usually for " + Quantities.duration(reuse.rehearsalNs()));
     long endNs = System.nanoTime() + reuse.rehearsalNs();
     for (int i = 0, resting = 0;
-        resting < points.size() && (i < points.size() || System.nanoTime() - endNs < 0);
+        deadline.allows(0)
+            && resting < points.size()
+            && (i < points.size() || System.nanoTime() - endNs < 0);
         i++) {
       PlannedObservation subject =
           new PlannedObservation(0, 0, points.get(i % points.size()), null);

@@ -83,7 +83,7 @@ abstract class RunOptions extends RecordingCommand {
   @Option(
       names = "--time",
       description =
-          "With tradeoffs, lengthen the windows so that the run takes this long. With two builds,"
+          "With tradeoffs, fit the measurements to this time, and end within it. With two builds,"
               + " measure until the gate is decided, but at most this long (default: about 20"
               + " blocks). -p blocks=N measures exactly N blocks instead.")
   @Within(min = "1s", max = "24h")

@@ -6,6 +6,7 @@ import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.answer.Answers;
 import org.ackmark.results.answer.BackgroundComparison;
@@ -41,9 +42,10 @@ record RunOutcome(
     RunDirectory directory = RunDirectory.open(recorded.results().path());
     ReplicaLosses ofReplicas = ReplicaLosses.read(directory);
     LossEvidence evidence = new LossEvidence(losses, ofReplicas, directory.findings());
+    // The stored command hides the directory, which the suggested next command needs.
+    Run run = directory.run().withCommand(plan.session().command());
     RunSections sections =
-        RunSections.of(
-            directory.run(), recorded.observations(), evidence, recorded.results().path());
+        RunSections.of(run, recorded.observations(), evidence, recorded.results().path());
     return new RunOutcome(plan, recorded, losses, ofReplicas, sections);
   }
 

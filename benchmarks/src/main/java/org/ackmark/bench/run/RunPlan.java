@@ -29,6 +29,7 @@ import org.ackmark.bench.replicas.ReplicaHosts;
 import org.ackmark.bench.run.Estimate.CostModel;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.BlockProbe;
+import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
@@ -49,6 +50,7 @@ import org.ackmark.wal.spi.LogProvider;
  *     logs given on the command line
  * @param arms the builds to compare; empty if only the current build is measured
  * @param builds the builds of the user's logs in the arms; empty if all arms have the same plugins
+ * @param deadlineNs the time within which a run of one build must end; 0 for no limit
  */
 @RecordBuilder
 record RunPlan(
@@ -57,10 +59,14 @@ record RunPlan(
     Schedule schedule,
     List<RunArm> arms,
     Optional<LogBuilds> builds,
-    GateQuestion question)
+    GateQuestion question,
+    long deadlineNs)
     implements RunPlanBuilder.With {
   /** Unless the user limits the time of a comparison, it suffices for about so many blocks. */
   private static final int DEFAULT_BLOCKS = 20;
+
+  /** With fewer, a single outlier would widen an interval. */
+  private static final int MIN_PLANNED_BLOCKS = 5;
 
   private static final int MAX_BLOCKS = 1_000;
 
@@ -77,6 +83,12 @@ record RunPlan(
 
   /** The simulations in flight at the end of a variant's time are completed. */
   private static final long POWER_CUT_OVERRUN_NS = 1_500_000_000L;
+
+  /** Starting the program and examining the machine, before the first probe. */
+  static final long START_NS = 6_000_000_000L;
+
+  /** Deleting the logs and writing the report. */
+  static final long END_NS = 5_000_000_000L;
 
   /** Warming up, preparing files, probing and settling. */
   private static final long BESIDE_OPEN_LOAD_NS = 6_000_000_000L;
@@ -141,7 +153,7 @@ record RunPlan(
     profile.points().forEach(point -> requirePlayable(point.scenario(), profile.limits(), arms));
     arms.forEach(arm -> requireReached(arm, profile));
     Schedule schedule = schedule(profile, SessionOptions.newSeed(), arms, choice.logs());
-    return new RunPlan(session, profile, schedule, arms, choice.logs(), GateQuestion.NONE);
+    return new RunPlan(session, profile, schedule, arms, choice.logs(), GateQuestion.NONE, 0);
   }
 
   private static Schedule schedule(
@@ -160,7 +172,8 @@ record RunPlan(
 
   private long blockNs() {
     long turnsNs = WarmUp.IN_TURNS_NS * schedule.blocks().getFirst().size();
-    return estimate(schedule, CostModel.TYPICAL).timeNs() / profile.blocks() + turnsNs;
+    return estimate(schedule, CostModel.TYPICAL, DiskSpeed.TYPICAL).timeNs() / profile.blocks()
+        + turnsNs;
   }
 
   /**
@@ -178,12 +191,14 @@ record RunPlan(
                 Math.clamp(fitting, SequentialMean.MIN_VALUES * perJvm, MAX_BLOCKS))
             : profile;
     return new RunPlan(
-        session, longer, schedule(longer, schedule.seed(), arms, builds), arms, builds, asked);
+        session, longer, schedule(longer, schedule.seed(), arms, builds), arms, builds, asked, 0);
   }
 
-  /** Returns a copy with the longest windows that let the whole run end within about this time. */
+  /**
+   * Returns a copy with the longest windows that fit into this time, which becomes its deadline.
+   */
   RunPlan lasting(long timeNs) {
-    long shortestNs = withWindow(MIN_WINDOW_NS).estimate().timeNs();
+    long shortestNs = withWindow(MIN_WINDOW_NS).estimate().timeNs() + marginNs();
     if (timeNs < shortestNs) {
       throw new UsageException(
           "--time is too short: these rows need %s; give more, or choose fewer with --variant or --quorum"
@@ -193,8 +208,27 @@ record RunPlan(
         Bisection.first(
             2,
             (int) (timeNs / MIN_WINDOW_NS),
-            steps -> withWindow(steps * MIN_WINDOW_NS).estimate().timeNs() > timeNs);
-    return withWindow((tooMany - 1) * MIN_WINDOW_NS);
+            steps -> withWindow(steps * MIN_WINDOW_NS).estimate().timeNs() + marginNs() > timeNs);
+    return withWindow((tooMany - 1) * MIN_WINDOW_NS).withDeadlineNs(timeNs);
+  }
+
+  /**
+   * Returns a deadline's reserve for the crash tests, whose fixed work takes longer on a slower
+   * CPU.
+   */
+  long marginNs() {
+    return laterStagesNs() / 3;
+  }
+
+  /** Returns a copy with fewer blocks if this time is short, because very short windows mislead. */
+  RunPlan withBlocksFor(long timeNs) {
+    if (profile.blocks() <= MIN_PLANNED_BLOCKS || estimate().timeNs() + marginNs() <= timeNs) {
+      return this;
+    }
+    Profile fewer = profile.withBlocks(profile.blocks() - 1);
+    return withProfile(fewer)
+        .withSchedule(schedule(fewer, schedule.seed(), arms, builds))
+        .withBlocksFor(timeNs);
   }
 
   private RunPlan withWindow(long windowNs) {
@@ -206,7 +240,7 @@ record RunPlan(
   /** A fixed warm-up would save no time, and a recovery needs a cold JVM. */
   private boolean armsCanKeepJvms() {
     return profile.limits().warmUp().automatic()
-        && arms.size() * profile.points().size() <= WarmWorkers.fitting()
+        && arms.size() * profile.points().size() <= WarmWorkers.fitting(reuse().heap())
         && profile.points().stream()
             .noneMatch(it -> it.benchmark().needsFiles() || it.log().replication().isPresent());
   }
@@ -244,20 +278,38 @@ record RunPlan(
     }
   }
 
-  /** Returns the estimate for the observations and the simulated power cuts. */
+  /** Returns the estimate for a typical disk. */
   Estimate estimate() {
+    return estimate(DiskSpeed.TYPICAL, new Floors(List.of()));
+  }
+
+  /** Returns the estimate for the whole run, without the logs that can't run on this disk. */
+  Estimate estimate(DiskSpeed disk, Floors floors) {
     long probeBytes = new BlockProbe(session.directory(), floors()).writtenBytes();
     CostModel cost = CostModel.TYPICAL.withProbeBytes(probeBytes);
     Schedule expected = expectedSchedule();
-    long timeNs = estimate(expected, cost).timeNs() + laterStagesNs();
+    Estimate blocks =
+        estimate(expected.only(it -> floors.obstacle(it.log()).isEmpty()), cost, disk);
+    FollowUpCost followUp = followUpCost(disk, floors);
+    // The costs of unrehearsed observations are generous enough to cover these.
+    long besideNs = reuse().rehearsalNs() > 0 ? START_NS + END_NS : 0;
+    long timeNs = besideNs + blocks.timeNs() + followUp.timeNs() + laterStagesNs();
     return new Estimate(
         expected,
         question.isSequential() ? question.timeLimitNs() : timeNs,
-        estimate(schedule, cost).maxBytes());
+        estimate(schedule, cost, disk).maxBytes() + DiskSpeed.PROBE_BYTES,
+        blocks.likelyBytes() + (long) followUp.bytes());
   }
 
-  private Estimate estimate(Schedule of, CostModel cost) {
-    return Estimate.of(profile, reuse(), of, cost);
+  private Estimate estimate(Schedule of, CostModel cost, DiskSpeed disk) {
+    return Estimate.of(profile, reuse(), of, cost, disk);
+  }
+
+  FollowUpCost followUpCost(DiskSpeed disk, Floors floors) {
+    return FollowUpCost.of(
+        profile.points().stream().filter(it -> floors.obstacle(it.log()).isEmpty()).toList(),
+        reuse(),
+        disk);
   }
 
   /** Returns the estimate in one line. Few of many short windows come near their byte limit. */
@@ -268,11 +320,12 @@ record RunPlan(
               Quantities.duration(question.timeLimitNs()), Quantities.size(estimate().maxBytes()));
     }
     if (profile.sustains()) {
-      return "%s, about %s, windows of %s, writing at full speed"
+      return "%s of %s; on a fast disk about %s, and %s written"
           .formatted(
               Quantities.count(schedule.observations().size(), "observation"),
+              Quantities.exactTime(profile.limits().timeNs()),
               Quantities.duration(estimate().timeNs()),
-              Quantities.exactTime(profile.limits().timeNs()));
+              Quantities.size(estimate().likelyBytes()));
     }
     return estimate().summary() + (reuse().rehearsalNs() > 0 ? "; usually far less" : "");
   }
@@ -376,7 +429,7 @@ record RunPlan(
     return new Schedule(schedule.seed(), blocks, schedule.arms());
   }
 
-  /** Returns the time for what follows the blocks: long windows, power cuts, and an open load. */
+  /** Returns the time for what follows the measurements: power cuts and an open load. */
   long laterStagesNs() {
     int foreign = foreign().size();
     int finalists = profile.finalists() > 0 ? profile.finalists() : foreign;
@@ -384,12 +437,7 @@ record RunPlan(
     long eachNs = profile.limits().warmUp().ns() + profile.limits().timeNs() + BESIDE_OPEN_LOAD_NS;
     int rates = foreign > 0 ? profile.openLoadPercents().size() : 0;
     long cutsNs = powerCutsNs() + ReplicaPowerCuts.of(this).timeNs();
-    long sustainedNs =
-        profile.sustains()
-            ? Math.min(SustainedRows.USUAL_COUNT, profile.points().size())
-                * profile.limits().sustainNs()
-            : 0;
-    return sustainedNs + cutsNs + eachNs * rates * logs * profile.blocks();
+    return cutsNs + eachNs * rates * logs * profile.blocks();
   }
 
   /** Returns the time for all simulated power cuts, if no earlier run has simulated them. */

@@ -59,25 +59,31 @@ record RunPlanner(
 
   /** A comparison measures until it is decided, unless the user has chosen its blocks. */
   private RunPlan deciding(RunPlan plan, String name) {
+
     if (plan.arms().isEmpty()) {
       String why = "applies only to a comparison of builds%s; add --against, or remove it";
       typed.refuse(why.formatted(""), "--margin");
       if (!plan.profile().sustains()) {
         typed.refuse(why.formatted(", or to tradeoffs"), "--time");
       }
-      return options.time == null ? plan : plan.lasting(options.time);
+      if (options.time == null) {
+        return plan;
+      }
+      return (choosesBlocks(name) ? plan : plan.withBlocksFor(options.time)).lasting(options.time);
     }
     boolean fixed =
-        options.overrides(name).stream().anyMatch(change -> change.key().equals("blocks"))
-            || (options.profileIsFile() && ProfileReader.fixesBlocks(name))
-            || !plan.profile().showsResults()
-            || plan.profile().finalists() > 0;
+        choosesBlocks(name) || !plan.profile().showsResults() || plan.profile().finalists() > 0;
     if (fixed) {
       typed.ignore("the number of blocks is fixed", "--time");
     }
     long limitNs =
         fixed ? 0 : Objects.requireNonNullElseGet(options.time, plan::defaultTimeLimitNs);
     return plan.deciding(options.marginPercent(), limitNs);
+  }
+
+  private boolean choosesBlocks(String name) {
+    return options.overrides(name).stream().anyMatch(change -> change.key().equals("blocks"))
+        || (options.profileIsFile() && ProfileReader.fixesBlocks(name));
   }
 
   /** Returns the plan, after naming the options that have no effect on it. */

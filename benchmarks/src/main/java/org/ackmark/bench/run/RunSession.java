@@ -12,12 +12,14 @@ import java.util.stream.Stream;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.machine.UsageCounter;
+import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Disturbance;
 import org.ackmark.bench.session.Experiment;
 import org.ackmark.bench.session.ExperimentEnd;
 import org.ackmark.bench.session.Floors;
+import org.ackmark.bench.session.MeasurementMethod;
 import org.ackmark.bench.session.ProgressLine;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.session.RunConsole;
@@ -26,10 +28,10 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 import org.ackmark.results.answer.Finalists;
 import org.ackmark.results.files.StoredRun;
-import org.ackmark.results.tradeoff.Sustained;
 import org.ackmark.results.verdict.CountedSyncs;
 
 /**
@@ -37,30 +39,20 @@ import org.ackmark.results.verdict.CountedSyncs;
  * benchmark profile once. Not thread-safe; single use.
  */
 sealed class RunSession implements Experiment permits CostAndLoss {
-  private static final int METHOD_VERSION = 8;
-
-  /** The version if replicas keep their JVMs. */
-  private static final int KEPT_METHOD_VERSION = 9;
-
-  /** The version with third-party logs, which run with their own libraries. */
-  private static final int THIRD_PARTY_METHOD_VERSION = 10;
-
-  /** The version if builds are compared. */
-  private static final int ARMS_METHOD_VERSION = 11;
-
-  /** Is added to the first three if a window waits for the syncs of a store or of all replicas. */
-  private static final int WRITE_BACK_VERSIONS = 4;
 
   private final RunPlan plan;
   private final List<PlannedObservation> subjects;
   private final BlockProbe probe;
+  private final Deadline deadline;
   private ArmHosts hosts; // null until the doctor has accepted the machine
   private Rehearsal rehearsal; // null like the record
+  private RunClock clock; // null like the record
   private BlockRecord record; // null until the first observation can start
   private boolean outOfTime;
 
   RunSession(RunPlan plan) {
     this.plan = plan;
+    this.deadline = RunClock.deadline(plan, System::nanoTime);
     this.subjects = plan.schedule().observations();
     this.probe = new BlockProbe(plan.session().directory(), plan.floors());
   }
@@ -76,18 +68,8 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     profile.put("disturbedAbovePercent", Disturbance.MAX_PERCENT);
     profile.put("disturbedInTurnsAbovePercent", Disturbance.MAX_TIME_SLICED_PERCENT);
     plan.question().putInto(profile);
-    return new Identity(methodVersion(), plan.profile().name(), profile, plan.schedule().seed());
-  }
-
-  /** The next change of method takes a number above 14. */
-  private int methodVersion() {
-    if (!plan.arms().isEmpty()) {
-      return ARMS_METHOD_VERSION;
-    }
-
-    int builtIn = plan.reuse().replicatedWarmUpNs() > 0 ? KEPT_METHOD_VERSION : METHOD_VERSION;
-    return (plan.foreign().isEmpty() ? builtIn : THIRD_PARTY_METHOD_VERSION)
-        + (plan.paysWriteBack() ? WRITE_BACK_VERSIONS : 0);
+    MeasurementMethod method = (hosts == null ? plan.reuse() : hosts.reuse()).method();
+    return new Identity(method.version(), plan.profile().name(), profile, plan.schedule().seed());
   }
 
   @Override
@@ -102,17 +84,35 @@ sealed class RunSession implements Experiment permits CostAndLoss {
 
   @Override
   public List<String> announcement() {
-    List<String> lines = new ArrayList<>(List.of(plan.summary()));
+    List<String> lines = new ArrayList<>(List.of(isSequential() ? plan.summary() : scope()));
     lines.addAll(plan.notes());
     lines.addAll(plan.notesOnBuilds());
     PortableVariants.sentence().ifPresent(lines::add);
     return List.copyOf(lines);
   }
 
+  /** The time follows once the disk is probed. */
+  private String scope() {
+    Profile profile = plan.profile();
+    String scope =
+        Quantities.count(profile.blocks(), "block")
+            + " (rounds) of "
+            + Quantities.count(profile.points().size(), "measurement");
+    if (!profile.sustains()) {
+      return scope + "; at most " + Quantities.size(plan.estimate().maxBytes()) + " written";
+    }
+    String writers =
+        profile.points().stream()
+            .map(it -> Integer.toString(it.writers()))
+            .distinct()
+            .collect(Collectors.joining(" and with "));
+    return scope + ": each row with " + writers + " in flight";
+  }
+
   @Override
   public List<Arm> arms(RunConsole console) throws IOException, InterruptedException {
     hosts = ArmHosts.of(plan, console);
-    if (hosts.compatible()) {
+    if (hosts.reuse().method() == MeasurementMethod.OLDER_BUILD) {
       console
           .notes()
           .println(
@@ -141,33 +141,62 @@ sealed class RunSession implements Experiment permits CostAndLoss {
       ObservationRunner runner =
           new ObservationRunner(
               hosts, plan.session().hosts().orElse(null), recording, parts, plan.profile(), pulse);
-      rehearsal = new Rehearsal(runner);
-      if (!agenda.blocks().isEmpty()) { // before the clock of the progress line starts
-        rehearsal.precede(agenda.blocks().getFirst().getFirst());
-      }
-      int left = observationsLeft(agenda.blocks());
-      Estimate estimate = plan.estimate();
-      double leftNs =
-          (double) (estimate.timeNs() - plan.laterStagesNs() - plan.reuse().rehearsalNs())
-              * left
-              / estimate.schedule().observations().size();
-      ProgressLine progress =
-          new ProgressLine(recording.console(), isSequential() ? 0 : left, leftNs);
-      int last = Math.max(plan.profile().blocks(), 1 + agenda.lastNumber());
-      measure(agenda.blocks(), last, runner, progress, recording);
-      if (plan.profile().sustains() && plan.profile().showsResults()) {
-        new SustainedRows(runner, rehearsal).measure(observations());
-      }
+      measureAll(agenda, runner, recording);
       parts.discard();
     }
     long written = counter.read().since(before).deviceBytes().orElse(0);
     if (written > 0) {
+      recording.console().overwrite("");
       recording.console().notes().println("the device wrote " + Quantities.size(written));
     }
-    Stream<Observation> onEnd =
-        Sustained.in(recording.results().path()).stream().map(Sustained::window);
-    return ExperimentEnd.of(Stream.concat(observations().stream(), onEnd).toList())
-        .withOutOfTime(outOfTime);
+    Stream<Observation> later = FollowUp.stored(recording.results());
+    ExperimentEnd end =
+        observations().isEmpty() && deadline.wasReached()
+            ? new ExperimentEnd(RunStatus.FAILED, "--time ran out during the warm-up", List.of())
+            : ExperimentEnd.of(Stream.concat(observations().stream(), later).toList());
+    return end.withOutOfTime(outOfTime || deadline.wasReached());
+  }
+
+  /** Probes the disk, announces the run, and measures its blocks and what follows them. */
+  private void measureAll(RemainingBlocks agenda, ObservationRunner runner, Recording recording)
+      throws IOException, InterruptedException {
+    List<List<PlannedObservation>> blocks = agenda.blocks();
+    Floors floors =
+        blocks.isEmpty()
+            ? new Floors(recording.probed())
+            : recording.probe(probe, blocks.getFirst().getFirst().block());
+    record.begin(floors);
+    DiskSpeed disk = DiskSpeed.probe(recording.folder("pulse"), floors);
+    clock = new RunClock(plan, deadline, disk, floors);
+    if (!isSequential()) {
+      recording.console().notes().println(clock.announcement(blocks.size()));
+    }
+    rehearsal = new Rehearsal(runner, floors, deadline);
+    if (!blocks.isEmpty()) { // before the clock of the progress line starts
+      for (PlannedObservation each : blocks.getFirst()) {
+        rehearsal.precede(each);
+      }
+    }
+    ProgressLine progress =
+        new ProgressLine(
+                recording.console(),
+                isSequential() ? 0 : observationsLeft(blocks),
+                blocks.size() * clock.plannedBlockNs())
+            .followedBy(clock.afterBlocksNs());
+    measure(
+        blocks,
+        Math.max(plan.profile().blocks(), 1 + agenda.lastNumber()),
+        runner,
+        progress,
+        recording);
+    if (plan.profile().sustains() && plan.profile().showsResults()) {
+      FollowUp followUp = new FollowUp(runner, rehearsal, disk, deadline, observations());
+      new TiebreakRounds(followUp).measure(clock.sustainedNs());
+      new SustainedRows(followUp).measure();
+    }
+    if (deadline.wasReached()) {
+      progress.note("some measurements were left out, to end within --time");
+    }
   }
 
   /** Returns how many observations these blocks will have; it is known only for the first. */
@@ -208,7 +237,7 @@ sealed class RunSession implements Experiment permits CostAndLoss {
       throws IOException, InterruptedException {
     StoppingRule rule = new StoppingRule(plan.question().timeLimitNs(), System::nanoTime);
     int firstInJvm = -1;
-    for (int i = 0; i < blocks.size(); i++) {
+    for (int i = 0; i < blocks.size() && clock.allowsBlock(i); i++) {
       int number = blocks.get(i).getFirst().block();
       if (firstInJvm != plan.question().firstInJvm(number)) {
         firstInJvm = plan.question().firstInJvm(number);
@@ -230,6 +259,9 @@ sealed class RunSession implements Experiment permits CostAndLoss {
       }
       for (List<PlannedObservation> arms : byPoint(block)) {
 
+        if (!clock.allowsWindow(arms.getFirst().point())) {
+          break;
+        }
         rehearsal.precede(arms.getFirst());
         progress.begin(title(arms.getFirst(), last));
         List<ObservationAttempt> attempts;
@@ -237,10 +269,15 @@ sealed class RunSession implements Experiment permits CostAndLoss {
           attempts = runner.run(arms, record.before());
           recording.throwIfStopped();
         } while (rehearsal.repeats(
-            arms.getFirst().point(), attempts.getFirst().observation(record.before(), null)));
+                arms.getFirst().point(), attempts.getFirst().observation(record.before(), null))
+            && clock.allowsWindow(arms.getFirst().point()));
         for (ObservationAttempt attempt : attempts) {
           record.add(attempt);
-          progress.end(title(attempt.subject(), last), attempt.summary());
+          if (isVerbose() || attempt.observation(record.before(), null).status() == Status.FAILED) {
+            progress.end(title(attempt.subject(), last), attempt.summary());
+          } else {
+            progress.endWithinBlock(title(attempt.subject(), last), attempt.summary());
+          }
         }
         rule.measured(arms.getFirst().resultPoint(), number == firstInJvm);
       }
@@ -249,12 +286,18 @@ sealed class RunSession implements Experiment permits CostAndLoss {
       Floors after = recording.probe(probe, number + 1);
       record.end(after);
       record.begin(after);
+      progress.endBlock("block " + (number + 1) + (isSequential() ? "" : " of " + last));
       if (candidateLosesData()) {
         recording.console().notes().println("stopped early: the candidate breaks its guarantee");
         break;
       }
     }
     progress.clear();
+  }
+
+  /** Returns whether every measurement gets a line of progress, also without a terminal. */
+  boolean isVerbose() {
+    return false;
   }
 
   private boolean isSequential() {

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.ackmark.bench.profile.Point;
@@ -59,6 +60,12 @@ record Schedule(long seed, List<List<Point>> blocks, List<String> arms) {
                 block.stream().flatMap(p -> Collections.nCopies(copies, p).stream()).toList())
             .toList(),
         names);
+  }
+
+  /** Returns a copy with only some of the points. */
+  Schedule only(Predicate<Point> kept) {
+    return new Schedule(
+        seed, blocks.stream().map(block -> block.stream().filter(kept).toList()).toList(), arms);
   }
 
   /** Returns a copy in which some arms measure another build of each log. */

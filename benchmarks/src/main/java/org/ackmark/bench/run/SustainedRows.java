@@ -1,27 +1,30 @@
 package org.ackmark.bench.run;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.bench.profile.Profile;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.profile.Limits;
+import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.session.Recording;
-import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.Status;
-import org.ackmark.results.crash.Losses;
-import org.ackmark.results.crash.ReplicaLosses;
-import org.ackmark.results.report.RunSections;
-import org.ackmark.results.tradeoff.LossEvidence;
+import org.ackmark.results.summary.Throughput;
+import org.ackmark.results.tradeoff.DropCheck;
 import org.ackmark.results.tradeoff.Sustained;
 import org.ackmark.results.tradeoff.Tradeoff;
-import org.ackmark.results.tradeoff.Tradeoffs;
 
 /**
- * Runs the advised rows for some seconds on end, because a cache or burst credits can flatter short
- * windows. If one falls, the advice may change, and faster rows may fall too; so those run next.
+ * Gives sustained runs to the rows that {@linkplain Sustained#wanted need one}, because a cache or
+ * burst credits can flatter short windows. A slow run is followed by the measurements that its
+ * {@link DropCheck} needs.
  */
-record SustainedRows(ObservationRunner runner, Rehearsal rehearsal) {
-  /** How many rows are usually advised, for estimates. */
+record SustainedRows(FollowUp followUp) {
+  /** How many rows are usually recommended, for estimates. */
   static final int USUAL_COUNT = 3;
 
   /**
@@ -30,58 +33,140 @@ record SustainedRows(ObservationRunner runner, Rehearsal rehearsal) {
    */
   private static final long UNPLANNED_NS = 6_000_000_000L;
 
-  /** Stores each result as it ends, and keeps those of a resumed run. Blocks meanwhile. */
-  void measure(List<Observation> observations) throws IOException, InterruptedException {
-    Recording recording = runner.recording();
-    long windowNs = runner.profile().limits().sustainNs();
-    int count = 0;
-    for (Optional<PlannedObservation> next = next(observations);
-        next.isPresent();
-        next = next(observations)) {
-      if (++count > USUAL_COUNT) {
-        windowNs = Math.min(windowNs, Math.max(UNPLANNED_NS, runner.profile().limits().timeNs()));
+  /** A row has at most so many sustained runs, which give it a confidence interval. */
+  private static final int MAX_RUNS = 3;
+
+  /** Lets a disk earn the credits for one short window. */
+  private static final long REST_NS = 2_000_000_000L;
+
+  /** A store that outruns its disk should take so many snapshots in each run. */
+  private static final int SNAPSHOTS = 10;
+
+  /** All its runs may take this multiple of the usual length. */
+  private static final int MAX_STRETCH = 5;
+
+  /**
+   * Returns the length of each sustained run of a store that outruns its disk at about this rate.
+   */
+  static List<Long> lengthsNs(Point point, Limits limits, double perSecond) {
+    long allNs =
+        Math.max(limits.sustainNs(), MAX_STRETCH * Math.min(limits.sustainNs(), UNPLANNED_NS));
+    double neededNs =
+        1e9 * SNAPSHOTS * new LogSpace(point, limits, false).recordsPerSnapshot() / perSecond;
+    long eachNs = Math.clamp((long) neededNs, allNs / MAX_STRETCH, allNs);
+    return Collections.nCopies((int) Math.min(MAX_RUNS, allNs / eachNs), eachNs);
+  }
+
+  /** Stores each row's result as it ends, and keeps those of a resumed run. Blocks meanwhile. */
+  void measure() throws IOException, InterruptedException {
+    Limits limits = followUp.profile().limits();
+    long unplannedNs = Math.min(limits.sustainNs(), Math.max(UNPLANNED_NS, limits.timeNs()));
+    Set<String> tried = new HashSet<>();
+    while (true) {
+      FollowUp.Standing now = followUp.standing();
+      Optional<Tradeoff> next =
+          Sustained.wanted(now.rows(), now.answers().advised())
+              .filter(it -> !tried.contains(it.name()))
+              .findFirst();
+      if (next.isEmpty()) {
+        return;
       }
-      rehearsal.precede(next.get());
-      recording
-          .console()
-          .progress(
-              "running for %s on end: %s"
-                  .formatted(Quantities.duration(windowNs), next.get().title()));
-      Sustained run = measure(next.get(), windowNs);
-      if (run.window().cold() || Sustained.doubt(run.window()).isPresent()) {
-        run = measure(next.get(), windowNs);
-      }
-      if (run.endsFalling() && next.get().log().syncs()) { // others end with all their write-back
-        run = measure(next.get(), windowNs + UNPLANNED_NS);
-      }
-      run.addTo(recording.results());
+      Tradeoff row = next.get();
+      tried.add(row.name());
+      long windowNs = tried.size() > USUAL_COUNT ? unplannedNs : limits.sustainNs();
+      Optional<Sustained> run =
+          row.nearsDiskLimit() ? repeated(row, now.rows()) : checked(row, windowNs, now);
+      run.ifPresent(it -> it.addTo(followUp.recording().results()));
     }
   }
 
-  private Sustained measure(PlannedObservation row, long windowNs)
+  private Optional<Sustained> repeated(Tradeoff row, List<Tradeoff> rows)
       throws IOException, InterruptedException {
-    Observation window = runner.sustained(row, windowNs);
-    runner.recording().throwIfStopped();
-    if (window.status() == Status.FAILED) {
-      runner.recording().console().notes().println(row.title() + " failed on end: " + window.why());
+    List<Sustained> runs = new ArrayList<>();
+    for (long windowNs :
+        lengthsNs(followUp.point(row), followUp.profile().limits(), row.perSecond())) {
+      if (runs.stream().allMatch(SustainedRows::isValid)) {
+        once(row, windowNs).ifPresent(runs::add);
+      }
     }
-    return Sustained.of(window, runner.recording().results());
+    Optional<Sustained> all = runs.stream().reduce(Sustained::followedBy);
+    boolean suspect = all.filter(it -> isValid(it) && row.check(it).isSevere()).isPresent();
+    return suspect ? control(row, rows).map(all.get()::followedBy).or(() -> all) : all;
   }
 
-  private Optional<PlannedObservation> next(List<Observation> observations) {
-    Recording recording = runner.recording();
-    Profile profile = runner.profile();
-    LossEvidence evidence =
-        new LossEvidence(Losses.unknown(), ReplicaLosses.NONE, recording.results().findings());
-    RunSections soFar =
-        RunSections.of(recording.run(), observations, evidence, recording.results().path());
-    List<Tradeoff> rows = Tradeoffs.main(soFar.tradeoffs()).map(Tradeoffs::rows).orElse(List.of());
-    return Sustained.wanted(rows, soFar.answers().advised())
-        .flatMap(row ->
-            profile.points().stream()
-                .filter(profile.limits()::sustains)
-                .map(point -> PlannedObservation.sustained(point, profile.blocks() - 1))
-                .filter(it -> it.resultPoint().equals(row.point())))
-        .findFirst();
+  private Optional<Sustained> checked(Tradeoff row, long windowNs, FollowUp.Standing now)
+      throws IOException, InterruptedException {
+    Optional<Sustained> first = once(row, windowNs);
+    if (first.filter(SustainedRows::isValid).isEmpty()) {
+      return first;
+    }
+    List<Tradeoff> rows = now.rows();
+    // Once one row has shown that this disk has such a limit, only a recommendation needs more
+    // proof.
+    boolean known = rows.stream().anyMatch(it -> it.fall() != null);
+    int repeats = known && !now.answers().advised().contains(row.name()) ? 1 : MAX_RUNS - 1;
+    Sustained run = first.get();
+    while (run.repeats().size() < repeats && mayHaveDropped(row.check(run))) {
+      Optional<Sustained> more =
+          run.controls().size() == run.repeats().size()
+              ? control(row, rows).map(run::followedBy)
+              : once(row, windowNs).map(run::followedBy);
+      if (more.isEmpty()) {
+        break;
+      }
+      run = more.get();
+    }
+    return Optional.of(run);
+  }
+
+  private static boolean mayHaveDropped(DropCheck check) {
+    return check.outcome() == DropCheck.Outcome.UNCONFIRMED
+        || check.outcome() == DropCheck.Outcome.DROPPED;
+  }
+
+  private static boolean isValid(Sustained run) {
+    return Sustained.doubt(run.window()).isEmpty();
+  }
+
+  private Optional<Sustained> once(Tradeoff row, long windowNs)
+      throws IOException, InterruptedException {
+    if (!followUp.hasTimeFor(followUp.costNs(row, windowNs))) {
+      return Optional.empty();
+    }
+    Recording recording = followUp.recording();
+    recording
+        .console()
+        .progress(
+            "checking that throughput lasts for %s: %s"
+                .formatted(Quantities.duration(windowNs), row.title()));
+    return followUp
+        .measure(row, windowNs, followUp.nextNumber())
+        .map(window -> Sustained.of(window, windowNs, recording.results()));
+  }
+
+  /** Returns empty if there is no time for it, or a window was not valid. */
+  private Optional<Sustained.Control> control(Tradeoff row, List<Tradeoff> rows)
+      throws IOException, InterruptedException {
+    if (!followUp.hasTimeFor(REST_NS)) {
+      return Optional.empty();
+    }
+    TimeUnit.NANOSECONDS.sleep(REST_NS);
+    Optional<Double> own = shortRate(row);
+    Optional<Tradeoff> lightest =
+        rows.stream()
+            .filter(it -> !it.name().equals(row.name()))
+            .min(Comparator.comparing(Tradeoff::perSecond));
+    Optional<Double> share =
+        lightest.isEmpty()
+            ? Optional.of(1.0)
+            : shortRate(lightest.get()).map(it -> it / lightest.get().perSecond());
+    return own.flatMap(rate -> share.map(it -> new Sustained.Control(rate, it)));
+  }
+
+  private Optional<Double> shortRate(Tradeoff row) throws IOException, InterruptedException {
+    return followUp
+        .measure(row, followUp.profile().limits().timeNs(), followUp.nextNumber())
+        .filter(it -> Sustained.doubt(it).isEmpty())
+        .map(Throughput::of);
   }
 }

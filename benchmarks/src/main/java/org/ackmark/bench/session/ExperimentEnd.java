@@ -10,7 +10,7 @@ import org.ackmark.results.Status;
  * The final status of a benchmark run (an {@link Experiment}) that was not interrupted.
  *
  * @param reason the reason why the run failed; null if it succeeded
- * @param outOfTime whether a comparison of builds measured until its time limit
+ * @param outOfTime whether its time limit ended the measurements
  */
 public record ExperimentEnd(
     RunStatus status, String reason, List<Objective> objectives, boolean outOfTime) {

@@ -2,9 +2,11 @@ package org.ackmark.bench.session;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.probe.ProbeMethod;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.wal.io.FileMethod;
 
@@ -37,6 +39,11 @@ public record Floors(List<ProbePoint> points) {
                 : Long.valueOf(Math.max(1, Math.round(1e9 / p.opsPerSecond()))))
         .findFirst()
         .orElse(null);
+  }
+
+  /** Returns why a log can't run here; empty if it can. */
+  public Optional<String> obstacle(LogSpec log) {
+    return log.fileMethod().map(this::refused).or(log::missing);
   }
 
   /** Returns why a log can't write its files that way here; null if it can. */

@@ -4,8 +4,9 @@ import java.util.Locale;
 
 /**
  * Shows the progress of a benchmark run. On a terminal, it updates a single line in place.
- * Otherwise it prints a new line for each measurement. The remaining time is estimated from the
- * planned durations at first, and later from the actual durations of the completed measurements.
+ * Otherwise it prints a new line for each measurement, or for each block. The remaining time is
+ * estimated from the planned durations at first, and later from the actual durations of the
+ * completed measurements.
  */
 public final class ProgressLine {
   private final RunConsole console;
@@ -14,6 +15,7 @@ public final class ProgressLine {
   private long startNs = System.nanoTime();
   private int before; // observations of earlier attempts at the run
   private int done;
+  private long laterNs;
   private String lastResult = "";
 
   /**
@@ -33,6 +35,12 @@ public final class ProgressLine {
     total = done + left;
   }
 
+  /** Adds the time of what follows the observations to the time that is left. */
+  public ProgressLine followedBy(long ns) {
+    laterNs = ns;
+    return this;
+  }
+
   public void begin(String title) {
     console.overwrite(line(1 + done, title));
   }
@@ -41,6 +49,17 @@ public final class ProgressLine {
     done++;
     lastResult = " | " + found;
     console.progress(line(done, title));
+  }
+
+  /** Like {@link #end}, but only a terminal shows it. */
+  public void endWithinBlock(String title, String found) {
+    done++;
+    lastResult = " | " + found;
+    console.overwrite(line(done, title));
+  }
+
+  public void endBlock(String title) {
+    console.progress(title + " done" + (total == 0 ? "" : ", " + left()));
   }
 
   /** Counts an observation that an earlier attempt at the run has made. */
@@ -71,7 +90,7 @@ public final class ProgressLine {
   private String left() {
     double elapsedNs = System.nanoTime() - startNs;
     double eachNs = done == before ? plannedNs / total : elapsedNs / (done - before);
-    long seconds = Math.round(eachNs * (total - done) / 1e9);
+    long seconds = Math.round((eachNs * (total - done) + laterNs) / 1e9);
     return seconds < 60
         ? "~" + seconds + "s left"
         : String.format(Locale.ROOT, "~%dm%02ds left", seconds / 60, seconds % 60);

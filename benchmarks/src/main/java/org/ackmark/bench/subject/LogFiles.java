@@ -145,7 +145,8 @@ public record LogFiles(LogSpec log) {
     }
   }
 
-  private int replicasHere() {
+  /** Returns how many copies of the log are on this machine. */
+  public int replicasHere() {
     boolean remote = log.replication().filter(on -> on.placement() == Placement.HOSTS).isPresent();
     return remote ? 1 : log.replicas();
   }

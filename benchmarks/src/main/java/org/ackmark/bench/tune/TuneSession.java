@@ -20,6 +20,7 @@ import org.ackmark.bench.replicas.MeasuredRoutes;
 import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.session.ExperimentEnd;
 import org.ackmark.bench.session.Floors;
+import org.ackmark.bench.session.MeasurementMethod;
 import org.ackmark.bench.session.ProgressLine;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.results.Finding;
@@ -42,8 +43,6 @@ import org.ackmark.wal.io.PosixDisk;
  * use.
  */
 final class TuneSession extends RateExperiment {
-  /** The next change of method takes a number above 7. */
-  private static final int METHOD_VERSION = 4;
 
   private static final String PROFILE = "tune";
   private static final int GROUP_BYTES = 4096;
@@ -74,7 +73,7 @@ final class TuneSession extends RateExperiment {
 
   @Override
   public Identity identity() {
-    int version = plan.loads().methodVersion(METHOD_VERSION);
+    int version = MeasurementMethod.TUNING.version();
     return new Identity(version, PROFILE, plan.tree(), plan.seed());
   }
 

@@ -1,7 +1,7 @@
-description: Puts into the store on four logs, alone and on three and five replicas, with what each survives; about five minutes.
-blocks: 6
+description: Puts into the store on four logs, unreplicated and on three and five replicas, with what each survives; about five minutes.
+blocks: 8
 observation:
-  time: 1s
+  time: 500ms
   bytes: 256MiB # of log that may await a snapshot
   rehearsal: 45s
   sustain: 6s

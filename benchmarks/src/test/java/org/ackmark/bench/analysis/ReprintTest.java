@@ -40,7 +40,7 @@ class ReprintTest {
 
   @ParameterizedTest
   @CsvSource({
-    "runs/local, take group, p99Ns",
+    "runs/local, use group, p99Ns",
     "runs/replicated, 2 of 3, machineLoss.extent",
     "runs/load, offered/s, params.ratePerSecond",
     "runs/load, offered/s, service.p99Ns",

@@ -3,6 +3,7 @@ package org.ackmark.bench.measure;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,11 +11,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.ackmark.bench.process.Heap;
 import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.Metric;
+import org.ackmark.results.Readings;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class WorkerIT {
@@ -31,6 +37,35 @@ class WorkerIT {
 
   record Word(String text) {}
 
+  private static long faultsWhileAllocating() {
+    byte[][] values = new byte[1000][];
+    Readings before = MemoryCounters.read();
+    for (int i = 0; i < 200_000; i++) {
+      values[i % values.length] = new byte[1024];
+    }
+    return MemoryCounters.read().since(before).count(Metric.PAGE_FAULTS);
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "SKIPPED: it reads /proc")
+  void shouldNotLetAWindowTouchFreshHeapPages() throws Exception {
+    long untouched = faults("-XX:-AlwaysPreTouch");
+    assumeTrue(untouched > 10_000, "SKIPPED: with huge pages, the control has few faults too");
+
+    assertTrue(faults() < untouched / 4, "untouched=" + untouched);
+  }
+
+  private static long faults(String... overrides) throws Exception {
+    try (Worker worker =
+        new Worker(
+            System.getProperty("java.class.path"),
+            Echo.class,
+            Heap.usual().flags(),
+            List.of(overrides))) {
+      return worker.call(new Word("faults"), 0).result().get("text").asLong();
+    }
+  }
+
   /** Answers with its process ID, unless it is told to fail. */
   static final class Echo {
     public static void main(String[] arguments) throws Exception {
@@ -42,6 +77,9 @@ class WorkerIT {
               case "throw" -> throw new IOException("no space");
               case "die" -> Runtime.getRuntime().halt(7);
               case "hang" -> Thread.sleep(Long.MAX_VALUE);
+              case "faults" -> {
+                return new Word(Long.toString(faultsWhileAllocating()));
+              }
               default -> {}
             }
             return new Word(Long.toString(ProcessHandle.current().pid()));

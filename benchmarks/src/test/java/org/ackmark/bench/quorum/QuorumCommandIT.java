@@ -68,7 +68,8 @@ class QuorumCommandIT {
           new JsonMapper().readTree(out.resolve("jmh.json").toFile()).findValuesAsText("forks"));
       // Other tests may take the CPU, which leaves the rows without advice.
       assertTrue(
-          run.out().matches("(?s).*(consider group 1 of 2 synced|\\n~ group +1 of 2 +synced).*"),
+          run.out()
+              .matches("(?s).*(consider group on 1 of 2 replicas|\\n~ group +1 of 2 +synced).*"),
           run.out());
       assertFalse(run.out().contains(" 0 ns"), run.out());
       assertTrue(Files.readString(out.resolve("report.html")).contains("class=\"tradeoffs\""));

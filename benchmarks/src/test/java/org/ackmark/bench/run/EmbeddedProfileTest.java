@@ -203,7 +203,8 @@ class EmbeddedProfileTest {
   private static Estimate estimate(String name) {
     Profile profile = ProfileReader.read(name);
     Schedule schedule = Schedule.of(profile, 1);
-    return Estimate.of(profile, JvmReuse.of(profile, List.of()), schedule, CostModel.TYPICAL);
+    return Estimate.of(
+        profile, JvmReuse.of(profile, List.of()), schedule, CostModel.TYPICAL, DiskSpeed.TYPICAL);
   }
 
   private static void assertJson(Object value) {

@@ -69,7 +69,8 @@ class EstimateTest {
         "1 observation, about 11 s, at most 802 MiB written", estimate("blocks=1").summary());
     assertEquals(
         "2 observations, about 1 h, at most 954 MiB written",
-        new Estimate(estimate("blocks=2").schedule(), 3_620_000_000_000L, 1_000_000_000).summary());
+        new Estimate(estimate("blocks=2").schedule(), 3_620_000_000_000L, 1_000_000_000, 0)
+            .summary());
   }
 
   private static Estimate estimate(String override) {
@@ -83,6 +84,10 @@ class EstimateTest {
     Profile quick = ProfileReader.read("quick", all).onlyVariants(List.of(variant));
     Point first = quick.points().getFirst();
     return Estimate.of(
-        quick, JvmReuse.of(quick, List.of()), Schedule.of(List.of(first), quick.blocks(), 1), COST);
+        quick,
+        JvmReuse.of(quick, List.of()),
+        Schedule.of(List.of(first), quick.blocks(), 1),
+        COST,
+        DiskSpeed.TYPICAL);
   }
 }

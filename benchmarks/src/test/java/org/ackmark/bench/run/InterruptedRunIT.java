@@ -102,6 +102,7 @@ class InterruptedRunIT {
   private static Process start(DiskFolder folder, Path data, Path out) throws IOException {
     return Program.start(
         "run",
+        "--verbose",
         folder.profile("group", WORKLOAD),
         "--allow-busy",
         "--dir",

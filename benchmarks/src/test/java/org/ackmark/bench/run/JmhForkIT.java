@@ -16,6 +16,7 @@ import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.Worker;
+import org.ackmark.bench.process.Heap;
 import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
@@ -37,7 +38,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class JmhForkIT {
   /** All tests share one host, as the observations of a run do. */
-  private static final ArmHost HOST = new ArmHost(Worker.of(HostMain.class), List.of(), true);
+  private static final ArmHost HOST =
+      new ArmHost(Worker.of(HostMain.class), List.of(), Heap.usual());
 
   private static final Limits LIMITS =
       new Limits(300_000_000L, 64L << 20, WarmUp.fixed(100_000_000L));

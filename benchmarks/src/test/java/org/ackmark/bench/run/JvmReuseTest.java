@@ -12,7 +12,10 @@ import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
+import org.ackmark.bench.session.MeasurementMethod;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JvmReuseTest {
   @Test
@@ -75,5 +78,18 @@ class JvmReuseTest {
   private static boolean kept(String... overrides) {
     Profile profile = ProfileReader.read("quorum", List.of(overrides));
     return JvmReuse.of(profile, List.of()).includes(profile.points().getFirst());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "quick, JVM_PER_LOG",
+    "gate, JVM_PER_LOG",
+    "quorum, KEPT_REPLICAS",
+    "tradeoffs, SHARED_JVM"
+  })
+  void shouldNotShareAMethodVersionWithRunsWhoseHeapCouldGrow(
+      String profile, MeasurementMethod method) {
+    assertEquals(method, JvmReuse.of(ProfileReader.read(profile), List.of()).method());
+    assertTrue(method.version() > 14);
   }
 }

@@ -47,7 +47,8 @@ class ReleasedProfilesTest {
             Schedule.of(profile, 1),
             List.of(),
             Optional.empty(),
-            GateQuestion.NONE);
+            GateQuestion.NONE,
+            0);
     return ProfileHash.of(new JsonMapper().valueToTree(new RunSession(plan).identity().profile()));
   }
 

@@ -62,7 +62,14 @@ class ResumedRunIT {
   private static void runUntilKilled(String profile, Path data, Path out) throws Exception {
     Process run =
         Program.start(
-            "run", profile, "--allow-busy", "--dir", data.toString(), "--out", out.toString());
+            "run",
+            "--verbose",
+            profile,
+            "--allow-busy",
+            "--dir",
+            data.toString(),
+            "--out",
+            out.toString());
     Program.awaitLine(run, "[1/2]");
     List<ProcessHandle> forks = run.descendants().toList();
     run.destroyForcibly().waitFor();

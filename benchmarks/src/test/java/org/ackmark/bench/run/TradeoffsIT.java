@@ -33,6 +33,7 @@ class TradeoffsIT {
       assertEquals(0, run.code(), run.err());
       assertTrue(
           run.err().contains("warming up") && !run.err().contains("the warm-up of"), run.err());
+      assertTrue(run.err().contains("block 1 of 1 done") && !run.err().contains("[1/"), run.err());
       JsonNode json = new JsonMapper().readTree(run.out());
       JsonNode rows = json.at("/tradeoffs/0/rows");
       assertEquals(List.of("sync alone", "sync 2 of 3"), rows.findValuesAsText("name"));
@@ -46,6 +47,10 @@ class TradeoffsIT {
             window.path("syncsPerCommit").asDouble()
                 > 0.9 * window.at("/params/writeQuorum").asInt(1),
             window.toString());
+        assertTrue(
+            window.at("/metrics/pageFaults").isNumber() && window.at("/metrics/gcNs").isNumber(),
+            window.toString());
+        assertEquals(0, window.at("/metrics/heapGrowthBytes").asLong(-1));
       }
       assertEquals(1, Set.copyOf(json.path("observations").findValues("jvmStartedAtMs")).size());
       assertTrue(Invocation.of("machines", out).out().contains("store-put"));

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
+import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.SessionOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,10 +101,13 @@ class TradeoffsPlanTest {
   }
 
   @Test
-  void shouldNotShortenTheRunOnEndWithTheWindows() {
-    assertEquals(
-        plan().profile().limits().sustainNs(),
-        plan().lasting(plan().estimate().timeNs() * 4 / 5).profile().limits().sustainNs());
+  void shouldNotShortenTheSustainedRunWithTheWindows() {
+    long timeNs = Duration.ofMinutes(3).toNanos();
+    Profile shorter = plan().withBlocksFor(timeNs).lasting(timeNs).profile();
+
+    assertEquals(5, shorter.blocks());
+    assertTrue(shorter.limits().timeNs() < plan().profile().limits().timeNs());
+    assertEquals(plan().profile().limits().sustainNs(), shorter.limits().sustainNs());
   }
 
   @Test
@@ -112,5 +117,50 @@ class TradeoffsPlanTest {
       long records = new LogSpace(profile.points().getLast(), profile.limits(), false).minRecords();
       assertEquals(size.equals("16KiB"), records > 4096, size);
     }
+  }
+
+  @Test
+  void shouldAnnounceMoreTimeAndFewerBytesForASlowDisk() {
+    Estimate slow = plan().estimate(new DiskSpeed(5_000_000, 0.05), new Floors(List.of()));
+
+    assertTrue(plan().estimate().timeNs() < Duration.ofMinutes(5).toNanos());
+    assertTrue(slow.timeNs() > 1.3 * plan().estimate().timeNs());
+    assertTrue(slow.likelyBytes() < 0.8 * plan().estimate().likelyBytes());
+  }
+
+  @Test
+  void shouldBeginNoBlockThatWouldEndAfterTheDeadline() {
+    RunPlan limited = plan().lasting(Duration.ofMinutes(5).toNanos());
+
+    assertEquals(8, blocksOf(Duration.ofSeconds(20), limited));
+    assertEquals(3, blocksOf(Duration.ofSeconds(70), limited));
+    assertEquals(8, blocksOf(Duration.ofSeconds(70), plan()));
+  }
+
+  private static int blocksOf(Duration each, RunPlan plan) {
+    AtomicLong nowNs = new AtomicLong();
+    RunClock clock =
+        new RunClock(
+            plan, RunClock.deadline(plan, nowNs::get), DiskSpeed.TYPICAL, new Floors(List.of()));
+    int done = 0;
+    while (done < plan.profile().blocks() && clock.allowsBlock(done)) {
+      nowNs.addAndGet(each.toNanos());
+      done++;
+    }
+    return done;
+  }
+
+  @Test
+  void shouldRefuseADeadlineThatThisDiskCannotMeet() {
+    RunPlan limited = plan().lasting(Duration.ofMinutes(4).toNanos());
+    Deadline deadline = RunClock.deadline(limited, () -> 0);
+    Floors floors = new Floors(List.of());
+
+    assertTrue(
+        new RunClock(limited, deadline, new DiskSpeed(1e6, 0.1), floors)
+            .announcement(8)
+            .contains("about 4 min,"));
+    RunClock crawling = new RunClock(limited, deadline, new DiskSpeed(1e8, 0.005), floors);
+    assertThrows(UsageException.class, () -> crawling.announcement(8));
   }
 }

@@ -19,6 +19,7 @@ import org.ackmark.bench.cli.Ackmark;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.cli.Program;
 import org.ackmark.bench.measure.WarmWorkers;
+import org.ackmark.bench.process.Heap;
 import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.bench.process.OwnLogSource;
 import org.ackmark.bench.process.TestRepository;
@@ -115,7 +116,7 @@ class TwoBuildsIT {
 
   @Test
   void shouldKeepEachArmsJvmAndBuildForSomeBlocksIfTheMarginIsNarrow() throws Exception {
-    assumeTrue(WarmWorkers.fitting() >= 3, "the memory does not hold three kept JVMs");
+    assumeTrue(WarmWorkers.fitting(Heap.usual()) >= 3, "the memory does not hold three kept JVMs");
     Path out = folder.resolve("kept");
 
     Invocation invocation =

@@ -57,7 +57,7 @@ record AnswerJudge(RunStatus status, SyncDoubts syncs, boolean onHosts) {
                   case TEST -> untested;
                 },
             "the logs were measured and tested");
-    return onDisk(new Answer(need, picks, remark, verdict, null), needsSyncs);
+    return onDisk(new Answer(need, picks, remark, verdict), needsSyncs);
   }
 
   /** Returns the answer, unless this disk drops the syncs that it needs. */
@@ -74,6 +74,6 @@ record AnswerJudge(RunStatus status, SyncDoubts syncs, boolean onHosts) {
             ? "When the power fails, a replica loses writes that it has acknowledged: "
             : "When the power fails, every log loses acknowledged writes here: ";
     Verdict failed = new Verdict.Failed(loss + syncs.dropped().get().text());
-    return new Answer(answer.need(), List.of(), remark, failed, null);
+    return new Answer(answer.need(), List.of(), remark, failed);
   }
 }

@@ -3,6 +3,7 @@ package org.ackmark.results.answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Run;
@@ -18,9 +19,14 @@ import org.ackmark.results.tradeoff.Tradeoffs;
  *
  * @param all one recommendation per need, the strictest first; empty if the results justify none
  * @param notes notes that apply to all of them, one sentence each
+ * @param nextCommand a command that tunes the first choice; null if none is suggested
  */
-public record Answers(List<Answer> all, List<String> notes) {
-  static final Answers NONE = new Answers(List.of(), List.of());
+public record Answers(List<Answer> all, List<String> notes, String nextCommand) {
+  /** Introduces {@link #nextCommand}. */
+  public static final String NEXT =
+      "To find the best settings for your own latency target and load, adapt this:";
+
+  static final Answers NONE = new Answers(List.of(), List.of(), null);
   private static final int INDENT = 4;
 
   public Answers {
@@ -44,11 +50,11 @@ public record Answers(List<Answer> all, List<String> notes) {
       Work work = main.get().work();
       List<Tradeoffs> loads = tables.stream().filter(it -> it.work().equals(work)).toList();
       boolean sustains = run.profile().path("observation").has("sustainNs");
-      ofLogs =
-          new Choices(run.status(), sustains, loads, main.get(), evidence.findings()).answers();
+      ofLogs = new Choices(run, sustains, loads, main.get(), evidence.findings()).answers();
       if (tables.size() > 1 && !ofLogs.all.isEmpty()) {
         String load = main.get().load().loadWords();
-        notes.add("These choices are for %s: %s.".formatted(load, work.anywhere().titled(", ")));
+        notes.add(
+            "These recommendations are for %s: %s.".formatted(load, work.anywhere().titled(", ")));
       }
     }
     List<Answer> all = new ArrayList<>(ofLogs.all);
@@ -59,7 +65,7 @@ public record Answers(List<Answer> all, List<String> notes) {
             AnswerJudge.of(run.status(), evidence.findings())));
     all.stream().flatMap(it -> it.doubt().stream()).distinct().forEach(notes::add);
     notes.addAll(ofLogs.notes);
-    return new Answers(all, notes);
+    return new Answers(all, notes, ofLogs.nextCommand);
   }
 
   private static boolean onEngine(Observation observation) {
@@ -76,23 +82,52 @@ public record Answers(List<Answer> all, List<String> notes) {
         .toList();
   }
 
+  /** Returns the names of the rows among which the noise leaves a recommendation open. */
+  public List<String> undecided() {
+    return all.stream()
+        .flatMap(it -> it.picks().stream().limit(1))
+        .filter(pick -> !pick.tooNoisy().isEmpty())
+        .flatMap(pick -> Stream.concat(Stream.of(pick.variant()), pick.tooNoisy().stream()))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the answers, with a single one for all needs that get the same recommendation. */
+  public List<Answer> merged() {
+    List<Answer> merged = new ArrayList<>();
+    for (Answer answer : all) {
+      if (merged.stream().anyMatch(answer::saysTheSameAs)) {
+        merged.replaceAll(it -> it.saysTheSameAs(answer) ? it.or(answer) : it);
+      } else {
+        merged.add(answer);
+      }
+    }
+    return merged;
+  }
+
   /** Returns the first choice as a sentence; empty if no row was chosen. */
   public Optional<String> headline() {
-    return all.stream().filter(it -> it.price() != null).map(Answer::line).findFirst();
+    return all.stream().filter(it -> it.price() != null).map(it -> it.headline() + ".").findFirst();
   }
 
   /**
-   * Returns a line for each choice, or {@code inFull} the choice for each load with its evidence.
+   * Returns each choice with its price, or {@code inFull} the choice for each load with its
+   * evidence.
    */
   public Document document(boolean inFull) {
     Document text = new Document(INDENT);
-    for (Answer answer : all) {
+    for (Answer answer : inFull ? all : merged()) {
       List<String> lines =
-          inFull || answer.price() == null ? answer.lines() : List.of(answer.line());
+          inFull || answer.price() == null
+              ? answer.lines()
+              : List.of(answer.headline() + ":", answer.price() + ".");
       text.strong(lines.getFirst());
       lines.stream().skip(1).forEach(line -> text.beside(" ".repeat(INDENT), line));
     }
     notes.forEach(text::paragraph);
+    if (nextCommand != null) {
+      text.paragraph(NEXT).line(" ".repeat(INDENT) + nextCommand);
+    }
     return text.isEmpty() ? text : text.space();
   }
 }

@@ -3,10 +3,7 @@ package org.ackmark.results.answer;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -16,18 +13,17 @@ import org.ackmark.results.HostUse;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
-import org.ackmark.results.RunStatus;
+import org.ackmark.results.Run;
 import org.ackmark.results.Status;
 import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.CoverageText;
 import org.ackmark.results.crash.MeasuredLoad;
 import org.ackmark.results.stats.PairedRatio;
-import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.HostBottleneck;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Phrases;
+import org.ackmark.results.tradeoff.DropCheck;
 import org.ackmark.results.tradeoff.RowLoss;
-import org.ackmark.results.tradeoff.Survival;
 import org.ackmark.results.tradeoff.Sustained;
 import org.ackmark.results.tradeoff.Tradeoff;
 import org.ackmark.results.tradeoff.Tradeoffs;
@@ -35,24 +31,17 @@ import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.results.verdict.Gap;
 
 /**
- * Chooses a row of a table for each {@link Need}: the fastest that meets it, or a safer one that is
- * not told apart from the fastest. Immutable.
+ * Gives an answer for each {@link Need}: its {@link Choice}, the price, and the evidence that is
+ * missing. Immutable.
  *
- * @param sustains whether the run was to try its advised stores for some seconds on end
+ * @param sustains whether the run was to give its recommended stores a sustained run
  * @param loads the tables of one work, the lightest load first
  * @param main the one of them for which the advice is printed
  */
 record Choices(
-    RunStatus status,
-    boolean sustains,
-    List<Tradeoffs> loads,
-    Tradeoffs main,
-    List<Finding> findings) {
+    Run run, boolean sustains, List<Tradeoffs> loads, Tradeoffs main, List<Finding> findings) {
   /** Further names are only counted. */
-  private static final int MAX_NAMED = 3;
-
-  /** With longer names, a choice would not fit into 80 columns. */
-  private static final int MAX_NAMES_LENGTH = 26;
+  static final int MAX_NAMED = 3;
 
   private static final MathContext DIGITS = new MathContext(3); // the fourth digit is noise
 
@@ -63,16 +52,6 @@ record Choices(
 
   /** A disturbed row that is slower by a larger factor is no rival. */
   private static final int MAX_DISTURBANCE = 5;
-
-  /** Among rows that are not told apart: no further machines, then no further risk. */
-  private static final Comparator<Tradeoff> PREFERRED =
-      Comparator.comparing(
-              (Tradeoff row) -> Replication.of(row.point()).map(Replication::replicas).orElse(0))
-          .thenComparing(Tradeoff::loses, Survival.ORDER)
-          .thenComparing(Tradeoff::perSecond, Comparator.reverseOrder());
-
-  /** A row, and its rivals that are not told apart from it. */
-  private record Choice(Tradeoff taken, List<Tradeoff> alike) {}
 
   Answers answers() {
     List<Need> needs = Need.of(main.rows());
@@ -90,11 +69,14 @@ record Choices(
               .orElse(
                   "No answer: none of these results is reliable. Run again when the machine is"
                       + " idle."));
-      return new Answers(List.of(), notes);
+      return new Answers(List.of(), notes, null);
     }
     List<Choice> choices = needs.stream().flatMap(need -> choice(need, main).stream()).toList();
-    ties(choices).ifPresent(notes::add);
-    choices.stream().flatMap(it -> beyondTest(it.taken).stream()).findFirst().ifPresent(notes::add);
+    notes.addAll(Choice.ties(choices));
+    choices.stream()
+        .flatMap(it -> beyondTest(it.taken()).stream())
+        .findFirst()
+        .ifPresent(notes::add);
     if (main.rows().stream().allMatch(row -> row.observations().size() == 1)) {
       notes.add("Each log was measured only once, so small differences may be noise.");
     }
@@ -108,10 +90,14 @@ record Choices(
             notes.add(
                 "The JIT compiler slowed a measurement of %s; a longer observation.warmUp or observation.rehearsal may change this answer."
                     .formatted(names)));
-    if (sustains && !choices.isEmpty()) {
-      notes.add("For your own load: ackmark tune --slo 'p99<2ms' --rate 20k/s --lose nothing");
-    }
-    return new Answers(needs.stream().map(need -> answer(need, choices)).toList(), notes);
+    String next =
+        sustains && !choices.isEmpty()
+            ? TuneHint.command(run, choices.getFirst().taken()).orElse(null)
+            : null;
+    return new Answers(
+        needs.stream().map(need -> answer(need, choices).withCondition(need.condition())).toList(),
+        notes,
+        next);
   }
 
   private static MeasuredLoad load(Tradeoff row) {
@@ -126,7 +112,7 @@ record Choices(
   private static Optional<String> beyondTest(Tradeoff row) {
     return covered(row)
         .flatMap(it -> MeasuredLoad.beyond(it, List.of(load(row))))
-        .map(how -> row.name() + " " + how + ".");
+        .map(how -> row.title() + " " + how + ".");
   }
 
   private boolean counts(Tradeoff row) {
@@ -151,26 +137,7 @@ record Choices(
   }
 
   private Optional<Choice> choice(Need need, Tradeoffs load) {
-    List<Tradeoff> rivals = load.rows().stream().filter(this::counts).filter(need::metBy).toList();
-    if (rivals.isEmpty()) {
-      return Optional.empty();
-    }
-    Comparator<Tradeoff> byRate = Comparator.comparingDouble(Tradeoff::perSecond);
-    Tradeoff taken =
-        rivals.stream()
-            .filter(row -> rivals.stream().noneMatch(rival -> beats(rival, row)))
-            .min(PREFERRED)
-            .orElse(Collections.max(rivals, byRate));
-    Stream<Tradeoff> alike = rivals.stream().filter(it -> !it.equals(taken) && !beats(taken, it));
-    return Optional.of(new Choice(taken, alike.sorted(byRate.reversed()).toList()));
-  }
-
-  /** Rows that share no valid block are compared like a single block, by their medians. */
-  private static boolean beats(Tradeoff row, Tradeoff other) {
-    return row.ratioTo(other)
-        .or(() -> PairedRatio.of(Map.of(0, row.perSecond()), Map.of(0, other.perSecond())))
-        .filter(PairedRatio::above)
-        .isPresent();
+    return Choice.among(load.rows().stream().filter(this::counts).filter(need::metBy).toList());
   }
 
   private Answer answer(Need need, List<Choice> all) {
@@ -179,7 +146,7 @@ record Choices(
       return judge(need.machine() || main.rows().stream().allMatch(Choices::replicated))
           .none(need.words(), need.power() != null);
     }
-    Tradeoff taken = choice.get().taken;
+    Tradeoff taken = choice.get().taken();
     List<Answer.Pick> picks =
         Stream.of(main, loads.getFirst())
             .distinct()
@@ -191,7 +158,7 @@ record Choices(
         Gap.unless(
                 need.cells(taken).stream().allMatch(it -> it.check() == RowLoss.Check.CONFIRMED),
                 thirdParty
-                    ? "no crash test covers " + taken.name() + " as it was measured"
+                    ? "no crash test covers " + taken.title() + " as it was measured"
                     : "data loss is untested for these log versions and settings",
                 thirdParty
                     ? "run sudo ackmark crash on it"
@@ -201,16 +168,18 @@ record Choices(
                     need.power() == null
                         || taken.loses().powerLoss().maxNs() == null
                         || taken.loses().powerLoss().caveat() == null,
-                    "no test shows that " + taken.name() + " always keeps its time limit",
+                    "no test shows that " + taken.title() + " always keeps its time limit",
                     "rely on its limit in commits"))
-            .or(() -> unmeasured(need, taken));
-    return judge(replicated(taken))
-        .answer(need.words(), picks, remark(need, taken), need.power() != null, untested)
-        .priced(price(taken, all.getFirst().taken));
+            .or(() -> unmeasured(need, choice.get()));
+    Answer answer =
+        judge(replicated(taken))
+            .answer(need.words(), picks, remark(need, taken), need.power() != null, untested);
+    return priced(answer, taken, all.stream().map(Choice::taken).toList());
   }
 
   /** Returns what keeps the rates from showing that this row is the one to take. */
-  private Optional<Gap> unmeasured(Need need, Tradeoff taken) {
+  private Optional<Gap> unmeasured(Need need, Choice choice) {
+    Tradeoff taken = choice.taken();
     Predicate<Tradeoff> mayBeFaster =
         row -> row.perSecond() == null || MAX_DISTURBANCE * row.perSecond() > taken.perSecond();
     return Gap.first(
@@ -219,14 +188,37 @@ record Choices(
                 .map(names -> new Gap(names + " may be faster, but was left out", "run again")),
             Gap.unless(
                 taken.summary().used() > 1,
-                "a choice rests on a single window",
+                "a recommendation rests on a single measurement",
                 "run more blocks on an idle machine"),
             Gap.unless(
-                !sustains || taken.ranOnEnd(),
-                "a chosen row has no valid run on end",
+                !sustains || taken.hasSustainedRun(),
+                "a recommended row has no valid sustained run",
                 Optional.ofNullable(taken.sustained())
                     .flatMap(it -> Sustained.doubt(it.window()))
-                    .orElse(Sustained.FILE + " lacks it, or can't be read"))));
+                    .orElse(
+                        Boolean.TRUE.equals(run.outOfTime())
+                            ? "increase --time"
+                            : Sustained.FILE + " lacks it, or can't be read")),
+            Optional.ofNullable(taken.dropCheck()).flatMap(check -> unexplained(taken, check)),
+            Gap.unless(
+                choice.isFirm(),
+                "the noise leaves a recommendation open",
+                "run more blocks on an idle machine")));
+  }
+
+  private static Optional<Gap> unexplained(Tradeoff row, DropCheck check) {
+    return switch (check.outcome()) {
+      case LASTS, DROPPED -> Optional.empty();
+      case MACHINE_SLOWED ->
+          Gap.unless(
+              !check.isSevere(), "the rates may not last", "run again, with a longer --time");
+      case UNCONFIRMED ->
+          Optional.of(
+              new Gap(
+                  "%s had only %s of its throughput in a sustained run, which could not be repeated"
+                      .formatted(row.title(), Quantities.percent(100 * check.share())),
+                  "run again, with a longer --time"));
+    };
   }
 
   private boolean isLeftOut(Tradeoff row) {
@@ -243,11 +235,11 @@ record Choices(
           .filter(Objects::nonNull)
           .max(Long::compare)
           .filter(ns -> row.p99Ns() != null && ns >= Math.max(STALL_NS, STALL_FACTOR * row.p99Ns()))
-          .ifPresent(ns -> found.add(Quantities.time(ns) + " on " + row.name()));
+          .ifPresent(ns -> found.add(Quantities.time(ns) + " for " + row.title()));
     }
     return found.isEmpty()
         ? Optional.empty()
-        : Optional.of("Stalls that p99 hides: " + String.join(", ", found) + ".");
+        : Optional.of("Maximum latency, far above p99: " + String.join(", ", found) + ".");
   }
 
   private static boolean replicated(Tradeoff row) {
@@ -256,24 +248,44 @@ record Choices(
 
   private AnswerJudge judge(boolean replicated) {
     return AnswerJudge.of(
-        status, findings.stream().filter(it -> replicated || it.node() == null).toList());
+        run.status(), findings.stream().filter(it -> replicated || it.node() == null).toList());
   }
 
-  /** Prices the first choice against the reference row, and the others against the first choice. */
-  private String price(Tradeoff taken, Tradeoff first) {
+  /**
+   * Prices the first choice against the reference row, and each other against the choice for the
+   * last stricter need with the same quorum, or else against the first.
+   */
+  private Answer priced(Answer answer, Tradeoff taken, List<Tradeoff> all) {
+    Tradeoff safer =
+        all.subList(0, all.indexOf(taken)).reversed().stream()
+            .filter(it -> it.quorum().equals(taken.quorum()))
+            .findFirst()
+            .orElse(all.getFirst());
     return Stream.concat(
-            Stream.of(first),
+            Stream.of(safer),
             main.rows().stream().filter(Tradeoff::isReference).filter(this::counts))
         .filter(base -> !base.equals(taken))
-        .flatMap(base -> relativeRate(taken, base, base.equals(first)).stream())
+        .flatMap(base ->
+            taken
+                .ratioTo(base)
+                .map(ratio -> answer.priced(price(taken, ratio, base), ratio))
+                .stream())
         .findFirst()
-        .orElse(rate(taken));
+        .orElseGet(() -> answer.priced(rate(taken), null));
   }
 
-  private static Optional<String> relativeRate(Tradeoff taken, Tradeoff base, boolean isFirst) {
-    boolean tooLong = (base.name() + taken.name()).length() > MAX_NAMES_LENGTH;
-    String whose = isFirst && tooLong ? "the first" : base.name() + "'s";
-    return taken.ratioTo(base).map(ratio -> ratio.times() + " " + whose + " rate");
+  private static String price(Tradeoff taken, PairedRatio ratio, Tradeoff base) {
+    String price =
+        "%s the throughput of %s (%s)".formatted(ratio.times(), base.title(), ratio.uncertainty());
+    boolean worseTail =
+        ratio.above()
+            && taken.p99Ns() != null
+            && base.p99Ns() != null
+            && taken.p99Ns() > 2 * base.p99Ns();
+    return worseTail
+        ? "%s, but a p99 of %s instead of %s"
+            .formatted(price, Quantities.time(taken.p99Ns()), Quantities.time(base.p99Ns()))
+        : price;
   }
 
   private String rate(Tradeoff row) {
@@ -282,14 +294,18 @@ record Choices(
   }
 
   private Answer.Pick pick(Choice choice) {
-    Tradeoff row = choice.taken;
+    Tradeoff row = choice.taken();
     return new Answer.Pick(
         row.name(),
+        row.title(),
         rate(row)
             + " with "
             + row.point().loadWords()
             + (row.p99Ns() == null ? "" : ", p99 " + Quantities.time(row.p99Ns())),
-        choice.alike.stream().map(Tradeoff::name).toList());
+        Stream.concat(choice.equal().stream(), choice.tooNoisy().stream())
+            .map(Tradeoff::name)
+            .toList(),
+        choice.tooNoisy().stream().map(Tradeoff::name).toList());
   }
 
   private static String remark(Need need, Tradeoff taken) {
@@ -300,37 +316,15 @@ record Choices(
         crashes == 0
             ? ""
             : "%s kept that promise in %s%s."
-                .formatted(taken.name(), Quantities.count(crashes, "crash state"), with),
+                .formatted(taken.title(), Quantities.count(crashes, "crash state"), with),
         need.machine()
             ? "If the leader's machine fails, writes wait until you start another leader."
             : "",
         HostBottleneck.slowestOf(taken.point(), taken.summary().hosts()).orElse(""));
   }
 
-  private static Optional<String> ties(List<Choice> choices) {
-    List<String> ties = new ArrayList<>();
-    for (List<Choice> own : Groups.by(choices, Choice::taken).values()) {
-      Tradeoff taken = own.getFirst().taken;
-      List<Tradeoff> alike = own.stream().flatMap(it -> it.alike.stream()).distinct().toList();
-      List<String> others = new ArrayList<>();
-      for (Tradeoff row : alike) {
-        others.add(row.name() + row.ratioTo(taken).map(it -> " (" + it.times() + ")").orElse(""));
-      }
-      Tradeoff first = choices.getFirst().taken; // its price is relative to this one
-      boolean tied = !first.equals(taken) && !beats(first, taken) && !beats(taken, first);
-      if (tied && !alike.contains(first)) {
-        others.add(first.name() + " (but their guarantees differ)");
-      }
-      if (!others.isEmpty()) {
-        String names = Phrases.first(MAX_NAMED, ", ", others);
-        ties.add(taken.name() + " is not told apart from " + names);
-      }
-    }
-    return ties.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", ties) + ".");
-  }
-
   private Optional<String> named(Predicate<Tradeoff> which) {
-    List<String> names = main.rows().stream().filter(which).map(Tradeoff::name).toList();
+    List<String> names = main.rows().stream().filter(which).map(Tradeoff::title).toList();
     return names.isEmpty() ? Optional.empty() : Optional.of(Phrases.first(MAX_NAMED, ", ", names));
   }
 }

@@ -13,12 +13,13 @@ import org.ackmark.results.tradeoff.Tradeoff;
 /**
  * What a user may require of a log. Immutable.
  *
- * @param words the start of a sentence that ends with a choice
+ * @param words its name in JSON
+ * @param condition the start of a sentence that ends with a choice
  * @param power the most that a power loss on all machines may lose; null for anything
  * @param machine whether a machine may stay away or reboot, after which writes must be able to go
  *     on
  */
-record Need(String words, RowLoss power, boolean machine) {
+record Need(String words, String condition, RowLoss power, boolean machine) {
   /** More would make the answer too long; the table shows every row. */
   private static final int MAX = 4;
 
@@ -38,24 +39,37 @@ record Need(String words, RowLoss power, boolean machine) {
     RowLoss nothing =
         new RowLoss(RowLoss.Extent.NONE, null, null, RowLoss.Check.UNTESTED, 0, null, null);
     if (!synced.isEmpty()) {
-      needs.add(new Need("To survive a power loss", nothing, false));
+      needs.add(new Need("To survive a power loss", "To survive a power loss", nothing, false));
     }
     if (synced.stream().anyMatch(Need::survivesMachine)) {
-      needs.add(new Need("To survive a machine loss too", nothing, true));
+      needs.add(
+          new Need(
+              "To survive a machine loss too", "To also survive a machine failure", nothing, true));
     }
     List<RowLoss> losses = unsynced.stream().map(row -> row.loses().powerLoss()).toList();
     for (List<RowLoss> alike : Groups.by(losses, RowLoss::maxNs).values()) {
       RowLoss most = alike.getLast();
       if (most.maxNs() != null) {
-        String words = "If " + Quantities.exactTime(most.maxNs()) + " may be lost";
-        needs.add(new Need(words, most, false));
+        String time = Quantities.exactTime(most.maxNs());
+        needs.add(
+            new Need(
+                "If " + time + " may be lost",
+                "If a power loss may cost the last " + time + " of writes",
+                most,
+                false));
       }
     }
     if (unsynced.stream().anyMatch(Need::survivesMachine)) {
-      needs.add(new Need("To survive only a machine loss", null, true));
+      needs.add(
+          new Need(
+              "To survive only a machine loss",
+              "If only the failure of one machine matters",
+              null,
+              true));
     }
     if (unsynced.stream().anyMatch(row -> row.loses().powerLoss().maxNs() == null)) {
-      needs.add(new Need("If only the process can crash", null, false));
+      needs.add(
+          new Need("If only the process can crash", "If only process crashes matter", null, false));
     }
     return needs.stream().limit(MAX).toList();
   }

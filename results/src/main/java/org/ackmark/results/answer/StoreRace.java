@@ -214,7 +214,7 @@ public final class StoreRace {
   private static String times(CandidateLog own, CandidateLog other) {
 
     return Quantities.ratio(own.perSecond() / other.perSecond())
-        + (own.toldApartFrom(other) ? " times" : " times (not told apart)");
+        + (own.toldApartFrom(other) ? " times" : " times (not significant)");
   }
 
   /** Returns a paragraph on how to read the table, and one on each store in it. */

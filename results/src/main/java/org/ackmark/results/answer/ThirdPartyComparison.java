@@ -157,8 +157,8 @@ public final class ThirdPartyComparison {
     if (pairs.stream().anyMatch(pair -> !pair.clear())) {
       text.paragraph(
           UNCLEAR
-              + " Not told apart: the 95 % interval of the ratio includes 1, or there are too few"
-              + " undisturbed measurements.");
+              + " Not significant: the 95 % interval of the ratio includes 1, or there"
+              + " are too few undisturbed measurements.");
     }
     describe(pairs.stream().map(pair -> pair.other.all().getFirst()).toList())
         .forEach((name, said) -> text.beside("  ", name + ": " + said));

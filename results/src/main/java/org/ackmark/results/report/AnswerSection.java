@@ -41,14 +41,19 @@ final class AnswerSection {
     lead.ifPresent(opening::add);
     if (!answers.all().isEmpty()) {
       Element list = Element.of("ol", "choices");
-      for (int i = 0; i < answers.all().size(); i++) {
+      for (int i = 0; i < answers.merged().size(); i++) {
         list.add(
             Element.of("li")
                 .add(TradeoffPicture.badge(i))
-                .text(Wrapping.unbroken(answers.all().get(i).line())));
+                .text(Wrapping.unbroken(answers.merged().get(i).line())));
       }
       opening.add(list);
       answers.notes().forEach(note -> opening.add(Html.text("p", "quiet", note)));
+      if (answers.nextCommand() != null) {
+        opening.add(
+            Html.text("p", "quiet", Answers.NEXT + " ")
+                .add(Html.text("code", answers.nextCommand())));
+      }
       Tradeoffs.main(run.tradeoffs()).filter(table -> table.operation().equals("put")).stream()
           .flatMap(table -> table.rows().stream())
           .filter(row -> answers.advised().contains(row.name()))
@@ -62,7 +67,7 @@ final class AnswerSection {
             run.variantOf(row.point().variant()),
             row.observations().getFirst().knobs(),
             Replication.of(row.point()))
-        .map(lines -> Html.folded("Open " + row.name() + " in Java", Html.text("pre", lines)));
+        .map(lines -> Html.folded("Open " + row.title() + " in Java", Html.text("pre", lines)));
   }
 
   /** Returns a sentence for each objective of the run and its outcome. */

@@ -90,7 +90,7 @@ public final class Page {
   private List<Element> opening(RunView run, Optional<Tradeoffs> rows, Answers answers) {
     List<Tradeoffs> ofAllRuns = pictured.stream().flatMap(Optional::stream).toList();
     Optional<Element> picture =
-        rows.map(it -> new TradeoffPicture(it, ofAllRuns, answers.all()).figure())
+        rows.map(it -> new TradeoffPicture(it, ofAllRuns, answers.merged()).figure())
             .or(() -> stores)
             .or(() -> lead.flatMap(chart -> ChartSection.of(chart, runs)));
     Element subtitle =

@@ -19,6 +19,7 @@ import org.ackmark.results.report.view.Words;
 import org.ackmark.results.stats.PairedRatio;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.table.MachineNotes;
+import org.ackmark.results.table.TableKey;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.Wrapping;
 import org.ackmark.results.tradeoff.RowLoss;
@@ -67,17 +68,18 @@ final class TradeoffPicture {
 
   Element figure() {
     Element grid = Element.of("table").add(head());
-    for (List<Tradeoff> rows : Groups.by(table.rows(), Tradeoff::copies).values()) {
+    for (List<Tradeoff> rows : Groups.by(table.rows(), Tradeoff::quorum).values()) {
       Element body = Element.of("tbody");
       if (names.replicated()) {
         boolean alone = Replication.of(rows.getFirst().point()).isEmpty();
-        String title = rows.getFirst().copies() + (alone ? "" : " replicas");
+        String title = alone ? "unreplicated" : rows.getFirst().quorum() + " replicas";
         body.add(Element.of("tr", "copies").add(Html.text("th", title).with("scope", "rowgroup")));
       }
       grid.add(body.add(rows.stream().map(this::row).toList()));
     }
     Element caption = Html.text("figcaption", reading());
-    MachineNotes.of(table.rows()).forEach(note -> caption.text(" " + note));
+    TableKey.logs(table.rows()).ifPresent(logs -> caption.text(" " + Words.sentence(logs)));
+    MachineNotes.of(table.rows(), false).forEach(note -> caption.text(" " + note));
     for (int i = 0; i < footnotes.size(); i++) {
       caption.add(Element.of("div").add(letter(i)).text(" " + footnotes.get(i)));
     }
@@ -99,12 +101,10 @@ final class TradeoffPicture {
                     .add(rates.axis(Quantities::roundRate))
                     .add(
                         Html.text(
-                            "span",
-                            "ratio",
-                            table.reference() == null ? "" : "ratio (95 % range)")))
+                            "span", "ratio", table.reference() == null ? "" : "ratio (95% CI)")))
             .add(
                 Element.of("th", "latency")
-                    .add(Html.text("span", "p50", hasLone() ? "lone " + table.operation() : "p50"))
+                    .add(Html.text("span", "p50", hasLone() ? "1-writer p50" : "p50"))
                     .add(times.axis(Quantities::exactTime))
                     .add(Html.text("span", "p99", "p99")));
     Stream.of("process crash", "power loss", "that may fail")
@@ -145,9 +145,8 @@ final class TradeoffPicture {
     PairedRatio ratio = row.ratio();
     if (rate != null) {
       drawing.add(rates.span("length", 0, rate));
-      if (ratio != null && ratio.low() != null) {
-        double base = rate / ratio.estimate();
-        drawing.add(rates.span("median", base * ratio.low(), base * ratio.high()));
+      if (row.interval() != null) {
+        drawing.add(rates.span("median", row.interval().low(), row.interval().high()));
       }
     }
     String missing = rate == null || table.reference() == null ? "" : "no shared block";
@@ -221,12 +220,14 @@ final class TradeoffPicture {
         " ",
         Phrases.joined(", ", table.load().loadWords(), table.work().records())
             + "; the latency axis is logarithmic.",
-        hasLone() ? "Lone " + operation + ": the median with one writer." : "",
+        table.rows().stream().anyMatch(row -> row.interval() != null)
+            ? "The line on a bar is the rate's 95% confidence interval."
+            : "",
         table.reference() == null ? "" : "Ratios are to " + table.reference() + ".",
         "Losses are of acknowledged %ss%s."
             .formatted(operation, bounded ? ", limits in time/" + operation + "s" : ""),
         names.replicated()
-            ? "A crash or power loss hits all replicas. A failed machine stays away or reboots."
+            ? "A crash or power loss hits all replicas. A failed machine stays down or reboots."
             : "");
   }
 }

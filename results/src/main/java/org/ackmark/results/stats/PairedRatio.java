@@ -12,10 +12,10 @@ import org.ackmark.results.Quantities;
  * The ratio of two quantities that were measured in the same blocks, with its 95 % confidence
  * interval. Immutable.
  *
- * <p>It is the gate's statistic: {@link SignedRank} over the logarithms of the blocks' ratios.
- * Ranks give no interval for fewer than six blocks, so Student's interval stands in there. For two
- * blocks that would span decades, so one or two blocks have none, and tell apart only what differs
- * grossly.
+ * <p>The estimate is the gate's: {@link SignedRank} over the logarithms of the blocks' ratios. The
+ * interval is that of the {@link TrimmedMean}, because with few blocks a single outlier would be a
+ * bound of the ranks' interval. For two blocks any interval would span decades, so one or two
+ * blocks have none, and only a gross difference is significant.
  *
  * @param low the lower bound; null for fewer than three blocks
  * @param high the upper bound; null like the lower
@@ -23,8 +23,6 @@ import org.ackmark.results.Quantities;
  *     a factor of 2, or both blocks by 1.5
  */
 public record PairedRatio(double estimate, Double low, Double high, int blocks, boolean toldApart) {
-
-  private static final double CONFIDENCE = 0.95;
 
   /** Returns the ratio of two series of positive values by block; empty if they share no block. */
   public static Optional<PairedRatio> of(Map<Integer, Double> values, Map<Integer, Double> base) {
@@ -43,8 +41,7 @@ public record PairedRatio(double estimate, Double low, Double high, int blocks, 
       boolean apart = Arrays.stream(logs).allMatch(it -> it * Math.signum(logs[0]) >= gross);
       return Optional.of(new PairedRatio(estimate, null, null, logs.length, apart));
     }
-    Interval ranked = SignedRank.centerInterval(logs, CONFIDENCE);
-    Interval interval = ranked.bounded() ? ranked : student(logs);
+    Interval interval = TrimmedMean.interval(logs, Math.log(estimate));
     return Optional.of(
         new PairedRatio(
             estimate,
@@ -52,14 +49,6 @@ public record PairedRatio(double estimate, Double low, Double high, int blocks, 
             Math.exp(interval.high()),
             logs.length,
             !interval.contains(0)));
-  }
-
-  private static Interval student(double[] values) {
-    int n = values.length;
-    double mean = Arrays.stream(values).average().orElseThrow();
-    double variance = Arrays.stream(values).map(it -> (it - mean) * (it - mean)).sum() / (n - 1);
-    double half = Student.critical(n - 1.0, CONFIDENCE) * Math.sqrt(variance / n);
-    return new Interval(mean - half, mean + half);
   }
 
   /** Returns whether the ratio is told apart from 1, and higher. */
@@ -79,17 +68,9 @@ public record PairedRatio(double estimate, Double low, Double high, int blocks, 
         : digits(low, RoundingMode.FLOOR) + "-" + digits(high, RoundingMode.CEILING);
   }
 
-  /**
-   * Returns the longer side of the interval, such as {@code ±12%}, or {@code wide} from 100 % on,
-   * so that a table keeps room for it; empty if there is none.
-   */
-  public String plusMinus() {
-    if (low == null) {
-      return "";
-    }
-    long percent =
-        (long) Math.ceil(100 * Math.max(high - estimate, estimate - low) / estimate - 1e-6);
-    return percent < 100 ? "±" + percent + "%" : "wide";
+  /** Returns the interval for a sentence, such as {@code 95% CI 16-21}, or why there is none. */
+  public String uncertainty() {
+    return low == null ? "only " + Quantities.count(blocks, "measurement") : "95% CI " + range();
   }
 
   /** Returns estimate and range, such as {@code 18× (16-21)}. */

@@ -3,6 +3,7 @@ package org.ackmark.results.summary;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Metric;
@@ -42,8 +43,9 @@ public final class Throughput {
     return PairedRatio.of(byBlock(point), byBlock(base));
   }
 
-  private static Map<Integer, Double> byBlock(List<Observation> point) {
-    Map<Integer, Double> rates = new TreeMap<>();
+  /** Returns a point's rate in each block that it uses. */
+  public static SortedMap<Integer, Double> byBlock(List<Observation> point) {
+    SortedMap<Integer, Double> rates = new TreeMap<>();
 
     Summary.used(point).stream()
         .filter(it -> of(it) != null)

@@ -10,11 +10,13 @@ import org.ackmark.results.Cost;
 import org.ackmark.results.CpuLoss;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Metric;
+import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Phrases;
+import org.ackmark.results.tradeoff.MachineSpeed;
 import org.ackmark.results.tradeoff.Tradeoff;
 
 /** Says how the machine shapes the rows of a table. Pure. */
@@ -31,52 +33,91 @@ public final class MachineNotes {
   private MachineNotes() {}
 
   /**
-   * Returns a sentence for replicas that share a machine or their syncs, and one each for falls, a
-   * busy load generator and pauses.
+   * Returns what a reader must know before using the rates. Notes that only explain them, and that
+   * the user can do nothing about, need {@code verbose}.
    */
-  public static List<String> of(List<Tradeoff> rows) {
+  public static List<String> of(List<Tradeoff> rows, boolean verbose) {
     List<String> notes = new ArrayList<>();
     if (rows.stream()
         .flatMap(row -> Replication.of(row.point()).stream())
         .anyMatch(it -> it.replicas() > 1 && !it.placement().equals("hosts"))) {
-      notes.add("The replicas share this machine's disk and CPUs; --ssh gives each its own.");
+      notes.add("Replicas share this machine's disk and CPUs; --ssh puts them on other hosts.");
     }
     List<String> falls =
         rows.stream()
             .filter(row -> row.fall() != null)
-            .map(row -> row.name() + " " + row.fall().words())
+            .map(row -> row.title() + " " + row.fall().words())
             .toList();
     if (!falls.isEmpty()) {
-      notes.add("v fell, and has its lower rate: " + Phrases.first(MAX_NAMED, "; ", falls) + ".");
+      notes.add(
+          "v throughput dropped repeatedly, so the lower rate is shown: "
+              + Phrases.first(MAX_NAMED, "; ", falls)
+              + ".");
+    }
+    MachineSpeed.note(rows).ifPresent(notes::add);
+    rows.stream()
+        .filter(row -> row.dropCheck() != null && row.dropCheck().isMuchFaster())
+        .forEach(row ->
+            notes.add(
+                "The table may understate %s, which sustained %s puts/s; --time gives longer measurements."
+                    .formatted(row.title(), Quantities.rate(row.sustainedPerSecond()))));
+    logs(rows, row -> row.nearsDiskLimit() && row.hasSustainedRate())
+        .ifPresent(logs ->
+            notes.add(
+                "Where "
+                    + logs
+                    + " saturates the disk, its rate is from one to three longer runs; a"
+                    + " single run has no confidence interval."));
+    named(rows, row -> row.outrunsDisk() && !row.hasSustainedRate(), MAX_NAMED)
+        .ifPresent(names ->
+            notes.add(
+                "Only a rough rate, because the disk fell behind and no valid sustained run"
+                    + " followed: "
+                    + names
+                    + "."));
+    if (rows.stream()
+        .anyMatch(row -> row.summary().metrics().containsKey(Metric.WITHOUT_EPOLL.label()))) {
+      notes.add(
+          "Replicas ran without epoll, and may be slower for it. On Linux, set TMPDIR to a"
+              + " directory that is not mounted noexec.");
     }
     named(rows, MachineNotes::grows, rows.size())
         .ifPresent(names -> notes.add("The log grows, and pays for no cleaning: " + names + "."));
-    named(rows, MachineNotes::fillsGeneratorsCore, MAX_NAMED)
+    named(rows, row -> verbose && fillsGeneratorsCore(row), MAX_NAMED)
         .ifPresent(names -> notes.add("The load generator's one core limits " + names + "."));
     named(rows, row -> rows.stream().anyMatch(alone -> sharesSyncsUnlike(row, alone)), MAX_NAMED)
-        .map("The replicas of %s fell behind, and shared syncs to catch up."::formatted)
+        .map("Replicas fell behind, and shared syncs to catch up: %s."::formatted)
         .ifPresent(notes::add);
     List<Tradeoff> paused =
         rows.stream()
             .filter(
                 row -> row.summary().trusted() && pausedPercent(row) > CpuLoss.SMALL_LOST_PERCENT)
+            .filter(row -> verbose || CpuLoss.byQuota(Summary.used(row.observations()).getFirst()))
             .sorted(Comparator.comparingDouble(MachineNotes::pausedPercent).reversed())
             .toList();
     Groups.by(
             paused,
             row -> CpuLoss.withheldBy(Summary.used(row.observations()).getFirst()),
-            Tradeoff::name)
+            Tradeoff::title)
         .forEach((who, names) ->
             notes.add(
-                "Kept as a cost: %s paused %s."
+                "The results include the time for which %s paused %s."
                     .formatted(
                         who, Phrases.first(MAX_NAMED, ", ", names.stream().distinct().toList()))));
     return notes;
   }
 
   private static Optional<String> named(List<Tradeoff> rows, Predicate<Tradeoff> which, int max) {
-    List<String> names = rows.stream().filter(which).map(Tradeoff::name).distinct().toList();
+    List<String> names = rows.stream().filter(which).map(Tradeoff::title).distinct().toList();
     return names.isEmpty() ? Optional.empty() : Optional.of(Phrases.first(max, ", ", names));
+  }
+
+  private static Optional<String> logs(List<Tradeoff> rows, Predicate<Tradeoff> which) {
+    return rows.stream()
+        .filter(which)
+        .map(row -> row.point().variant())
+        .distinct()
+        .reduce((a, b) -> a + " or " + b);
   }
 
   private static boolean grows(Tradeoff row) {

@@ -69,18 +69,21 @@ public record ResultTable(List<Tradeoffs> tradeoffs, boolean isBrief) {
   public static Map<String, String> legend(List<Tradeoff> rows) {
     TradeoffColumns columns = new TradeoffColumns(rows, new Footnotes());
     Map<String, String> terms = new LinkedHashMap<>();
-    terms.put("copies", "W of N: a write is acknowledged when W of N replicas have it.");
+    terms.put(
+        "quorum",
+        "W of N: a write is acknowledged when W of N replicas have it. none: the log is"
+            + " unreplicated.");
     terms.put(
         "mode",
         "The protocol, and the level at which a replica acknowledges: received (in memory), written"
-            + " (to the page cache) or synced. Without a level, that of the log alone.");
+            + " (to the page cache) or synced. Without a level, that of the unreplicated log.");
     terms.put(
         "ratio", "The rate divided by that of the first row under the same load, block by block.");
     terms.put(
         "95% CI",
-        "The longer side of the ratio's confidence interval. It covers the noise between the blocks"
+        "The longer side of the rate's confidence interval. It covers the noise between the blocks"
             + " of this run, not that between days, nor between JVMs that were reused.");
-    terms.put("lone put", "The median latency of a put with one writer.");
+    terms.put("1-writer p50", "The median latency of a put with one writer.");
     terms.put(
         "process crash",
         "What is lost if the processes of all replicas are killed at once. A run tests losses on"
@@ -91,7 +94,7 @@ public record ResultTable(List<Tradeoffs> tradeoffs, boolean isBrief) {
             + " time and in commits. An unbounded log never syncs by itself.");
     terms.put(
         "machines may fail",
-        "How many may stay away or reboot at once while nothing is lost and a leader can start."
+        "How many may stay down or reboot at once while nothing is lost and a leader can start."
             + " Writes wait until you start it.");
     terms.put(
         "guarantee",

@@ -1,14 +1,10 @@
 package org.ackmark.results.table;
 
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.ArrayList;
-import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.ackmark.results.HostUse;
-import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
@@ -93,35 +89,15 @@ final class Section {
   }
 
   private String title(Work work) {
-    IntSummaryStatistics used =
-        rows.stream().mapToInt(row -> row.summary().used()).summaryStatistics();
     String blocks =
         rows.isEmpty()
             ? "no valid block"
-            : (used.getMin() < used.getMax() ? used.getMin() + " to " : "")
-                + Quantities.count(used.getMax(), "block")
-                + window();
+            : TableKey.isPut(rows.getFirst()) ? "" : TableKey.used(rows, "block");
     return Phrases.joined(
         " · ",
         work.titled(" · "),
         loads.size() == 1 ? loads.getFirst().load().loadWords() : "",
         blocks);
-  }
-
-  /** The rate of a store depends on how long it has run. A window includes its last sync. */
-  private String window() {
-    long[] ns =
-        loads.getLast().rows().stream()
-            .filter(row -> row.summary().measured() && row.point().benchmark().equals("store-put"))
-            .flatMap(row -> Summary.used(row.observations()).stream())
-            .mapToLong(Observation::durationNs)
-            .sorted()
-            .toArray();
-    return ns.length == 0
-        ? ""
-        : " of "
-            + Quantities.exactTime(
-                BigDecimal.valueOf(ns[ns.length / 2]).round(new MathContext(2)).longValue());
   }
 
   private Columns<Tradeoff> arranged(Columns<Tradeoff> table) {
@@ -131,19 +107,20 @@ final class Section {
             : row.fall() != null && row.status() == Status.OK ? "v" : row.status().sign());
     return loads.size() > 1
         ? table.grouped(row -> row.point().loadWords())
-        : table.grouped(Tradeoff::copies, _ -> "");
+        : table.grouped(Tradeoff::quorum, _ -> "");
   }
 
   /** Returns a table with what a reader must know to read the cells rightly. */
   private Document explained(Columns<Tradeoff> table) {
     Document text = new Document(2).table(table);
+    TableKey.lines(rows, table.heads()).forEach(text::faint);
     rows.stream()
         .map(row -> row.loses().powerLoss())
         .filter(RowLoss::confirmsBothLimits)
         .findFirst()
         .ifPresent(loss ->
             text.faint(
-                "%s: at most the last %s, and at most %s."
+                "%s: loses at most the last %s, and at most %s."
                     .formatted(
                         loss.label(),
                         Quantities.exactTime(loss.maxNs()),
@@ -151,8 +128,9 @@ final class Section {
     if (rows.stream().anyMatch(row -> row.loses().broken())) {
       text.faint("x struck out: the log loses more than it promises.");
     }
-    MachineNotes.of(rows).forEach(text::faint);
-    return text.add(footnotes.of(table));
+    text.add(footnotes.of(table));
+    MachineNotes.of(rows, !brief).forEach(text::faint);
+    return text;
   }
 
   /** Returns the metrics that a table lacks. */

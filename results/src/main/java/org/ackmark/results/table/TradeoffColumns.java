@@ -29,26 +29,27 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
   public Columns<Tradeoff> main() {
     Columns<Tradeoff> columns = names();
     metrics().stream().filter(it -> it.name().endsWith("/s")).forEach(it -> add(columns, it));
+    if (any(row -> row.interval() != null && row.arm() == null)) {
+      columns.number(
+          "95%",
+          "CI",
+          row ->
+              row.interval() == null || row.loses().broken()
+                  ? STRUCK_OUT
+                  : row.interval().plusMinus());
+    }
     addNamed(columns, "recovery", "snapshot");
     if (any(row -> row.ratio() != null)) {
       columns.number(
           "ratio",
           row -> row.ratio() != null ? row.ratio().times() : row.isReference() ? "1×" : STRUCK_OUT);
     }
-    if (any(row -> row.ratio() != null && row.ratio().low() != null)) {
-      columns.number(
-          "95%",
-          "CI",
-          row ->
-              row.ratio() != null && row.ratio().low() != null
-                  ? row.ratio().plusMinus()
-                  : row.isReference() ? "base" : STRUCK_OUT);
-    }
+
     if (any(row -> row.lone() != null)) {
       addNamed(columns, "p99");
       columns.number(
-          "lone",
-          "put",
+          "1-writer",
+          "p50",
           row -> row.loses().broken() ? STRUCK_OUT : Quantities.time(row.loneP50Ns()));
     } else {
       addNamed(columns, "p50", "predicted p50", "p99", "p99.9", "syncs/commit", "requests/op");
@@ -70,7 +71,7 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
         "guarantee",
         "95% CI",
         "ratio",
-        "lone put",
+        "1-writer p50",
         "requests/op");
   }
 
@@ -96,7 +97,7 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
     RowNames names = new RowNames(rows.stream().map(Tradeoff::point).toList());
     Columns<Tradeoff> columns = Columns.of(rows).text("log", row -> row.point().variant());
     if (names.replicated()) {
-      columns.text("copies", Tradeoff::copies);
+      columns.text("quorum", Tradeoff::quorum);
     }
     optional(columns, "mode", row -> names.mode(Zoning.anywhere(row.point())));
     optional(columns, "leader", row -> Zoning.of(row.point()).map(Zoning::leader).orElse(""));

@@ -1,77 +1,55 @@
 package org.ackmark.results.tradeoff;
 
-import java.util.DoubleSummaryStatistics;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.results.Observation;
+import java.util.SortedMap;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.summary.Summary;
+import org.ackmark.results.Quartiles;
 import org.ackmark.results.summary.Throughput;
 
 /**
- * A rate that did not last. The limits refer to a row's slowest earlier window, so a noisy row must
- * fall further.
+ * A confirmed drop in the throughput of one row.
  *
- * @param block the first block with the lower rate, counted from 0; null if it fell on end
- * @param afterNs how long the row had run on end by then; null if it fell between blocks
+ * @param block the first block with the lower rate, counted from 0; null if it dropped in a
+ *     sustained run
+ * @param afterNs how long that sustained run had lasted by then; null if it dropped between blocks
  */
 public record Fall(double fromPerSecond, double toPerSecond, Integer block, Long afterNs) {
-  /** The mean of a long window is at least this share of the slowest short one. */
+  /** A sustained run is slow below this share of the slowest short window. */
   static final double MIN_SHARE = 0.87;
 
-  /** Two short windows, or two seconds, in a row are noisier. */
+  /** A short window, or a single second, is noisier. */
   static final double MIN_BRIEF_SHARE = 0.6;
 
-  private static final double USUAL_SLOWEST_SHARE = 0.8;
-  private static final int MIN_VALUES = 2;
+  private static final int MIN_BLOCKS_BEFORE = 2;
 
-  /** Returns the step after which all windows were much slower than all before; empty for none. */
-  static Optional<Fall> inBlocks(List<Observation> used) {
-    for (int at = MIN_VALUES; at <= used.size() - MIN_VALUES; at++) {
-      List<Observation> before = used.subList(0, at);
-      List<Observation> after = used.subList(at, used.size());
-      if (rates(after).getMax() < MIN_BRIEF_SHARE * rates(before).getMin()) {
-        return Optional.of(new Fall(median(before), median(after), after.getFirst().block(), null));
+  /** Blocks are mirrored, so a single disturbance can hit two successive windows of a row. */
+  private static final int MIN_BLOCKS_AFTER = 3;
+
+  /** Returns the step after which all blocks were much slower than all before; empty for none. */
+  static Optional<Fall> inBlocks(SortedMap<Integer, Double> rates) {
+    for (int block : rates.keySet()) {
+      List<Double> before = List.copyOf(rates.headMap(block).values());
+      List<Double> after = List.copyOf(rates.tailMap(block).values());
+      if (before.size() >= MIN_BLOCKS_BEFORE
+          && after.size() >= MIN_BLOCKS_AFTER
+          && Collections.max(after) < MIN_BRIEF_SHARE * Collections.min(before)) {
+        return Optional.of(new Fall(median(before), median(after), block, null));
       }
     }
     return Optional.empty();
   }
 
-  /** Returns how a long window fell short of the short ones; empty if it did not. */
-  static Optional<Fall> onEnd(List<Observation> used, Sustained run) {
-    // One slow window must not excuse a fall, because it may be the fall's beginning.
-    double slowest = Math.max(rates(used).getMin(), USUAL_SLOWEST_SHARE * median(used));
-    List<Sustained.Interval> end =
-        run.intervals().reversed().stream()
-            .takeWhile(it -> it.perSecond() < MIN_BRIEF_SHARE * slowest)
-            .toList();
-    double rate = Throughput.of(run.window());
-    long afterNs = run.window().durationNs();
-
-    if (end.size() >= MIN_VALUES) {
-      rate =
-          Math.min(
-              rate,
-              end.stream().mapToDouble(Sustained.Interval::perSecond).average().orElseThrow());
-      afterNs = Math.max(end.getLast().startNs(), run.intervals().get(1).startNs());
-    }
-    return rate < MIN_SHARE * slowest
-        ? Optional.of(new Fall(median(used), rate, null, afterNs))
-        : Optional.empty();
-  }
-
-  /** Returns whether a later run on end has kept up the former rate. */
+  /** Returns whether a later sustained run contradicts this drop. */
   boolean isOverIn(Sustained run) {
     return Sustained.doubt(run.window()).isEmpty()
-        && Throughput.of(run.window()) >= MIN_SHARE * fromPerSecond;
+        && Throughput.of(run.window()) >= MIN_BRIEF_SHARE * fromPerSecond;
   }
 
-  private static DoubleSummaryStatistics rates(List<Observation> windows) {
-    return windows.stream().mapToDouble(Throughput::of).summaryStatistics();
-  }
-
-  private static double median(List<Observation> windows) {
-    return Throughput.of(Summary.of(windows).getFirst());
+  static double median(Collection<Double> values) {
+    return Quartiles.of(values.stream().mapToDouble(Double::doubleValue).toArray()).median();
   }
 
   /** Returns a phrase such as {@code from 200,000 to 5,000 in block 6}. */
@@ -82,6 +60,6 @@ public record Fall(double fromPerSecond, double toPerSecond, Integer block, Long
             Quantities.rate(toPerSecond),
             block != null
                 ? "in block " + (block + 1)
-                : "within " + Quantities.duration(afterNs) + " on end");
+                : "within " + Quantities.duration(afterNs) + " of sustained load");
   }
 }

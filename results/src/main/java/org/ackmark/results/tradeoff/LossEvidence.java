@@ -28,7 +28,7 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
   static final String ONLY_ONE = "this run did not test the failure of more machines";
   static final String STOPS = "but writes stop, because each needs all replicas";
   static final String TIME_OF_EACH =
-      "the time limit is each replica's own; one that catches up can stretch it";
+      "if a replica lags behind, the limit in time can be exceeded, but not the count";
 
   /** No copy is left, which needs no test. */
   private static final RowLoss ALL = claim(Extent.ALL, null).withCheck(Check.CONFIRMED);

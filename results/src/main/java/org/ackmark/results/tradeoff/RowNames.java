@@ -2,6 +2,7 @@ package org.ackmark.results.tradeoff;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
 import org.ackmark.results.text.Phrases;
@@ -10,17 +11,27 @@ import org.ackmark.results.text.Phrases;
 public record RowNames(List<Point> points) {
   /** Returns a name such as {@code group}, {@code group alone} or {@code group 2 of 3 written}. */
   public String of(Point point) {
-    return Phrases.joined(" ", point.variant(), replicated() ? copies(point) : "", mode(point));
+    return Phrases.joined(
+        " ", point.variant(), replicated() ? quorum(point).orElse("alone") : "", mode(point));
+  }
+
+  /**
+   * Returns a name for sentences, such as {@code unreplicated group} or {@code group on 2 of 3
+   * replicas}.
+   */
+  String title(Point point) {
+    String mode = mode(point).isEmpty() ? "" : " (" + mode(point) + ")";
+    return quorum(point)
+        .map(it -> point.variant() + " on " + it + " replicas" + mode)
+        .orElse((replicated() ? "unreplicated " : "") + point.variant());
   }
 
   public boolean replicated() {
     return points.stream().anyMatch(point -> Replication.of(point).isPresent());
   }
 
-  static String copies(Point point) {
-    return Replication.of(point)
-        .map(it -> it.writeQuorum() + " of " + it.replicas())
-        .orElse("alone");
+  static Optional<String> quorum(Point point) {
+    return Replication.of(point).map(it -> it.writeQuorum() + " of " + it.replicas());
   }
 
   /** Returns the protocol, read quorum, level and zones, unless they go without saying. */

@@ -19,11 +19,14 @@ import org.ackmark.results.latency.HistogramFiles;
 import org.ackmark.results.latency.LatencyInterval;
 
 /**
- * A row that ran for some seconds on end, after the blocks. Immutable.
+ * The sustained run of a row: some seconds of load without a break, after the blocks. Immutable.
  *
- * @param intervals its rate over time, usually in each second; the last includes the final sync
+ * @param intervals its rate over time, usually in each second
+ * @param controls the short windows that followed if it was slow; see {@link DropCheck}
+ * @param repeats the further sustained runs, each after a control
  */
-public record Sustained(Observation window, List<Interval> intervals) {
+public record Sustained(
+    Observation window, List<Interval> intervals, List<Control> controls, List<Repeat> repeats) {
   public static final String FILE = "sustained.json";
 
   /** A shorter rest of the window has no rate to speak of. */
@@ -31,6 +34,17 @@ public record Sustained(Observation window, List<Interval> intervals) {
 
   /** The rate from {@code startNs} after the window began until the next interval. */
   public record Interval(long startNs, double perSecond) {}
+
+  /**
+   * A short window of the row after a rest.
+   *
+   * @param lightestRowShare the rate that the slowest other row made just then, as a share of its
+   *     rate in the blocks; 1 if there is no other row
+   */
+  public record Control(double perSecond, double lightestRowShare) {}
+
+  /** A further sustained run of the row. */
+  public record Repeat(Observation window, List<Interval> intervals) {}
 
   private record All(List<Sustained> rows) {
     All {
@@ -41,9 +55,34 @@ public record Sustained(Observation window, List<Interval> intervals) {
   public Sustained {
     Checks.present("window", window);
     intervals = List.copyOf(Checks.present("intervals", intervals));
+    controls = controls == null ? List.of() : List.copyOf(controls); // absent before schema 1.8
+    repeats = repeats == null ? List.of() : List.copyOf(repeats);
   }
 
-  /** Returns why a long window does not count; empty if it does. */
+  public Sustained followedBy(Control control) {
+    return new Sustained(
+        window, intervals, Stream.concat(controls.stream(), Stream.of(control)).toList(), repeats);
+  }
+
+  public Sustained followedBy(Sustained repeat) {
+    return new Sustained(
+        window,
+        intervals,
+        controls,
+        Stream.concat(repeats.stream(), Stream.of(new Repeat(repeat.window, repeat.intervals)))
+            .toList());
+  }
+
+  /** Returns this run and its valid repeats. */
+  Stream<Sustained> withRepeats() {
+    return Stream.concat(
+        Stream.of(this),
+        repeats.stream()
+            .filter(it -> doubt(it.window).isEmpty())
+            .map(it -> new Sustained(it.window, it.intervals, List.of(), List.of())));
+  }
+
+  /** Returns why a window after the blocks does not count; empty if it does. */
   public static Optional<String> doubt(Observation window) {
     return window.status() == Status.OK || window.cold()
         ? CpuLoss.competition(window)
@@ -61,8 +100,12 @@ public record Sustained(Observation window, List<Interval> intervals) {
     }
   }
 
-  /** Reads the rate over time of a window whose histograms are in the run. */
-  public static Sustained of(Observation window, RunDirectory run) {
+  /**
+   * Reads the rate over time of a window whose histograms are in the run.
+   *
+   * @param loadNs how long the writers ran; the final sync after that belongs to no interval
+   */
+  public static Sustained of(Observation window, long loadNs, RunDirectory run) {
     List<LatencyInterval> all =
         window.histogram() == null
             ? List.of()
@@ -72,23 +115,13 @@ public record Sustained(Observation window, List<Interval> intervals) {
       Instant start = all.get(i).startedAt();
       // An interval without a write is not stored, and counts for the one before.
       Instant end = i + 1 < all.size() ? all.get(i + 1).startedAt() : all.get(i).endedAt();
-      long ns = Duration.between(start, end).toNanos();
+      long startNs = Duration.between(all.getFirst().startedAt(), start).toNanos();
+      long ns = Math.min(Duration.between(start, end).toNanos(), loadNs - startNs);
       if (ns >= MIN_INTERVAL_NS) {
-        long startNs = Duration.between(all.getFirst().startedAt(), start).toNanos();
         intervals.add(new Interval(startNs, all.get(i).histogram().count() * 1e9 / ns));
       }
     }
-    return new Sustained(window, intervals);
-  }
-
-  /**
-   * Returns whether it fell in its very last interval, so that only a longer window tells a fall
-   * from a dip.
-   */
-  public boolean endsFalling() {
-    return intervals.size() > 1
-        && intervals.getLast().perSecond()
-            < Fall.MIN_BRIEF_SHARE * intervals.get(intervals.size() - 2).perSecond();
+    return new Sustained(window, intervals, List.of(), List.of());
   }
 
   /** Stores this beside the run's others. Durable on return. */
@@ -97,21 +130,24 @@ public record Sustained(Observation window, List<Interval> intervals) {
   }
 
   /**
-   * Returns the rows that have yet to run on end: the advised ones, and after a fall those that
-   * write faster than any row has been shown to keep up.
+   * Returns the rows that still need a sustained run: the recommended ones, those that dropped
+   * between blocks or outran the disk, and after a drop those that write faster than any row has
+   * been shown to keep up.
    */
   public static Stream<Tradeoff> wanted(List<Tradeoff> rows, List<String> advised) {
     List<Tradeoff> measured = rows.stream().filter(row -> row.perSecond() != null).toList();
     double keptUp =
         measured.stream()
-            .filter(Tradeoff::ranOnEnd)
+            .filter(Tradeoff::hasSustainedRun)
             .mapToDouble(Sustained::copiesPerSecond)
             .max()
             .orElse(0);
     boolean fell = rows.stream().anyMatch(row -> row.fall() != null);
-    return Stream.concat(
+    return Stream.of(
             measured.stream().filter(row -> advised.contains(row.name())),
+            measured.stream().filter(row -> row.fall() != null || row.outrunsDisk()),
             measured.stream().filter(row -> fell && Fall.MIN_SHARE * copiesPerSecond(row) > keptUp))
+        .flatMap(some -> some)
         .filter(row -> row.sustained() == null);
   }
 

@@ -4,15 +4,19 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.soabase.recordbuilder.core.RecordBuilder;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.ackmark.results.Cost;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
+import org.ackmark.results.Quartiles;
 import org.ackmark.results.Status;
 import org.ackmark.results.stats.PairedRatio;
+import org.ackmark.results.stats.RateInterval;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Throughput;
 
@@ -20,15 +24,19 @@ import org.ackmark.results.summary.Throughput;
  * One row of {@link Tradeoffs}: a log under one load, with its cost and its loss. Immutable.
  *
  * @param name what tells it from the other rows of its load, such as {@code group 2 of 3}
+ * @param title its name in a sentence, such as {@code group on 2 of 3 replicas}
  * @param summary its medians; the percentiles are of the pooled histograms if the run has them
  * @param ratio its rate divided by that of the reference row; null for that row, or if unknown
  * @param lone the same log with one writer; null if that is a row of its own, or was not measured
- * @param sustained null unless it has run on end
+ * @param sustained null unless it had a sustained run
+ * @param dropCheck null unless that run is valid, and its blocks show its rate
+ * @param tiebreak its rates in the rounds of the {@link Tiebreak}
  * @param fall null if its rate lasted; otherwise the summary has the lower rate
  */
 @RecordBuilder
 public record Tradeoff(
     String name,
+    @JsonIgnore String title,
     @JsonIgnore Summary summary,
     @JsonIgnore List<Observation> observations,
     @JsonIgnore boolean isReference,
@@ -36,69 +44,132 @@ public record Tradeoff(
     @JsonIgnore Summary lone,
     @JsonUnwrapped Survival loses,
     @JsonIgnore Sustained sustained,
+    @JsonIgnore DropCheck dropCheck,
+    @JsonIgnore SortedMap<Integer, Double> tiebreak,
+    @JsonIgnore MachineSpeed machine,
     Fall fall)
     implements TradeoffBuilder.With {
 
+  private static final int MIN_BLOCKS_FOR_INTERVAL = 3;
+  private static final double NEAR_DISK_LIMIT = 0.7;
+
   /** Returns the row of one point, with the rate that lasts. Blocks while it reads histograms. */
   static Tradeoff of(
-      List<Observation> all, LossEvidence evidence, PooledTails tails, List<Sustained> onEnd) {
+      List<Observation> all,
+      LossEvidence evidence,
+      PooledTails tails,
+      MachineSpeed machine,
+      List<Sustained> runs,
+      Tiebreak tiebreak) {
     Point point = all.getFirst().point();
     Sustained run =
-        onEnd.stream().filter(it -> it.window().point().equals(point)).findFirst().orElse(null);
+        runs.stream().filter(it -> it.window().point().equals(point)).findFirst().orElse(null);
     Optional<Fall> early =
-        Fall.inBlocks(windows(all)).filter(it -> run == null || !it.isOverIn(run));
+        machine.ownFall(writeRates(all)).filter(it -> run == null || !it.isOverIn(run));
+    int first = early.map(Fall::block).orElse(machine.firstBlock());
     List<Observation> lasting =
-        all.stream()
-            .filter(it ->
-                early.isEmpty()
-                    || it.block() >= early.get().block()
-                    || it.status() == Status.FAILED)
-            .toList();
-
+        writeRates(all).isEmpty() || all.stream().allMatch(it -> it.block() < first)
+            ? all
+            : all.stream()
+                .filter(it -> it.block() >= first || it.status() == Status.FAILED)
+                .toList();
     Tradeoff row =
         TradeoffBuilder.builder()
             .name(point.variant())
+            .title(point.variant())
             .summary(tails.summary(lasting))
             .observations(lasting)
             .loses(evidence.of(all))
             .sustained(run)
+            .tiebreak(tiebreak.rates(point))
+            .machine(machine)
             .fall(early.orElse(null))
             .build();
-    if (!row.ranOnEnd() || windows(lasting).isEmpty()) {
+    if (!row.hasSustainedRun() || writeRates(lasting).isEmpty()) {
       return row;
     }
-    return Fall.onEnd(windows(lasting), run).map(row::after).orElse(row);
+    boolean machineHeld =
+        run.controls().stream().allMatch(it -> it.lightestRowShare() >= Fall.MIN_BRIEF_SHARE);
+    if (row.nearsDiskLimit() && machineHeld) {
+      return row.sustaining(row.sustainedPerSecond());
+    }
+    Tradeoff checked = row.withDropCheck(row.check(run));
+    return checked
+        .dropCheck
+        .fall()
+        .map(it -> checked.withFall(it).sustaining(it.toPerSecond()))
+        .orElse(checked);
   }
 
-  /** Returns the row with the rate and latency that it had after a fall on end. */
-  private Tradeoff after(Fall late) {
-    Cost cost = summary.cost().withCommitsPerSecond(late.toPerSecond());
-    Summary slower = summary.withCost(cost).withLatency(sustained.window().latency());
-    return withFall(late).withSummary(slower);
+  /** Compares a valid sustained run of this row with its blocks. */
+  public DropCheck check(Sustained run) {
+    return new DropCheck(List.copyOf(writeRates(observations).values()), run, neverSyncs());
   }
 
-  /** Compared builds share a fall, and an offered load has the rates that it was given. */
-  private static List<Observation> windows(List<Observation> all) {
-    return Summary.used(all).stream()
-        .filter(it ->
-            it.arm() == null
-                && Tradeoffs.WRITES.contains(it.point().benchmark())
-                && Throughput.of(it) != null)
-        .sorted(Comparator.comparingInt(Observation::block))
-        .toList();
+  private boolean neverSyncs() {
+    return loses.powerLoss().extent() == RowLoss.Extent.UNBOUNDED;
   }
 
-  /** Returns whether it has a valid long window. */
-  public boolean ranOnEnd() {
+  /**
+   * Returns whether it is a store that never syncs, and mostly left the disk far behind. Only a
+   * sustained run shows its rate then. A short window misses the stalls of such a store, and the
+   * new segments that it must fill with zeros.
+   */
+  public boolean outrunsDisk() {
+    return writeBackRatio() > 1;
+  }
+
+  /**
+   * Returns whether sustained runs show its rate better than the blocks, if it gets some anyway.
+   */
+  public boolean nearsDiskLimit() {
+    return writeBackRatio() > NEAR_DISK_LIMIT;
+  }
+
+  private double writeBackRatio() {
+    return summary.metrics().getOrDefault(Metric.WRITE_BACK_RATIO.label(), 0.0);
+  }
+
+  /** Returns the row with the rate and latency that it had under sustained load. */
+  private Tradeoff sustaining(double perSecond) {
+    Cost cost = summary.cost().withCommitsPerSecond(perSecond);
+    Summary lasting = summary.withCost(cost).withLatency(sustained.window().latency());
+    return withSummary(lasting);
+  }
+
+  /** Compared builds share a drop, and an offered load has the rates that it was given. */
+  static SortedMap<Integer, Double> writeRates(List<Observation> all) {
+    return Throughput.byBlock(
+        all.stream()
+            .filter(it -> it.arm() == null && Tradeoffs.WRITES.contains(it.point().benchmark()))
+            .toList());
+  }
+
+  /** Returns whether it has a valid sustained run. */
+  public boolean hasSustainedRun() {
     return sustainedPerSecond() != null;
   }
 
-  /** Returns the rate of its long window; null without one. */
+  /** Returns the median rate of its sustained runs; null without a valid one. */
   @JsonProperty
   public Double sustainedPerSecond() {
     return sustained == null || Sustained.doubt(sustained.window()).isPresent()
         ? null
-        : Throughput.of(sustained.window());
+        : Quartiles.medianOf(sustained.withRepeats().toList(), it -> Throughput.of(it.window()));
+  }
+
+  /** Returns the confidence interval of {@link #perSecond}; null if there are too few blocks. */
+  @JsonProperty
+  public RateInterval interval() {
+    Collection<Double> rates =
+        hasSustainedRate()
+            ? check(sustained).lastingRates()
+            : Throughput.byBlock(observations).values();
+    double[] positive =
+        rates.stream().mapToDouble(Double::doubleValue).filter(it -> it > 0).toArray();
+    return positive.length < (hasSustainedRate() ? 2 : MIN_BLOCKS_FOR_INTERVAL)
+        ? null
+        : RateInterval.of(positive);
   }
 
   @JsonProperty
@@ -139,22 +210,38 @@ public record Tradeoff(
     return Summary.worstMarkOf(lone == null ? List.of(summary) : List.of(summary, lone));
   }
 
-  /** Returns {@code alone}, or W and N as in {@code 2 of 3}. */
-  public String copies() {
-    return RowNames.copies(point());
+  /** Returns {@code none}, or W and N as in {@code 2 of 3}. */
+  public String quorum() {
+    return RowNames.quorum(point()).orElse("none");
   }
 
   /** Returns its rate divided by that of another row; empty if they share no block. */
   public Optional<PairedRatio> ratioTo(Tradeoff other) {
-    boolean single =
-        (fellOnEnd() || other.fellOnEnd()) && perSecond() != null && other.perSecond() != null;
-    return single
-        ? PairedRatio.of(Map.of(0, perSecond()), Map.of(0, other.perSecond()))
-        : Throughput.ratio(observations, other.observations);
+    boolean unpaired =
+        (hasSustainedRate() || other.hasSustainedRate())
+            && perSecond() != null
+            && other.perSecond() != null;
+    return unpaired
+        ? Optional.of(unpairedRatioTo(other))
+        : PairedRatio.of(pairedRates(), other.pairedRates());
   }
 
-  /** Such a rate is that of one window, so the blocks say nothing about its noise. */
-  private boolean fellOnEnd() {
-    return fall != null && fall.block() == null;
+  /** Returns the ratio of two measured rows' rates, whenever each was measured. */
+  public PairedRatio unpairedRatioTo(Tradeoff other) {
+    return interval() != null && other.interval() != null
+        ? interval().dividedBy(other.interval())
+        : PairedRatio.of(Map.of(0, perSecond()), Map.of(0, other.perSecond())).orElseThrow();
+  }
+
+  private Map<Integer, Double> pairedRates() {
+    Map<Integer, Double> rates = Throughput.byBlock(observations);
+    rates.putAll(tiebreak);
+    return rates;
+  }
+
+  /** Returns whether its rate is that of its sustained runs, about which the blocks say nothing. */
+  public boolean hasSustainedRate() {
+    return (fall != null && fall.block() == null)
+        || (hasSustainedRun() && nearsDiskLimit() && dropCheck == null);
   }
 }

@@ -1,9 +1,11 @@
 package org.ackmark.results.tradeoff;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,10 +54,17 @@ public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> 
   public static List<Tradeoffs> of(
       List<Observation> observations, LossEvidence evidence, PooledTails tails) {
     List<Tradeoff> all = new ArrayList<>();
-    List<Sustained> onEnd = tails.run() == null ? List.of() : Sustained.in(tails.run());
-    for (List<Observation> own :
-        Groups.by(observations, it -> Arrays.<Object>asList(it.point(), it.arm())).values()) {
-      all.add(Tradeoff.of(own, evidence, tails, onEnd));
+    List<Sustained> sustained = tails.run() == null ? List.of() : Sustained.in(tails.run());
+    Tiebreak tiebreak = tails.run() == null ? Tiebreak.NONE : Tiebreak.in(tails.run());
+    List<List<Observation>> byRow =
+        List.copyOf(
+            Groups.by(observations, it -> Arrays.<Object>asList(it.point(), it.arm())).values());
+    Map<String, MachineSpeed> speeds = new HashMap<>();
+    Groups.by(byRow, own -> own.getFirst().point().writersLabel(), Tradeoff::writeRates)
+        .forEach((load, rates) -> speeds.put(load, MachineSpeed.of(rates)));
+    for (List<Observation> own : byRow) {
+      MachineSpeed machine = speeds.get(own.getFirst().point().writersLabel());
+      all.add(Tradeoff.of(own, evidence, tails, machine, sustained, tiebreak));
     }
     List<Tradeoffs> tables = new ArrayList<>();
     byWork(all).forEach((work, rows) -> tables.addAll(byLoad(work, rows)));
@@ -87,6 +96,12 @@ public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> 
   /** Returns a point with the writers that all rows have. */
   public Point load() {
     return rows.getFirst().point();
+  }
+
+  /** Returns how the machine's speed changed during the run; null if it was steady. */
+  @JsonProperty
+  public String machineNote() {
+    return MachineSpeed.note(rows).orElse(null);
   }
 
   /** Returns what one write is called. */
@@ -145,7 +160,10 @@ public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> 
       Work work, RowNames names, List<Tradeoff> plain, List<Tradeoff> lone) {
     List<Tradeoff> rows =
         plain.stream()
-            .map(row -> row.withName(names.of(row.point())).withLone(twin(row, lone)))
+            .map(row ->
+                row.withName(names.of(row.point()))
+                    .withTitle(names.title(row.point()))
+                    .withLone(twin(row, lone)))
             .sorted(ORDER)
             .toList();
     List<Tradeoff> priced =

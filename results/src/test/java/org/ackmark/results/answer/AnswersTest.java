@@ -54,8 +54,10 @@ class AnswersTest {
     blocks("memory", 64, 3_752_249, 3_800_000);
     assertEquals(
         List.of(
-            "To survive a power loss, consider group: 49× sync's rate.",
-            "If 20 ms may be lost, consider async: 2.8× group's rate."),
+            "To survive a power loss, consider group: 49× the throughput of sync (only 2"
+                + " measurements).",
+            "If a power loss may cost the last 20 ms of writes, consider async: 2.8× the throughput"
+                + " of group (only 2 measurements)."),
         answers().all().stream().map(Answer::line).toList());
     assertEquals("sync", answers().all().getFirst().picks().getLast().variant(), "with one writer");
     assertTrue(text().contains("Not judged: data loss is untested"), text());
@@ -64,7 +66,7 @@ class AnswersTest {
   @Test
   void shouldNotRecommendALogThatSkipsSyncsUnderAnotherLoad() {
     blocks("group", 64, 100_000, 100_000);
-    assertTrue(text().contains("group: 100,000"));
+    assertTrue(text().contains("group:\n    100,000"));
     observations.add(
         Samples.observation(Samples.point("group", Guarantee.POWER_LOSS, 1), 0)
             .metric(Metric.DEVICE_SYNCS_PER_COMMIT, 0)
@@ -76,14 +78,17 @@ class AnswersTest {
   void shouldNotTellApartLogsThatEachWinABlock() {
     blocks("sync", 1, 4_000, 6_000);
     blocks("group", 1, 4_500, 4_700);
-    assertTrue(text().contains("sync is not told apart from group (0.94×)."), text());
+    assertTrue(
+        text().contains("Too noisy to say whether sync is faster than group, which had 0.94×"),
+        text());
   }
 
   @Test
   void shouldNotOfferOneCopyAsTheEqualOfThree() {
     String text =
         new StoreRun().add("group", 1, 1, 9_000, 11_000).add("group", 3, 2, 9_500, 9_600).text();
-    assertTrue(text.contains("from group alone (but their guarantees differ)."), text);
+    assertTrue(text.contains("a machine failure, use group on 2 of 3 replicas"), text);
+    assertFalse(text.contains("replicas is faster than unreplicated"), text);
   }
 
   @Test
@@ -184,7 +189,7 @@ class AnswersTest {
     assertEquals("consider", answers(losses, unknown).all().getFirst().verb());
     Answers answers = answers(losses, ignored);
     assertEquals(List.of(), answers.all().getFirst().picks());
-    assertEquals("take", answers.all().getLast().verb(), "a process crash needs no sync");
+    assertEquals("use", answers.all().getLast().verb(), "a process crash needs no sync");
     assertTrue(answers.notes().getFirst().endsWith("here: syncs end early (0 of 1); mount."));
   }
 
@@ -193,7 +198,7 @@ class AnswersTest {
     blocks("group", 8, 1_000, 1_000);
     CrashedLog log = CrashSamples.log("group", Guarantee.POWER_LOSS);
     CrashRow enough = CrashRow.of(log, CrashClass.POWER, "ext4", CrashSamples.nothingLost(60));
-    assertEquals("take", verb(enough));
+    assertEquals("use", verb(enough));
     assertEquals("consider", verb(enough.notJudged("a control failed")));
     assertEquals("consider", verb(CrashRow.skipped(log, CrashClass.POWER, "ext4", "no root")));
     assertEquals("consider", verb(CrashRow.of(log, CrashClass.KILL, "ext4", enough.outcome())));
@@ -211,7 +216,7 @@ class AnswersTest {
     assertEquals(
         "consider", answers(new Losses(List.of(CrashSamples.simulated()))).all().getFirst().verb());
     assertEquals(
-        "take",
+        "use",
         verb(
             CrashRow.of(CrashSamples.async(), CrashClass.POWER, "ext4", CrashSamples.lost(9, 18))));
   }
@@ -227,7 +232,7 @@ class AnswersTest {
             new LossEvidence(losses, ReplicaLosses.NONE, List.of(Samples.durableSyncs())),
             PooledTails.NONE);
     assertEquals("consider", early.all().getFirst().verb());
-    assertEquals("take", answers(losses).all().getFirst().verb());
+    assertEquals("use", answers(losses).all().getFirst().verb());
   }
 
   private static int strength(String log) {

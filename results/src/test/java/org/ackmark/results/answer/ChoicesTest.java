@@ -6,17 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Random;
 import java.util.stream.LongStream;
 import org.ackmark.results.HostUse;
 import org.ackmark.results.Point;
 import org.ackmark.results.Samples;
 import org.ackmark.results.crash.StoreLoss;
 import org.ackmark.results.tradeoff.StoreRun;
+import org.ackmark.results.tradeoff.Tradeoff;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ChoicesTest {
   @Test
-  void shouldGiveFourChoicesOfOneLineWhateverTheNoise() {
+  void shouldGiveFourChoicesWithIntervalsWhateverTheNoise() {
     for (int seed = 0; seed < 10; seed++) {
       StoreRun run = StoreRun.ofTwelveRows(seed);
       assertEquals(List.of("group alone", "group 2 of 3", "async alone", "mmap alone"), picks(run));
@@ -24,7 +29,8 @@ class ChoicesTest {
           .all()
           .forEach(it ->
               assertTrue(
-                  it.line().length() <= 80 && it.line().matches(".*, take .*: [0-9.]+× .* rate."),
+                  it.headline().length() < 80
+                      && it.line().matches(".*, use .*: [0-9.]+× .*95% CI [0-9.]+-[0-9.]+.."),
                   it.line()));
     }
   }
@@ -36,7 +42,7 @@ class ChoicesTest {
         new StoreRun()
             .add("group", 1, 1, fast)
             .add("sync", 1, 1, LongStream.of(fast).map(it -> it * 74 / 100).toArray());
-    assertFalse(slower.text().contains("not told apart"), slower.text());
+    assertEquals(List.of(), slower.answers().all().getFirst().picks().getFirst().notToldApart());
     StoreRun alike =
         new StoreRun()
             .add("group", 1, 1, fast)
@@ -45,7 +51,7 @@ class ChoicesTest {
                 1,
                 1,
                 LongStream.of(fast).map(it -> it + (it % 4_000 == 0 ? 900 : -900)).toArray());
-    assertTrue(alike.text().contains("not told apart"), alike.text());
+    assertTrue(alike.text().contains("About as fast"), alike.text());
   }
 
   @Test
@@ -63,7 +69,8 @@ class ChoicesTest {
     StoreRun run = StoreRun.ofTwelveRows(1);
     run.losses.add(StoreRun.loss("group", 3, 2, StoreLoss.Failure.POWER, "lost a put"));
     assertEquals(List.of("group alone", "group 3 of 5"), picks(run).subList(0, 2));
-    assertTrue(run.text().contains("the guarantee of group 2 of 3 does not hold"), run.text());
+    assertTrue(
+        run.text().contains("the guarantee of group on 2 of 3 replicas does not hold"), run.text());
   }
 
   @Test
@@ -89,8 +96,74 @@ class ChoicesTest {
   @Test
   void shouldNotChooseAQuorumThatLosesPutsInOneReboot() {
     StoreRun run = new StoreRun().add("mmap", 3, 2, 90_000, 90_000);
-    assertFalse(run.text().contains("machine loss"), run.text());
+    assertFalse(run.text().contains("one machine matters"), run.text());
     run.add("mmap", 4, 3, 10_000, 10_000);
-    assertTrue(run.text().contains("only a machine loss, take mmap 3 of 4"), run.text());
+    assertTrue(run.text().contains("one machine matters, use mmap on 3 of 4"), run.text());
+  }
+
+  @Test
+  void shouldNotLetOneOutlierTurnAFactorOfTwoIntoATie() { // the windows of a real run
+    StoreRun run =
+        new StoreRun()
+            .add("group", 1, 1, 87_772, 87_990, 78_192, 111_281, 99_303, 115_039)
+            .add("async", 1, 1, 270_824, 260_675, 235_592, 64_868, 287_796, 237_176);
+
+    assertTrue(run.text().contains("of writes, use async:"), run.text());
+    assertEquals(List.of(), run.answers().undecided());
+  }
+
+  @Test
+  void shouldNeverPlainlyRecommendTheSlowerRowForLackOfEvidence() {
+    int noisy = 0;
+    for (int seed = 0; seed < 60; seed++) {
+      Random random = new Random(seed);
+      StoreRun run =
+          new StoreRun()
+              .add("group", 1, 1, random.longs(6, 50_000, 150_000).toArray())
+              .add("async", 1, 1, random.longs(6, 30_000, 250_000).toArray());
+      Answers answers = run.answers();
+      List<Tradeoff> rows = run.tradeoffs().getFirst().rows();
+      if (!answers.undecided().isEmpty()
+          && rows.getLast().perSecond() > rows.getFirst().perSecond()) {
+        noisy++;
+        assertEquals("consider", answers.all().getLast().verb(), "seed=" + seed);
+        assertTrue(answers.notes().stream().anyMatch(it -> it.startsWith("Too noisy to say")));
+      }
+    }
+    assertTrue(noisy > 20, "noisy=" + noisy);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"105, async, 1", "120, mmap, 2"})
+  void shouldRiskMoreOnlyForAGainThatMattersAndSayTheSameOnlyOnce(
+      long percent, String last, int lines) {
+    long[] rates = {200_000, 230_000, 190_000, 210_000, 220_000, 205_000};
+    StoreRun run =
+        new StoreRun()
+            .add("async", 1, 1, rates)
+            .add("mmap", 1, 1, LongStream.of(rates).map(it -> it * percent / 100).toArray());
+
+    assertEquals(List.of("async", last), picks(run));
+    assertEquals(
+        lines, run.text().lines().filter(line -> line.contains(" use ")).count(), run.text());
+    assertEquals(lines == 1, run.text().contains("About as fast as async: mmap"), run.text());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "run | nothing",
+        "--dir,my disk | nothing --dir 'my disk'",
+        "--dir=<target> | nothing --dir DIR"
+      })
+  void shouldSuggestAnObjectiveThatThisDiskCanMeet(String command, String end) {
+    Tradeoff row =
+        new StoreRun().add("group", 1, 1, 9_000).tradeoffs().getFirst().rows().getFirst();
+
+    assertEquals(
+        Optional.of("ackmark tune --slo 'p99<20ms' --rate 2k/s --lose " + end),
+        TuneHint.command(Samples.run().withCommand(List.of(command.split(","))), row));
   }
 }

@@ -37,7 +37,7 @@ class FollowerSyncsTest {
   private static final Finding DURABLE = Samples.durableSyncs();
   private static final Finding DROPPED =
       new Finding("D14", Severity.WARNING, "syncs end early", "nobarrier", "mount it again");
-  private static final String TAKE = ", take group 2 of 3 synced";
+  private static final String TAKE = ", use group on 2 of 3 replicas (synced)";
 
   @Test
   void shouldRecommendASettingIfAllHostsSync() {

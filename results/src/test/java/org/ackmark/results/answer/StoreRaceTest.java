@@ -56,7 +56,7 @@ class StoreRaceTest {
                 rates("commit", "group", 100_000, 100_000)));
     assertEquals(
         "With 1,000 keys and 64 writers, the store on group makes 60,000 puts/s: 1.50 times"
-            + " (not told apart) those of rocksdb, the fastest other store that was measured, and"
+            + " (not significant) those of rocksdb, the fastest other store that was measured, and"
             + " 0.60 times the commits of its bare log.",
         race.answer().orElseThrow());
     assertTrue(race.tellsAll());
@@ -73,7 +73,7 @@ class StoreRaceTest {
         of("store-reopen", "group", Guarantee.POWER_LOSS, 0).metric(StoreRace.REOPEN_NS, 1.0).ok();
     StoreRace race =
         race(List.of(rates("store-put", "group", 50, 50), List.of(disturbed, reopened)));
-    assertTrue(race.answer().orElseThrow().contains("0.50 times (not told apart) the commits"));
+    assertTrue(race.answer().orElseThrow().contains("0.50 times (not significant) the commits"));
   }
 
   @Test

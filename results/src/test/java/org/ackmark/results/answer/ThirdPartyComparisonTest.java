@@ -49,7 +49,7 @@ class ThirdPartyComparisonTest {
         64 callbacks  artemis    100,000  group      150,000   ?1.50
         64 callbacks  artemis    100,000  sync         5,000  ?0.050
         1 platform    artemis      5,000  group        4,000   ?0.80
-        ? Not told apart: the 95 % interval of the ratio includes 1, or there are too few undisturbed
+        ? Not significant: the 95 % interval of the ratio includes 1, or there are too few undisturbed
         measurements.
         """,
         text("artemis", "rocksdb"));
@@ -65,7 +65,7 @@ class ThirdPartyComparisonTest {
     }
 
     assertTrue(text("artemis").contains(" ?1.20\n"), text("artemis"));
-    assertTrue(text("artemis").contains("  2.40\n? Not told apart"), text("artemis"));
+    assertTrue(text("artemis").contains("  2.40\n? Not significant"), text("artemis"));
   }
 
   @Test

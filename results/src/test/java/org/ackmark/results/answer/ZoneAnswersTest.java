@@ -56,7 +56,7 @@ class ZoneAnswersTest {
   void noiseDoesNotMoveTheLeader() {
     add(2, "far", null, 2_000_000L, 1_900, 2_300);
     add(2, "near", null, 1_000_000L, 2_000, 2_600);
-    assertSays("in emulated zones, with 16 writers, take the leader in near");
+    assertSays("in emulated zones, with 16 writers, use the leader in near");
     assertSays("In far: p50 2.10 ms, 0.9 times as long; not clearly slower in every block");
     assertSays("not measured; --failures zone");
   }
@@ -72,7 +72,7 @@ class ZoneAnswersTest {
   void shortRoundTripDoesNotHideANarrowLink() {
     add(2, "far", null, 2_000_000L, 2_200, 2_300);
     add(2, "near", null, 1_000_000L, 9_000, 9_100);
-    assertSays("take the leader in far");
+    assertSays("use the leader in far");
     assertFalse(answer().contains("ranked by round-trip time"), answer());
   }
 

@@ -40,7 +40,7 @@ class TradeoffPictureTest {
     assertTrue(
         advised.contains("group 2 of 3") && !advised.contains("sync alone"), advised.toString());
     assertEquals(advised, Set.copyOf(page.rowsMarked("picked")));
-    answers.all().forEach(answer -> assertTrue(page.unfolded().contains(answer.line())));
+    answers.merged().forEach(answer -> assertTrue(page.unfolded().contains(answer.line())));
     assertEquals(
         Wrapping.unbroken(answers.headline().orElseThrow()),
         page.byId("results").orElseThrow().getTextContent());

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,8 +34,8 @@ class PairedRatioTest {
 
   @Test
   void shouldNotPushTheIntervalsOutOfATableIfOneIsWide() {
-    assertEquals("±99%", new PairedRatio(1, 0.5, 1.99, 3, false).plusMinus());
-    assertEquals("wide", new PairedRatio(1, 0.5, 1.995, 3, false).plusMinus());
+    assertEquals("±99%", new RateInterval(1, 0.5, 1.99, 3).plusMinus());
+    assertEquals("wide", new RateInterval(1, 0.5, 1.996, 3).plusMinus());
   }
 
   @Test
@@ -44,5 +45,21 @@ class PairedRatioTest {
     assertFalse(PairedRatio.of(Map.of(0, 1.2, 1, 1.2), base).orElseThrow().toldApart());
     assertFalse(PairedRatio.of(Map.of(0, 0.3, 1, 9.0), base).orElseThrow().toldApart());
     assertEquals(Optional.empty(), PairedRatio.of(Map.of(2, 9.0), base));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 6, 8, 24})
+  void shouldRarelyMissTheTrueRate(int blocks) {
+    Random random = new Random(blocks);
+    int misses = 0;
+    for (int run = 0; run < 1_000; run++) {
+      RateInterval rate =
+          RateInterval.of(
+              DoubleStream.generate(() -> 3 * Math.exp(0.2 * random.nextGaussian()))
+                  .limit(blocks)
+                  .toArray());
+      misses += rate.low() > 3 || rate.high() < 3 ? 1 : 0;
+    }
+    assertTrue(misses > 15 && misses < 70, "misses=" + misses);
   }
 }

@@ -39,12 +39,12 @@ class MixedTableTest {
   void shouldGiveEachRowItsQuorumAndItsOwnLossInAnyOrderOfMeasuring() {
     for (int seed = 0; seed < 8; seed++) {
       String text = StoreRun.ofTwelveRows(seed).text();
-      assertRow(text, "sync alone \\S+ 1× base 3.00 ms 150 µs none none 0");
-      assertRow(text, "group 2 of 3 \\S+ \\S+× ±\\d+% 3.00 ms 450 µs none none 1");
-      assertRow(text, "async alone .* none 20 ms/4096 0");
+      assertRow(text, "sync none \\S+ ±\\d+% 1× 3.00 ms 150 µs none none 0");
+      assertRow(text, "group 2 of 3 \\S+ ±\\d+% \\S+× 3.00 ms 450 µs none none 1");
+      assertRow(text, "async none .* none 20 ms/4096 0");
       assertRow(text, "mmap 3 of 5 .* 750 µs none unbounded 0");
       assertRow(text, "group 3 of 5 .* none none 2");
-      assertTrue(text.lines().count() <= 35, text);
+      assertTrue(text.lines().count() <= 40, text);
       assertTrue(text.lines().allMatch(line -> line.length() <= 80), text);
       assertEquals(1, text.lines().filter(line -> line.contains("share this machine")).count());
     }
@@ -55,7 +55,7 @@ class MixedTableTest {
     StoreRun run = StoreRun.ofTwelveRows(1);
     run.losses.removeIf(loss -> !loss.alone());
     assertRow(run.text(), "group 2 of 3 .* untested. untested. untested.");
-    assertRow(run.text(), "To survive a machine loss too, consider .*");
+    assertRow(run.text(), "To also survive a machine failure, consider .*");
   }
 
   @Test
@@ -67,7 +67,7 @@ class MixedTableTest {
             .add("async", 1, 1, 900_000)
             .add("async", 3, 2, LongStream.range(0, 6).map(i -> 1_500_000 + i).toArray())
             .text();
-    assertRow(text, "async 2 of 3 1.50M 14000× ±.* 450 µs none 20 ms/4096.? 0");
+    assertRow(text, "async 2 of 3 1.50M ±1% 14000× .* 450 µs none 20 ms/4096.? 0");
   }
 
   @Test
@@ -113,7 +113,9 @@ class MixedTableTest {
           StoreRun.window(StoreRun.point("sync", 1, 1, 64), 0, 200)
               .conditions(new Conditions(null, null, lostPercent))
               .ok());
-      assertEquals(lostPercent > 5, run.text().contains("hypervisor"), run.text());
+      String verbose = ResultTable.of(run.observations).render(TableStyle.plain());
+      assertEquals(lostPercent > 5, verbose.contains("hypervisor"), verbose);
+      assertFalse(run.text().contains("hypervisor"), run.text());
     }
   }
 
@@ -202,5 +204,29 @@ class MixedTableTest {
     assertTrue(
         text.lines().anyMatch(line -> line.strip().replaceAll(" +", " ").matches(pattern)),
         pattern + " in\n" + text);
+  }
+
+  @Test
+  void shouldNotGiveASteadyRowTheNoiseOfTheFirstRow() {
+    String text =
+        new StoreRun()
+            .add("sync", 1, 1, 3_000, 6_000, 4_000, 7_000, 3_500, 6_500)
+            .add("async", 1, 1, 99_000, 101_000, 98_000, 102_000, 100_000, 100_000)
+            .text();
+
+    assertRow(text, "async 100,000 ±2% .*");
+    assertRow(text, "sync 5,000 (±[5-9]\\d%|wide) .*");
+  }
+
+  @Test
+  void shouldKeepARowThatRanWithoutEpollAndNameTheRemedy() {
+    StoreRun run = new StoreRun().add("group", 1, 1, 100);
+    assertFalse(run.text().contains("TMPDIR"));
+
+    run.observations.add(
+        StoreRun.window(StoreRun.point("group", 3, 2, 64), 0, 90)
+            .metric(Metric.WITHOUT_EPOLL, 1)
+            .ok());
+    assertTrue(run.text().contains("TMPDIR"), run.text());
   }
 }

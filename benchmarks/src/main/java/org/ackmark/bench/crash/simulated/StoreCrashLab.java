@@ -43,7 +43,7 @@ public record StoreCrashLab(long seed) {
 
   // On two cores, in a JVM that has not compiled the code.
   private static final long CONTROLS_NS = 3_000_000_000L;
-  private static final long REPLICA_NS = 250_000_000;
+  private static final long REPLICA_NS = 480_000_000;
 
   /**
    * A run scales one limit down and lifts the other, which would hide that the first is ignored.

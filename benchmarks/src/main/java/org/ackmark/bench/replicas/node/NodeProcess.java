@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import org.ackmark.bench.process.Heap;
 import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.quorum.net.NodeId;
 
@@ -81,7 +82,9 @@ public final class NodeProcess implements AutoCloseable {
       NodeId node, List<String> prefix, InetSocketAddress address, Path directory, String secret)
       throws IOException {
     List<String> words = new ArrayList<>(prefix);
-    words.addAll(JavaCommand.of(JavaCommand.inherited(), PROGRAM, List.of()));
+    List<String> flags = new ArrayList<>(JavaCommand.inherited());
+    flags.add(Heap.ofFollower().size()); // instead of its leader's
+    words.addAll(JavaCommand.of(flags, PROGRAM, List.of()));
     words.addAll(List.of("quorum", "node", "--id", Integer.toString(node.number())));
     words.addAll(List.of("--listen", address.getHostString() + ":" + address.getPort()));
     words.addAll(List.of("--end-with-input", "--dir", directory.toString()));

@@ -14,15 +14,15 @@ import org.ackmark.results.tradeoff.Sustained;
 import org.ackmark.results.tradeoff.Sustained.Interval;
 import org.ackmark.results.tradeoff.Tradeoff;
 
-/** Plots the rate over time of the rows that ran for some seconds on end. */
+/** Plots the rate over time of the rows that had a sustained run. */
 final class SustainedChart extends Chart<Tradeoff> {
   private static final double HEIGHT = 300;
-  private static final double NAMES = 110;
+  private static final double NAMES = 170;
 
   SustainedChart() {
     super(
         "sustained",
-        "Does the rate last?",
+        "Does the throughput last?",
         "Each line is a row that ran without a pause, with snapshots and a cleaned log.");
   }
 
@@ -32,7 +32,7 @@ final class SustainedChart extends Chart<Tradeoff> {
         ? List.of()
         : run.tradeoffs().stream()
             .flatMap(it -> it.rows().stream())
-            .filter(row -> row.ranOnEnd() && row.sustained().intervals().size() > 1)
+            .filter(row -> row.hasSustainedRun() && row.sustained().intervals().size() > 1)
             .toList();
   }
 
@@ -40,15 +40,15 @@ final class SustainedChart extends Chart<Tradeoff> {
   public String message(List<Tradeoff> rows) {
     return rows.stream()
         .filter(row -> row.fall() != null)
-        .map(row -> row.name() + " fell " + row.fall().words())
+        .map(row -> "The throughput of " + row.title() + " dropped " + row.fall().words())
         .findFirst()
-        .orElse("No row that ran on end fell clearly below its short windows");
+        .orElse("No drop in throughput was confirmed under sustained load");
   }
 
   @Override
   public Columns<Interval> numbers(Tradeoff row) {
     return Columns.of(row.sustained().intervals())
-        .text("row", _ -> row.name())
+        .text("row", _ -> row.title())
         .number("from", it -> Quantities.time(it.startNs()))
         .number("puts/s", it -> Quantities.rate(it.perSecond()));
   }
@@ -64,10 +64,10 @@ final class SustainedChart extends Chart<Tradeoff> {
     for (Tradeoff row : rows) {
       List<Spot> spots = new ArrayList<>();
       for (Interval interval : row.sustained().intervals()) {
-        String tooltip = row.name() + ": " + Quantities.rate(interval.perSecond());
+        String tooltip = row.title() + ": " + Quantities.rate(interval.perSecond());
         spots.add(new Spot(interval.startNs() / 1e9, interval.perSecond(), false, tooltip));
       }
-      plot.line(row.name(), new SeriesStyle(rows.indexOf(row)), "", spots);
+      plot.line(row.title(), new SeriesStyle(rows.indexOf(row)), "", spots);
     }
     plot.names();
   }

@@ -1,0 +1,156 @@
+package org.ackmark.bench.run;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.ackmark.bench.machine.CompilerTime;
+import org.ackmark.bench.profile.Point;
+import org.ackmark.bench.profile.Profile;
+import org.ackmark.bench.session.Recording;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Status;
+import org.ackmark.results.answer.Answers;
+import org.ackmark.results.crash.Losses;
+import org.ackmark.results.crash.ReplicaLosses;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.report.RunSections;
+import org.ackmark.results.tradeoff.LossEvidence;
+import org.ackmark.results.tradeoff.Sustained;
+import org.ackmark.results.tradeoff.Tiebreak;
+import org.ackmark.results.tradeoff.Tradeoff;
+import org.ackmark.results.tradeoff.Tradeoffs;
+
+/**
+ * Measures single rows of the main table after the blocks, for {@link TiebreakRounds} and {@link
+ * SustainedRows}. The methods block. Not thread-safe.
+ */
+final class FollowUp {
+  /** A window is tried so often while the compiler or another program disturbs it. */
+  private static final int MAX_ATTEMPTS = 3;
+
+  private static final long COMPILER_POLL_NS = 50_000_000;
+  private static final int MAX_COMPILER_POLLS = 40;
+
+  private final ObservationRunner runner;
+  private final Rehearsal rehearsal;
+  private final DiskSpeed disk;
+  private final Deadline deadline;
+  private final List<Observation> blocks;
+  private int number;
+
+  /** The rows of the main table that can be measured again, and the recommendations so far. */
+  record Standing(List<Tradeoff> rows, Answers answers) {}
+
+  FollowUp(
+      ObservationRunner runner,
+      Rehearsal rehearsal,
+      DiskSpeed disk,
+      Deadline deadline,
+      List<Observation> blocks) {
+    this.runner = runner;
+    this.rehearsal = rehearsal;
+    this.disk = disk;
+    this.deadline = deadline;
+    this.blocks = blocks;
+    // A resumed run may still measure the blocks that --time has left out.
+    int unused =
+        blocks.stream().mapToInt(Observation::block).max().orElse(0) + 2 * profile().blocks();
+    this.number =
+        stored(recording().results()).mapToInt(Observation::block).reduce(unused, Math::max);
+  }
+
+  /** Returns the windows that have followed the blocks of a run. */
+  static Stream<Observation> stored(RunDirectory run) {
+    return Stream.concat(
+        Tiebreak.in(run.path()).windows().stream(),
+        Sustained.in(run.path()).stream()
+            .flatMap(it ->
+                Stream.concat(
+                    Stream.of(it.window()), it.repeats().stream().map(Sustained.Repeat::window))));
+  }
+
+  Recording recording() {
+    return runner.recording();
+  }
+
+  Profile profile() {
+    return runner.profile();
+  }
+
+  /** Evaluates all results so far, and waits until that has left this JVM's compiler idle again. */
+  Standing standing() throws InterruptedException {
+    RunDirectory results = recording().results();
+    LossEvidence evidence =
+        new LossEvidence(Losses.unknown(), ReplicaLosses.NONE, results.findings());
+    // Only the rates matter here, and reading the histograms would take longer than a window.
+    List<Observation> rates = blocks.stream().map(it -> it.withHistogram(null)).toList();
+    RunSections soFar = RunSections.of(recording().run(), rates, evidence, results.path());
+    List<Tradeoff> rows =
+        Tradeoffs.main(soFar.tradeoffs()).stream()
+            .flatMap(table -> table.rows().stream())
+            .filter(row -> row.perSecond() != null && profile().limits().sustains(point(row)))
+            .toList();
+    awaitOwnCompiler();
+    return new Standing(rows, soFar.answers());
+  }
+
+  private static void awaitOwnCompiler() throws InterruptedException {
+    for (int poll = 0; poll < MAX_COMPILER_POLLS; poll++) {
+      CompilerTime before = CompilerTime.ofThisJvm();
+      TimeUnit.NANOSECONDS.sleep(COMPILER_POLL_NS);
+      if (CompilerTime.ofThisJvm().since(before).runningNs() < COMPILER_POLL_NS / 4) {
+        return;
+      }
+    }
+  }
+
+  /** Returns a block number that no window has yet. */
+  int nextNumber() {
+    return ++number;
+  }
+
+  /** Returns whether a step of this length still fits into {@code --time}. */
+  boolean hasTimeFor(double stepNs) {
+    return deadline.allows(stepNs);
+  }
+
+  /** Returns about how long a window takes, with all that surrounds it. */
+  double costNs(Tradeoff row, long windowNs) {
+    return new WindowCost(point(row), runner.arms().reuse(), disk).rehearsedNs((double) windowNs);
+  }
+
+  /** Returns a window, which may have failed or be disturbed; empty if there is no time for it. */
+  Optional<Observation> measure(Tradeoff row, long windowNs, int block)
+      throws IOException, InterruptedException {
+    PlannedObservation subject = PlannedObservation.followUp(point(row), block);
+    Observation window = null;
+    for (int attempt = 0; attempt < MAX_ATTEMPTS && hasTimeFor(costNs(row, windowNs)); attempt++) {
+      rehearsal.precede(subject);
+      window =
+          runner.followUp(
+              subject, windowNs, row.nearsDiskLimit() && windowNs > profile().limits().timeNs());
+      recording().throwIfStopped();
+      if (window.status() == Status.FAILED) {
+        recording().console().overwrite("");
+        recording()
+            .console()
+            .notes()
+            .println(row.title() + " failed when it was measured again: " + window.why());
+      }
+      if (window.status() == Status.FAILED
+          || (Sustained.doubt(window).isEmpty() && (attempt > 0 || !window.cold()))) {
+        break;
+      }
+    }
+    return Optional.ofNullable(window);
+  }
+
+  Point point(Tradeoff row) {
+    return profile().points().stream()
+        .filter(it -> PlannedObservation.followUp(it, 0).resultPoint().equals(row.point()))
+        .findFirst()
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,98 @@
+package org.ackmark.results.table;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Replication;
+import org.ackmark.results.summary.Summary;
+import org.ackmark.results.tradeoff.Tradeoff;
+
+/** Explains the store's table to a reader who has not seen the manual. Pure. */
+public final class TableKey {
+  private static final Map<String, String> LOGS =
+      Map.of(
+          "sync", "one fsync per put",
+          "group", "one fsync for all waiting puts",
+          "async", "fsync in the background",
+          "mmap", "memory-mapped file, no fsync");
+
+  private TableKey() {}
+
+  /**
+   * Returns a sentence on what the four main logs do; empty unless the rows are puts on some of
+   * them.
+   */
+  public static Optional<String> logs(List<Tradeoff> rows) {
+    String meanings =
+        rows.stream()
+            .filter(TableKey::isPut)
+            .map(row -> row.point().variant())
+            .distinct()
+            .filter(LOGS::containsKey)
+            .map(log -> log + " = " + LOGS.get(log))
+            .collect(Collectors.joining("; "));
+    return meanings.isEmpty() ? Optional.empty() : Optional.of("log: " + meanings + ".");
+  }
+
+  /** Returns a line for each of these columns that needs one; none unless the rows are puts. */
+  static List<String> lines(List<Tradeoff> rows, List<String> heads) {
+    if (rows.stream().noneMatch(TableKey::isPut)) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>(logs(rows).stream().toList());
+    rows.stream()
+        .filter(row -> Replication.of(row.point()).isPresent())
+        .findFirst()
+        .ifPresent(row ->
+            lines.add(
+                "quorum %1$s: a put is acknowledged when %1$s replicas have it."
+                    .formatted(row.quorum())));
+    String noun =
+        rows.stream().allMatch(row -> row.summary().trusted())
+            ? "undisturbed measurement"
+            : "measurement";
+    lines.add("puts/s: the median of %s of %s.".formatted(used(rows, noun), window(rows)));
+    if (heads.contains("ratio")) {
+      lines.add("ratio: throughput relative to the first row, compared round by round.");
+    }
+    if (heads.contains("power loss")) {
+      lines.add("puts lost: acknowledged ones, if all replicas fail at once (from crash tests).");
+    }
+    if (heads.contains("machines may fail")) {
+      lines.add("machines may fail: how many can die or reboot at once without losing a put.");
+    }
+    return lines;
+  }
+
+  static boolean isPut(Tradeoff row) {
+    return row.point().benchmark().equals("store-put");
+  }
+
+  /** Returns how many windows the rows use, such as {@code 5 to 6 blocks}. */
+  static String used(List<Tradeoff> rows, String noun) {
+    IntSummaryStatistics used =
+        rows.stream().mapToInt(row -> row.summary().used()).summaryStatistics();
+    return (used.getMin() < used.getMax() ? used.getMin() + " to " : "")
+        + Quantities.count(used.getMax(), noun);
+  }
+
+  /** The rate of a store depends on how long it has run. A window includes its last sync. */
+  private static String window(List<Tradeoff> rows) {
+    long[] ns =
+        rows.stream()
+            .filter(row -> row.point().writers() == rows.getLast().point().writers())
+            .flatMap(row -> Summary.used(row.observations()).stream())
+            .mapToLong(Observation::durationNs)
+            .sorted()
+            .toArray();
+    return Quantities.exactTime(
+        BigDecimal.valueOf(ns[ns.length / 2]).round(new MathContext(2)).longValue());
+  }
+}
