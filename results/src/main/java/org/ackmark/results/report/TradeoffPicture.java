@@ -223,7 +223,11 @@ final class TradeoffPicture {
         table.rows().stream().anyMatch(row -> row.interval() != null)
             ? "The line on a bar is the rate's 95% confidence interval."
             : "",
-        table.reference() == null ? "" : "Ratios are to " + table.reference() + ".",
+        table.rows().stream()
+            .filter(Tradeoff::isReference)
+            .map(row -> "Ratios are to " + row.title() + ".")
+            .findFirst()
+            .orElse(""),
         "Losses are of acknowledged %ss%s."
             .formatted(operation, bounded ? ", limits in time/" + operation + "s" : ""),
         names.replicated()
