@@ -39,7 +39,7 @@ final class RunClock {
             ? Long.MAX_VALUE
             : plan.deadlineNs()
                 - plan.laterStagesNs()
-                - plan.marginNs()
+                - TimeLimit.reserveNs(plan)
                 - LAUNCH_NS
                 - RunPlan.END_NS,
         clockNs);

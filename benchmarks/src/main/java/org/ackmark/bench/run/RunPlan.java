@@ -37,7 +37,6 @@ import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.GateQuestion;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.Finalists;
-import org.ackmark.results.stats.Bisection;
 import org.ackmark.results.stats.SequentialMean;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.wal.spi.LogProvider;
@@ -65,12 +64,7 @@ record RunPlan(
   /** Unless the user limits the time of a comparison, it suffices for about so many blocks. */
   private static final int DEFAULT_BLOCKS = 20;
 
-  /** With fewer, a single outlier would widen an interval. */
-  private static final int MIN_PLANNED_BLOCKS = 5;
-
   private static final int MAX_BLOCKS = 1_000;
-
-  private static final long MIN_WINDOW_NS = 100_000_000;
 
   /** A wider margin is decided by the few sets of JVMs that any verdict needs. */
   private static final double FINE_MARGIN_PERCENT = 5;
@@ -185,56 +179,17 @@ record RunPlan(
     int perJvm = fine && armsCanKeepJvms() ? BLOCKS_PER_JVM : 1;
     GateQuestion asked = new GateQuestion(marginPercent, timeLimitNs, perJvm);
     long fitting = (perJvm + Math.min(3, profile.points().size())) * timeLimitNs / blockNs();
-    Profile longer =
+    int blocks =
         asked.isSequential()
-            ? profile.withBlocks(
-                Math.clamp(fitting, SequentialMean.MIN_VALUES * perJvm, MAX_BLOCKS))
-            : profile;
-    return new RunPlan(
-        session, longer, schedule(longer, schedule.seed(), arms, builds), arms, builds, asked, 0);
+            ? Math.clamp(fitting, SequentialMean.MIN_VALUES * perJvm, MAX_BLOCKS)
+            : profile.blocks();
+    return withBlocks(blocks).withQuestion(asked);
   }
 
-  /**
-   * Returns a copy with the longest windows that fit into this time, which becomes its deadline.
-   */
-  RunPlan lasting(long timeNs) {
-    long shortestNs = withWindow(MIN_WINDOW_NS).estimate().timeNs() + marginNs();
-    if (timeNs < shortestNs) {
-      throw new UsageException(
-          "--time is too short: these rows need %s; give more, or choose fewer with --variant or --quorum"
-              .formatted(Quantities.duration(shortestNs)));
-    }
-    int tooMany =
-        Bisection.first(
-            2,
-            (int) (timeNs / MIN_WINDOW_NS),
-            steps -> withWindow(steps * MIN_WINDOW_NS).estimate().timeNs() + marginNs() > timeNs);
-    return withWindow((tooMany - 1) * MIN_WINDOW_NS).withDeadlineNs(timeNs);
-  }
-
-  /**
-   * Returns a deadline's reserve for the crash tests, whose fixed work takes longer on a slower
-   * CPU.
-   */
-  long marginNs() {
-    return laterStagesNs() / 3;
-  }
-
-  /** Returns a copy with fewer blocks if this time is short, because very short windows mislead. */
-  RunPlan withBlocksFor(long timeNs) {
-    if (profile.blocks() <= MIN_PLANNED_BLOCKS || estimate().timeNs() + marginNs() <= timeNs) {
-      return this;
-    }
-    Profile fewer = profile.withBlocks(profile.blocks() - 1);
-    return withProfile(fewer)
-        .withSchedule(schedule(fewer, schedule.seed(), arms, builds))
-        .withBlocksFor(timeNs);
-  }
-
-  private RunPlan withWindow(long windowNs) {
-    Limits limits = profile.limits();
-    long sustainNs = (long) (limits.sustainNs() * Math.max(1, (double) windowNs / limits.timeNs()));
-    return withProfile(profile.withLimits(limits.withTimeNs(windowNs).withSustainNs(sustainNs)));
+  /** Returns a copy with so many blocks, in an order from the same seed. */
+  RunPlan withBlocks(int blocks) {
+    Profile changed = profile.withBlocks(blocks);
+    return withProfile(changed).withSchedule(schedule(changed, schedule.seed(), arms, builds));
   }
 
   /** A fixed warm-up would save no time, and a recovery needs a cold JVM. */

@@ -69,7 +69,8 @@ record RunPlanner(
       if (options.time == null) {
         return plan;
       }
-      return (choosesBlocks(name) ? plan : plan.withBlocksFor(options.time)).lasting(options.time);
+      TimeLimit limit = new TimeLimit(options.time);
+      return limit.fitWindows(choosesBlocks(name) ? plan : limit.fitBlocks(plan));
     }
     boolean fixed =
         choosesBlocks(name) || !plan.profile().showsResults() || plan.profile().finalists() > 0;

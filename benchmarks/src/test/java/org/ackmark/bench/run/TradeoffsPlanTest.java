@@ -80,14 +80,14 @@ class TradeoffsPlanTest {
   @Test
   void shouldFillTheGivenTimeWithLongerWindowsInTheSameSpace() {
     long timeNs = Duration.ofMinutes(30).toNanos();
-    RunPlan longer = plan("workloads.snapshots=auto").lasting(timeNs);
+    RunPlan longer = new TimeLimit(timeNs).fitWindows(plan("workloads.snapshots=auto"));
     assertEquals((double) timeNs, (double) longer.estimate().timeNs(), 0.02 * timeNs);
     assertTrue(longer.profile().limits().timeNs() > 10 * plan().profile().limits().timeNs());
     assertEquals(plan().neededBytes(), longer.neededBytes());
     assertEquals(plan().neededBytes(), plan("observation.bytes=2GiB").neededBytes());
     assertTrue(plan().neededBytes() < 4L << 30);
     assertTrue(plan("observation.bytes=2GiB", "observation.sustain=0s").neededBytes() > 5L << 30);
-    assertThrows(UsageException.class, () -> plan().lasting(1_000_000_000));
+    assertThrows(UsageException.class, () -> new TimeLimit(1_000_000_000).fitWindows(plan()));
   }
 
   @Test
@@ -103,7 +103,8 @@ class TradeoffsPlanTest {
   @Test
   void shouldNotShortenTheSustainedRunWithTheWindows() {
     long timeNs = Duration.ofMinutes(3).toNanos();
-    Profile shorter = plan().withBlocksFor(timeNs).lasting(timeNs).profile();
+    Profile shorter =
+        new TimeLimit(timeNs).fitWindows(new TimeLimit(timeNs).fitBlocks(plan())).profile();
 
     assertEquals(5, shorter.blocks());
     assertTrue(shorter.limits().timeNs() < plan().profile().limits().timeNs());
@@ -130,7 +131,7 @@ class TradeoffsPlanTest {
 
   @Test
   void shouldBeginNoBlockThatWouldEndAfterTheDeadline() {
-    RunPlan limited = plan().lasting(Duration.ofMinutes(5).toNanos());
+    RunPlan limited = new TimeLimit(Duration.ofMinutes(5).toNanos()).fitWindows(plan());
 
     assertEquals(8, blocksOf(Duration.ofSeconds(20), limited));
     assertEquals(3, blocksOf(Duration.ofSeconds(70), limited));
@@ -152,7 +153,7 @@ class TradeoffsPlanTest {
 
   @Test
   void shouldRefuseADeadlineThatThisDiskCannotMeet() {
-    RunPlan limited = plan().lasting(Duration.ofMinutes(4).toNanos());
+    RunPlan limited = new TimeLimit(Duration.ofMinutes(4).toNanos()).fitWindows(plan());
     Deadline deadline = RunClock.deadline(limited, () -> 0);
     Floors floors = new Floors(List.of());
 
