@@ -29,6 +29,9 @@ public record Answers(List<Answer> all, List<String> notes, String nextCommand) 
   static final Answers NONE = new Answers(List.of(), List.of(), null);
   private static final int INDENT = 4;
 
+  /** Released programs find the suggested command among the notes, after these words. */
+  private static final String COMMAND_NOTE = "For your own load: ";
+
   public Answers {
     all = List.copyOf(all);
     notes = List.copyOf(notes);
@@ -65,6 +68,9 @@ public record Answers(List<Answer> all, List<String> notes, String nextCommand) 
             AnswerJudge.of(run.status(), evidence.findings())));
     all.stream().flatMap(it -> it.doubt().stream()).distinct().forEach(notes::add);
     notes.addAll(ofLogs.notes);
+    if (ofLogs.nextCommand != null) {
+      notes.add(COMMAND_NOTE + ofLogs.nextCommand);
+    }
     return new Answers(all, notes, ofLogs.nextCommand);
   }
 
@@ -105,6 +111,11 @@ public record Answers(List<Answer> all, List<String> notes, String nextCommand) 
     return merged;
   }
 
+  /** Returns the notes for an output that shows {@link #nextCommand} by itself. */
+  public List<String> notesWithoutCommand() {
+    return notes.stream().filter(note -> !note.startsWith(COMMAND_NOTE)).toList();
+  }
+
   /** Returns the first choice as a sentence; empty if no row was chosen. */
   public Optional<String> headline() {
     return all.stream().filter(it -> it.price() != null).map(it -> it.headline() + ".").findFirst();
@@ -124,7 +135,7 @@ public record Answers(List<Answer> all, List<String> notes, String nextCommand) 
       text.strong(lines.getFirst());
       lines.stream().skip(1).forEach(line -> text.beside(" ".repeat(INDENT), line));
     }
-    notes.forEach(text::paragraph);
+    notesWithoutCommand().forEach(text::paragraph);
     if (nextCommand != null) {
       text.paragraph(NEXT).line(" ".repeat(INDENT) + nextCommand);
     }

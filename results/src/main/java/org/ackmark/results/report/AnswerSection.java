@@ -48,7 +48,7 @@ final class AnswerSection {
                 .text(Wrapping.unbroken(answers.merged().get(i).line())));
       }
       opening.add(list);
-      answers.notes().forEach(note -> opening.add(Html.text("p", "quiet", note)));
+      answers.notesWithoutCommand().forEach(note -> opening.add(Html.text("p", "quiet", note)));
       if (answers.nextCommand() != null) {
         opening.add(
             Html.text("p", "quiet", Answers.NEXT + " ")

@@ -18,6 +18,7 @@ import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Samples;
 import org.ackmark.results.Status;
+import org.ackmark.results.answer.Answers;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.files.RunDirectory;
@@ -328,5 +329,17 @@ class FallTest {
     }
     assertEquals(List.of(), sections().answers().undecided());
     assertEquals(99_500, row("group").perSecond());
+  }
+
+  @Test
+  void shouldKeepTheSuggestedCommandAmongTheNotesButPrintItOnce() {
+    Answers answers = sections().answers();
+
+    assertTrue(answers.notes().getLast().startsWith("For your own load: ackmark tune "));
+    assertEquals(
+        1,
+        answers.document(false).lines(TableStyle.plain()).stream()
+            .filter(it -> it.contains("ackmark tune"))
+            .count());
   }
 }
