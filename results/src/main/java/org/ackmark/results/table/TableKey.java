@@ -56,14 +56,14 @@ public final class TableKey {
                     .formatted(row.quorum())));
     String noun =
         rows.stream().allMatch(row -> row.summary().trusted())
-            ? "undisturbed measurement"
+            ? "valid measurement"
             : "measurement";
     lines.add("puts/s: the median of %s of %s.".formatted(used(rows, noun), window(rows)));
     if (heads.contains("ratio")) {
       lines.add("ratio: throughput relative to the first row, compared round by round.");
     }
     if (heads.contains("power loss")) {
-      lines.add("puts lost: acknowledged ones, if all replicas fail at once (from crash tests).");
+      lines.add("puts lost: the most acknowledged puts lost if all replicas fail at once.");
     }
     if (heads.contains("machines may fail")) {
       lines.add("machines may fail: how many can die or reboot at once without losing a put.");
