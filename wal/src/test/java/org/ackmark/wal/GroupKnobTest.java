@@ -70,10 +70,15 @@ class GroupKnobTest {
     }
     Background.joinAll(commits);
 
-    long inGroup = 0;
+    // A group may take several writes, each over the zeros of the last, so its extent counts.
+    long start = Long.MAX_VALUE;
     for (Operation op : trace.all()) {
       boolean write = op.kind() == Kind.WRITE;
-      inGroup = write && !variant.fileMethod().syncsOnWrite() ? inGroup + op.lengthBytes() : 0;
+      start = write ? Math.min(start, op.offset()) : Long.MAX_VALUE;
+      long inGroup =
+          write && !variant.fileMethod().syncsOnWrite()
+              ? op.offset() + op.lengthBytes() - start
+              : 0;
       long zeros = variant == Variant.GROUP ? 4095 : 0; // up to the end of the last page
       long bytes = write ? Math.max(inGroup, op.lengthBytes()) - zeros : 0;
       assertTrue(bytes <= 8 << 10, () -> "group of bytes=" + bytes);
