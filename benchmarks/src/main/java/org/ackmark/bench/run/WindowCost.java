@@ -17,7 +17,10 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
   private static final double COMMIT_CPU_NS = 700;
   private static final double CPU_NS_PER_BYTE = 1;
   private static final double ROUND_TRIP_NS = 40_000;
-  private static final double OUTRUN_FACTOR = 1.2;
+
+  /** The share of the probed bandwidth that such a store gets, between its snapshots' syncs. */
+  private static final double USABLE_BANDWIDTH = 0.6;
+
   private static final int HEADER_BYTES = 64;
   private static final int PAGE_BYTES = 4096;
 
@@ -87,10 +90,10 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
   }
 
   /**
-   * Returns whether it is a store that never syncs, and clearly logs faster than the disk writes.
+   * Returns whether it is a store that never syncs, and probably logs faster than the disk writes.
    */
   boolean outrunsDisk() {
-    return fillsPageCache() && transferNs() > OUTRUN_FACTOR * cpuNs();
+    return fillsPageCache() && transferNs() > USABLE_BANDWIDTH * cpuNs();
   }
 
   /** Returns the rate that a window of this length will show. */

@@ -131,8 +131,8 @@ public record Sustained(
 
   /**
    * Returns the rows that still need a sustained run: the recommended ones, those that dropped
-   * between blocks or outran the disk, and after a drop those that write faster than any row has
-   * been shown to keep up.
+   * between blocks, all that near the disk's limit if one has exceeded it, and after a drop those
+   * that write faster than any row has been shown to keep up.
    */
   public static Stream<Tradeoff> wanted(List<Tradeoff> rows, List<String> advised) {
     List<Tradeoff> measured = rows.stream().filter(row -> row.perSecond() != null).toList();
@@ -143,9 +143,11 @@ public record Sustained(
             .max()
             .orElse(0);
     boolean fell = rows.stream().anyMatch(row -> row.fall() != null);
+    boolean diskLimits = measured.stream().anyMatch(Tradeoff::outrunsDisk);
     return Stream.of(
             measured.stream().filter(row -> advised.contains(row.name())),
-            measured.stream().filter(row -> row.fall() != null || row.outrunsDisk()),
+            measured.stream()
+                .filter(row -> row.fall() != null || (diskLimits && row.nearsDiskLimit())),
             measured.stream().filter(row -> fell && Fall.MIN_SHARE * copiesPerSecond(row) > keptUp))
         .flatMap(some -> some)
         .filter(row -> row.sustained() == null);

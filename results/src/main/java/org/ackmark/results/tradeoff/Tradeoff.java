@@ -51,7 +51,7 @@ public record Tradeoff(
     implements TradeoffBuilder.With {
 
   private static final int MIN_BLOCKS_FOR_INTERVAL = 3;
-  private static final double NEAR_DISK_LIMIT = 0.7;
+  private static final double NEAR_DISK_LIMIT = 0.5;
 
   /** Returns the row of one point, with the rate that lasts. Blocks while it reads histograms. */
   static Tradeoff of(

@@ -298,7 +298,7 @@ class FallTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.6, 20000", "1.5, 30000"})
+  @CsvSource({"0.4, 20000", "1.5, 30000"})
   void shouldNotRateByShortWindowsAStoreThatOutrunsTheDisk(double ratio, long shown) {
     for (int block = 0; block < 3; block++) {
       run.observations.add(
@@ -313,6 +313,22 @@ class FallTest {
     assertEquals(shown, row("mmap").perSecond().longValue());
     assertNull(row("mmap").fall());
     assertSays(shown > 20_000 ? "mmap saturates the disk" : "may understate mmap");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.9, 0", "1.5, 2"})
+  void shouldCheckRowsNearTheDisksLimitOnlyIfAnotherExceedsIt(double highestRatio, int checked) {
+    for (int block = 0; block < 3; block++) {
+      for (int replicas : new int[] {3, 5}) {
+        run.observations.add(
+            StoreRun.window(StoreRun.point("mmap", replicas, replicas / 2 + 1, 64), block, 20_000)
+                .time(Samples.START, 1_000_000_000)
+                .metric(Metric.WRITE_BACK_RATIO, replicas == 3 ? 0.6 : highestRatio)
+                .ok());
+      }
+    }
+
+    assertEquals(checked, wanted().stream().filter(name -> name.startsWith("mmap")).count());
   }
 
   @Test
