@@ -17,6 +17,10 @@ import org.ackmark.wal.WalCounters;
  * record IDs (tokens) returned by {@code append} serve as LSNs. If the log has no callbacks, a
  * virtual thread waits for each acknowledgement and then calls the listener. The adapter supports
  * only the durability level at which the third-party log acknowledges records.
+ *
+ * <p>A log that {@linkplain LogProvider#removesRecords removes records} does not say how many are
+ * gone, so its LSNs do not last. A store on such a log refuses to open again after a snapshot. If
+ * that snapshot is deleted, nothing shows that keys are missing.
  */
 public final class ForeignWal implements Wal {
   private final LogProvider provider;
@@ -24,6 +28,7 @@ public final class ForeignWal implements Wal {
   private final CountingLog log;
   private final long openedToken;
   private final ExecutorService waiters = Executors.newVirtualThreadPerTaskExecutor();
+  private volatile boolean renumbered; // the first record of a replay may not be that of LSN 1
 
   /** Wraps a log that {@code provider} opened. */
   public ForeignWal(LogProvider provider, ForeignLog log) {
@@ -31,6 +36,8 @@ public final class ForeignWal implements Wal {
     this.level = provider.guarantee() == Guarantee.POWER_LOSS ? Level.SYNCED : Level.WRITTEN;
     this.log = log instanceof CountingLog counting ? counting : new CountedLog(log);
     this.openedToken = this.log.appendedToken();
+    boolean knownEmpty = log instanceof CountingLog && openedToken == 0;
+    this.renumbered = provider.removesRecords() && !knownEmpty;
   }
 
   @Override
@@ -106,10 +113,19 @@ public final class ForeignWal implements Wal {
     return level() == Level.SYNCED ? log.acknowledgedToken() : 0;
   }
 
+  /**
+   * {@inheritDoc} If records may have been removed, it counts the others from 1, and throws an
+   * {@link IOException} for any other {@code fromLsn}.
+   */
   @Override
   public long replay(long fromLsn, RecordVisitor visitor) throws IOException {
     if (fromLsn < firstLsn()) {
       throw new IllegalArgumentException("fromLsn=" + fromLsn + " firstLsn=" + firstLsn());
+    }
+    if (renumbered && fromLsn > 1) {
+      throw new IOException(
+          "log=%s may have removed records, so it can't find lsn=%s. Only a log without removesRecords() can be continued from a snapshot; do not delete the snapshot, which holds the removed records"
+              .formatted(provider.name(), fromLsn));
     }
     long[] last = {fromLsn - 1};
     log.replay((lsn, record) -> {
@@ -134,6 +150,7 @@ public final class ForeignWal implements Wal {
     }
     try {
       if (provider.removesRecords() && lsn > openedToken + 1) {
+        renumbered = true;
         log.removeBefore(Math.min(lsn, lastLsn));
       }
     } catch (IOException e) {
