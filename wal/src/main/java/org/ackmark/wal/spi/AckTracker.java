@@ -1,6 +1,7 @@
 package org.ackmark.wal.spi;
 
 import java.io.IOException;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.AckListener;
@@ -65,7 +66,10 @@ public final class AckTracker {
 
   private void requireWorking() throws IOException {
     if (failure != null) {
-      throw new IOException("the log has already failed: " + failure.getMessage(), failure);
+      throw new IOException(
+          "the log has already failed: "
+              + Objects.toString(failure.getMessage(), failure.toString()),
+          failure);
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.RecordVisitor;
+import org.ackmark.wal.io.Joining;
 
 /**
  * Adds group commit to a third-party log that offers only write and sync. One thread at a time acts
@@ -24,6 +25,10 @@ import org.ackmark.wal.RecordVisitor;
  * next records, for at most the time that the last write took. Without this wait, the writers would
  * split into two alternating groups. The committer skips these waits if several recent waits
  * brought no new records.
+ *
+ * <p>Listeners run on the leader's thread. They may append and add listeners, but a call that would
+ * wait for a later group, and {@link #close}, throw {@link IllegalStateException} there. A record
+ * that was appended before such a call is still written.
  */
 public final class GroupedLog implements AckTrackingLog {
   /** The description of this adapter's work, for {@code LogProvider.adapterWork}. */
@@ -46,7 +51,13 @@ public final class GroupedLog implements AckTrackingLog {
     /** Returns the number of records that the log contained when it was opened. */
     long records();
 
-    /** Appends records in this order. On return, the log's durability guarantee covers them all. */
+    /**
+     * Appends records in this order. On return, the log's durability guarantee covers them all.
+     *
+     * <p>It may run on a writer's thread, whose interrupt flag is cleared for the call. An
+     * interrupt that arrives during the call still closes a {@code FileChannel}, which fails the
+     * log. If writers are interrupted, use a {@code RandomAccessFile}.
+     */
     void write(RecordGroup group) throws Exception;
 
     /** Visits every record, as {@link ForeignLog#replay} does. */
@@ -107,6 +118,10 @@ public final class GroupedLog implements AckTrackingLog {
   public long append(ByteBuffer record) throws IOException {
     long token;
     boolean full;
+    if (Thread.currentThread() == acknowledging
+        && receipts.isPending(receipts.lastToken() + 1 - AckTracker.MAX_PENDING)) {
+      throw inListener("append"); // it would wait for a free token
+    }
     synchronized (this) {
       if (closed) {
         throw new IOException("the log is closed");
@@ -133,6 +148,9 @@ public final class GroupedLog implements AckTrackingLog {
 
   @Override
   public void await(long token) throws IOException, InterruptedException {
+    if (Thread.currentThread() == acknowledging && receipts.isPending(token)) {
+      throw inListener("await");
+    }
     if (listened) {
       listened = false;
     }
@@ -157,6 +175,11 @@ public final class GroupedLog implements AckTrackingLog {
     return true;
   }
 
+  private static IllegalStateException inListener(String call) {
+    return new IllegalStateException(
+        "call=" + call + ": a listener of a GroupedLog would wait for its own thread");
+  }
+
   private boolean take(Turn taker) {
     return turn.get() == Turn.NOBODY && turn.compareAndSet(Turn.NOBODY, taker);
   }
@@ -175,6 +198,7 @@ public final class GroupedLog implements AckTrackingLog {
     while (!closed || receipts.lastToken() > takenToken || turn.get() != Turn.NOBODY) {
       if (turn.get() == Turn.COMMITTER) {
         commit();
+        Thread.interrupted(); // a listener's interrupt would keep this thread from sleeping
       } else if (turn.get() == Turn.OFFERED) {
         awaitWriters();
         takeOffered(Turn.COMMITTER);
@@ -255,12 +279,25 @@ public final class GroupedLog implements AckTrackingLog {
   private void write(RecordGroup group) {
     try {
       if (group.size() > 0 && receipts.isPending(takenToken)) { // nothing follows a failure
-        synchronized (store) {
-          store.write(group);
-        }
+        callStore(() -> store.write(group));
       }
     } catch (Exception | Error e) {
+      acknowledging = Thread.currentThread(); // the failure calls listeners too
       receipts.fail(e instanceof IOException known ? known : new IOException(e.toString(), e));
+    }
+  }
+
+  /** One caller's interrupt must not close a channel that all callers need. */
+  private void callStore(LibraryCall call) throws Exception {
+    synchronized (store) {
+      boolean interrupted = Thread.interrupted();
+      try {
+        call.run();
+      } finally {
+        if (interrupted) {
+          Thread.currentThread().interrupt();
+        }
+      }
     }
   }
 
@@ -276,17 +313,13 @@ public final class GroupedLog implements AckTrackingLog {
       if (receipts.isPending(last)) {
         await(last);
       }
-      synchronized (store) {
-        store.replay(visitor);
-      }
+      callStore(() -> store.replay(visitor));
     });
   }
 
   @Override
   public void removeBefore(long token) throws IOException {
-    synchronized (store) {
-      store.removeBefore(token);
-    }
+    LibraryCall.attempt(() -> callStore(() -> store.removeBefore(token)));
   }
 
   @Override
@@ -296,12 +329,15 @@ public final class GroupedLog implements AckTrackingLog {
 
   @Override
   public void close() throws IOException {
+    if (Thread.currentThread() == acknowledging) {
+      throw inListener("close");
+    }
     synchronized (this) {
       callCommitter();
       closed = true;
     }
     LockSupport.unpark(committer);
-    LibraryCall.attempt(committer::join);
-    store.close();
+    Joining.uninterruptibly(committer);
+    LibraryCall.attempt(() -> callStore(store::close));
   }
 }

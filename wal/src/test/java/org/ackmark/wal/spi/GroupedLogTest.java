@@ -16,10 +16,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.wal.RecordVisitor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class GroupedLogTest {
@@ -39,6 +42,9 @@ class GroupedLogTest {
       List<Integer> lengths = new ArrayList<>();
       for (int i = 0; i < group.size(); i++) {
         lengths.add(group.record(i).remaining());
+      }
+      if (Thread.currentThread().isInterrupted()) {
+        throw new IOException("a channel would be closed");
       }
       if (lengths.contains(0)) {
         throw new IOException("empty");
@@ -123,5 +129,44 @@ class GroupedLogTest {
       }
     }
     assertEquals(6_000, store.written.get());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"await", "append", "close"})
+  void shouldRefuseAListenersCallThatWouldHang(String call) throws Exception {
+    CompletableFuture<Throwable> refusal = new CompletableFuture<>();
+    GroupedLog log = new GroupedLog(store);
+    log.await(
+        log.append(ByteBuffer.allocate(1)),
+        (_, _) ->
+            refusal.complete(
+                assertThrows(
+                    IllegalStateException.class,
+                    () -> {
+                      switch (call) {
+                        case "await" -> log.await(log.append(ByteBuffer.allocate(1)));
+                        case "close" -> log.close();
+                        default -> {
+                          while (true) {
+                            log.append(ByteBuffer.allocate(1));
+                          }
+                        }
+                      }
+                    })));
+
+    assertTrue(refusal.get(20, TimeUnit.SECONDS).getMessage().startsWith("call=" + call));
+    log.close();
+    assertEquals(log.appendedToken(), store.written.get());
+  }
+
+  @Test
+  void shouldNotFailForAllBecauseOneWriterWasInterrupted() throws Exception {
+    try (GroupedLog log = new GroupedLog(store)) {
+      Thread.currentThread().interrupt();
+      log.await(log.append(ByteBuffer.allocate(1)));
+      assertTrue(Thread.interrupted());
+
+      log.await(log.append(ByteBuffer.allocate(1)));
+    }
   }
 }
