@@ -3,6 +3,7 @@ package org.ackmark.wal.segment;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -83,8 +84,8 @@ final class SegmentFiles {
         Math.max(segmentBytes, aligned(firstEntryOffset() + entryBytes, runAlignmentBytes));
     try {
       return make(header, head, sizeBytes, takeSpare(SegmentName.unfinished(header.number())));
-    } catch (NoSpaceException e) {
-      if (isNamed(header) || !releaseSpares()) {
+    } catch (NoSpaceException | NoSuchFileException e) { // somebody may have deleted the begun file
+      if (isNamed(header) || (e instanceof NoSpaceException && !releaseSpares())) {
         throw e;
       }
       return make(header, head, sizeBytes, false);
@@ -113,9 +114,18 @@ final class SegmentFiles {
   private synchronized boolean deleteSpares() throws IOException {
     released |= surplus.deleteAll() || makesSpares() || !spares.isEmpty();
     while (!spares.isEmpty()) {
-      disk.delete(spares.remove());
+      deleteSpare(disk, spares.remove());
     }
     return released;
+  }
+
+  /** Spares are no part of the log, so an operator may have deleted them already. */
+  static void deleteSpare(Disk disk, String name) throws IOException {
+    try {
+      disk.delete(name);
+    } catch (NoSuchFileException e) {
+      // its space is free
+    }
   }
 
   synchronized boolean sparesAreReleased() {
@@ -206,6 +216,8 @@ final class SegmentFiles {
       boolean result = extension.of(file);
       begun = name;
       return result;
+    } catch (NoSuchFileException e) {
+      return extend(header, extension); // somebody has deleted it, so begin another
     } catch (IOException e) {
       WholeFile.deleteAfter(e, disk, name); // what it holds is unknown
       throw e;
@@ -272,7 +284,11 @@ final class SegmentFiles {
       return false;
     }
     if (!spare.equals(name)) {
-      disk.rename(spare, name);
+      try {
+        disk.rename(spare, name);
+      } catch (NoSuchFileException e) {
+        return takeSpare(name); // somebody has deleted that one
+      }
     }
     return true;
   }

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -108,7 +109,11 @@ final class SegmentPreallocator implements Closeable {
       replenishAfter(FIRST_PAUSE_NS);
     } else if (files.lacksSpares()) {
       long startNs = System.nanoTime();
-      files.spareMaker.step();
+      try {
+        files.spareMaker.step();
+      } catch (NoSuchFileException e) {
+        // somebody has deleted the unfinished spare, and the next step begins another
+      }
       replenishAfter(Math.max(MIN_PAUSE_NS, System.nanoTime() - startNs));
     }
   }

@@ -70,7 +70,7 @@ final class SpareMaker {
   synchronized void abandon() throws IOException {
     if (begun) {
       begun = false;
-      files.disk.delete(UNFINISHED);
+      SegmentFiles.deleteSpare(files.disk, UNFINISHED);
     }
   }
 

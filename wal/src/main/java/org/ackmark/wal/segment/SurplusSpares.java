@@ -51,7 +51,7 @@ final class SurplusSpares {
       return false;
     }
     if (!cutEnd(names.element())) {
-      disk.delete(names.remove());
+      SegmentFiles.deleteSpare(disk, names.remove());
     }
     return true;
   }
@@ -80,7 +80,7 @@ final class SurplusSpares {
   synchronized boolean deleteAll() throws IOException {
     boolean any = !names.isEmpty();
     while (!names.isEmpty()) {
-      disk.delete(names.remove());
+      SegmentFiles.deleteSpare(disk, names.remove());
     }
     return any;
   }
