@@ -31,7 +31,8 @@ final class EntryWriter {
   private final LongAdder writtenBytes = new LongAdder();
   private final LongAdder rolls = new LongAdder();
   private SegmentWriter segment;
-  private boolean rolled; // since the open files were last found few enough
+  private volatile long roomBytes; // of that segment, for threads without the lock
+  private volatile boolean rolled; // since the open files were last found few enough
   private long markedLsn; // the highest durable LSN that an entry in the log contains
 
   EntryWriter(
@@ -54,6 +55,7 @@ final class EntryWriter {
   /** Continues in other segments; the log is durable up to {@code lastLsn}, where it ends. */
   void continueIn(SegmentWriter next, long lastLsn) {
     segment = next;
+    roomBytes = next.roomBytes();
     markedLsn = lastLsn;
   }
 
@@ -67,6 +69,14 @@ final class EntryWriter {
       rolled = segment.filesToSync().size() > count + 1;
     }
     return rolled;
+  }
+
+  /**
+   * Whether a write may wait for the next segment, or for the sync of an old one. Any thread may
+   * ask.
+   */
+  boolean changesSegment() {
+    return rolled || ring.pendingBytes() + ring.oversizedBytes() > roomBytes;
   }
 
   long writtenBytes() {
@@ -157,6 +167,7 @@ final class EntryWriter {
   /** Advances the segment and counts writes that were made or are about to be made. */
   private void written(long bytes, int calls, long durable) {
     segment.advance(bytes);
+    roomBytes = segment.roomBytes();
     writes.add(calls);
     writtenBytes.add(bytes);
     markedLsn = Math.max(markedLsn, durable);

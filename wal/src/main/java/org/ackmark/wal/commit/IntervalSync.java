@@ -64,6 +64,12 @@ final class IntervalSync extends NeverSync {
   }
 
   @Override
+  void writeWithoutWaiting(long lsn) throws IOException {
+    core().write(lsn, writeCapBytes, syncedBytes + lagBytes);
+    var _ = tryAcknowledge(progress.writtenLsn());
+  }
+
+  @Override
   long writeUninterruptibly() throws IOException {
     boolean interrupted = false;
     try {
@@ -90,6 +96,13 @@ final class IntervalSync extends NeverSync {
   /** Acknowledges the written records as soon as the limits allow it; blocks until then. */
   private synchronized void acknowledge() throws IOException, InterruptedException {
     long lsn = progress.writtenLsn(); // read first, so the bytes cover at least these records
+    while (!tryAcknowledge(lsn)) {
+      awaitSync();
+    }
+  }
+
+  /** Acknowledges the written records up to {@code lsn}; returns false if a limit forbids that. */
+  private synchronized boolean tryAcknowledge(long lsn) {
     if (core().writtenBytes() - syncingBytes >= lagBytes / 2) {
       hurry();
     } else if (idle) {
@@ -102,9 +115,10 @@ final class IntervalSync extends NeverSync {
         unsyncedSinceNs = unsyncedSinceNs == NONE ? nowNs : unsyncedSinceNs;
         progress.admit(lsn);
       } else {
-        awaitSync();
+        return false;
       }
     }
+    return true;
   }
 
   private long unsyncedBytes() {

@@ -87,6 +87,11 @@ final class LogCore {
     return entries.segment().releaseSpares();
   }
 
+  /** Takes no lock, because its holder may be waiting for that segment. */
+  boolean changesSegment() {
+    return entries.changesSegment();
+  }
+
   StagedGroup newGroup() {
     return entries.newGroup();
   }

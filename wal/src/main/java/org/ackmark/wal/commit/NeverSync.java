@@ -58,6 +58,11 @@ class NeverSync implements CommitPolicy {
     return core.write(Long.MAX_VALUE, core.options().groupCapBytes());
   }
 
+  /** Like {@link #write} up to {@code lsn}, but leaves undone what would wait for a sync. */
+  void writeWithoutWaiting(long lsn) throws IOException {
+    core.write(lsn, core.options().groupCapBytes());
+  }
+
   @Override
   public void await(long lsn, Level level) throws IOException, InterruptedException {
     if (level == Level.SYNCED) {
@@ -135,12 +140,17 @@ class NeverSync implements CommitPolicy {
     return progress.completions().awaits(Level.WRITTEN) && isBehind(Level.WRITTEN);
   }
 
-  /** One write serves all records that the listeners have appended, and no thread is woken. */
+  /**
+   * One write serves all records that the listeners have appended, and no thread is woken. A write
+   * that may wait for a sync is left to the writer, because all listeners would wait with it.
+   */
   private void writeAfterListeners() {
     if (deferral.isOpen()) {
       try {
-        if (!progress.completions().isReady()) { // or they might wait for the disk
-          makeRoom();
+        long lsn = progress.appendedLsn();
+        if (!progress.completions().isReady() && !core.changesSegment()) {
+          writeWithoutWaiting(lsn);
+          progress.announce();
         }
       } catch (IOException e) {
         // the log has ended, and every waiting thread knows

@@ -22,7 +22,7 @@ final class SnapshotWriter implements AutoCloseable {
   /** A device of 100 MB/s writes this in 40 ms; a sync for each slice costs little more. */
   static final int SLICE_BYTES = 4 << 20;
 
-  /** The slice beside a log that commits: a few of its groups. */
+  /** The slice beside commits that wait for syncs: a few of its groups. */
   private static final int MIN_SLICE_BYTES = 256 << 10;
 
   private static final int CHUNK_OVERHEAD_BYTES =
@@ -51,7 +51,7 @@ final class SnapshotWriter implements AutoCloseable {
     write(state, file, () -> 0);
   }
 
-  /** Like {@link #write(StoreState, LogFile)}, beside a log that counts its bytes. */
+  /** Like {@link #write(StoreState, LogFile)}, beside a log that counts its synced bytes. */
   static void write(StoreState state, LogFile file, LongSupplier loggedBytes) throws IOException {
     try (SnapshotWriter writer = new SnapshotWriter(file, loggedBytes)) {
       writer.header(state);

@@ -1,6 +1,7 @@
 package org.ackmark.wal.store;
 
 import java.io.IOException;
+import java.util.function.LongSupplier;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalClosedException;
@@ -74,12 +75,31 @@ final class Snapshots {
 
   private void write(StoreState state) throws IOException {
     try {
-      files.write(state, () -> queue.visible().logBytes());
+      files.write(state, new SyncedBytes());
     } catch (NoSpaceException e) {
       if (!log.releaseSpares()) {
         throw e;
       }
-      files.write(state, () -> queue.visible().logBytes());
+      files.write(state, new SyncedBytes());
+    }
+  }
+
+  /**
+   * Counts the log's bytes as of its last sync. Beside a log that does not sync, no write waits for
+   * the snapshot's syncs. In {@code async} it may, once a sync is later than its limit.
+   */
+  private final class SyncedBytes implements LongSupplier {
+
+    private long syncedLsn = log.durableLsn();
+    private long bytes = queue.visible().logBytes();
+
+    @Override
+    public long getAsLong() {
+      if (log.durableLsn() != syncedLsn) {
+        syncedLsn = log.durableLsn();
+        bytes = queue.visible().logBytes();
+      }
+      return bytes;
     }
   }
 

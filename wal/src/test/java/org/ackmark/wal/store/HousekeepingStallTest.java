@@ -11,6 +11,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -191,5 +192,56 @@ class HousekeepingStallTest {
       assertEquals(1, SnapshotReader.read("copy", 1, file).table().size());
     }
     assertTrue(syncs.get() >= minSyncs && syncs.get() <= 2 * minSyncs, syncs::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"BUFFERED, WRITTEN, false", "GROUP, SYNCED, true", "BUFFERED, SYNCED, true"})
+  void shouldNotSlowASnapshotForWritesThatWaitForNoSync(
+      Variant variant, Level level, boolean sliced) throws Exception {
+    AtomicInteger syncs = new AtomicInteger();
+    try (LogStore store = Machine.of(disk, variant).open(StoreOptions.DEFAULTS.withLevel(level))) {
+      store.put(Bytes.utf8("large"), Bytes.of(new byte[3 << 20]));
+      disk.hook(it -> {
+        if (it.name().startsWith("snapshot")) {
+          syncs.addAndGet(it.kind() == Operation.Kind.SYNC ? 1 : 0);
+          if (it.kind() == Operation.Kind.WRITE) {
+            assertDoesNotThrow(() -> store.put(Bytes.utf8("small"), Bytes.EMPTY));
+          }
+        }
+      });
+      store.snapshot();
+    }
+
+    assertEquals(sliced, syncs.get() > 1, syncs::toString);
+  }
+
+  /** One waits at its limit of unsynced data, and the other for its next segment. */
+  @ParameterizedTest
+  @CsvSource({"ASYNC, 4194304", "BUFFERED, 16384"})
+  void shouldCallTheListenerOfADurableRecordWhileSyncsStall(Variant variant, long segmentBytes)
+      throws Exception {
+    try (Wal log = Wal.open(disk, WalOptions.of(variant).withSegmentBytes(segmentBytes));
+        HeldSyncs syncs = new HeldSyncs()) {
+      log.await(log.append(ByteBuffer.allocate(8)), Level.SYNCED);
+      disk.hook(syncs);
+      syncs.hold();
+      appendInListeners(log);
+      syncs.awaitHeld();
+      for (long before = 0; before < log.appendedLsn(); Thread.sleep(100)) {
+        before = log.appendedLsn();
+      }
+
+      CompletableFuture<IOException> called = new CompletableFuture<>();
+      log.commit(1, (_, failure) -> called.complete(failure));
+      assertNull(called.get(20, TimeUnit.SECONDS));
+    }
+  }
+
+  private static void appendInListeners(Wal log) {
+    try {
+      log.commit(log.append(ByteBuffer.allocate(8)), (_, _) -> appendInListeners(log));
+    } catch (IOException e) {
+      // the test has closed the log
+    }
   }
 }
