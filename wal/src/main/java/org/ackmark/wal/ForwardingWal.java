@@ -9,6 +9,14 @@ import org.ackmark.wal.io.Disk;
  * A {@link Wal} that passes every call to another, also the calls that later versions add. Extend
  * it to observe a log. Only {@code commit} is not passed on: it calls this object's {@code await}.
  * Thread-safe if the delegate is.
+ *
+ * <p>No other method calls another of this object, so override these together:
+ *
+ * <ul>
+ *   <li>{@code append} and {@code tryAppend}, which the leader of a replicated log calls instead;
+ *   <li>both forms of {@code await};
+ *   <li>both forms of {@code replay}, and {@code follow}.
+ * </ul>
  */
 public class ForwardingWal implements Wal {
   private final Wal delegate;

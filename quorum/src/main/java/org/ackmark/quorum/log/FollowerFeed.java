@@ -117,6 +117,8 @@ final class FollowerFeed {
     }
     if (lead.own.owesSnapshot(standing)) {
       shipping.ship();
+    } else {
+      shipping.forgetTrouble();
     }
   }
 

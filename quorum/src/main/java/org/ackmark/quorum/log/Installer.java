@@ -33,6 +33,7 @@ final class Installer {
   private final IncomingSnapshot incoming;
 
   private volatile String trouble = "";
+  private volatile long refusedLsn; // of the copy that had this trouble
   private boolean closed; // guarded by this, like the next
   private boolean madeRoom;
 
@@ -117,7 +118,14 @@ final class Installer {
           "no sound snapshot holds the deleted records from lsn=%s to %s"
               .formatted(lsn + 1, deletedLsn));
     }
-    return open(lsn);
+    try {
+      return open(lsn);
+    } catch (NoSuchFileException e) {
+      if (stored.orElseThrow().refresh() <= lsn) {
+        throw e;
+      }
+      return openNewest(); // a store here has just replaced it
+    }
   }
 
   private Source open(long lsn) throws IOException {
@@ -176,6 +184,7 @@ final class Installer {
   }
 
   private LogReply refuse(LogRequest.Part part, String why) {
+    refusedLsn = part.lsn();
     trouble = "the snapshot of lsn=%s can't be stored: %s".formatted(part.lsn(), why);
     return new LogReply.Failed(trouble);
   }
@@ -184,12 +193,9 @@ final class Installer {
    * Why the last copy has failed, or what is wrong with the stored snapshot; empty if all is well.
    */
   String trouble() {
-    return !trouble.isEmpty()
+    return !trouble.isEmpty() && snapshotLsn() < refusedLsn
         ? trouble
-        : stored
-            .flatMap(StoredSnapshot::damage)
-            .map(e -> "its snapshot can't be read: " + e.getMessage())
-            .orElse("");
+        : stored.flatMap(StoredSnapshot::trouble).orElse("");
   }
 
   void forgetTrouble() {

@@ -105,6 +105,11 @@ final class SnapshotSender {
     }
   }
 
+  /** The follower needs no snapshot, so a transfer that has failed no longer matters. */
+  void forgetTrouble() {
+    trouble = "";
+  }
+
   /** The follower could not store the snapshot to which this part belongs. */
   void refused(LogRequest.Part part, String reason) {
     if (source != null && part.lsn() == source.lsn()) {

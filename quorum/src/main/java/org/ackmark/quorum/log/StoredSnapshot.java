@@ -1,6 +1,9 @@
 package org.ackmark.quorum.log;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -17,8 +20,8 @@ import org.ackmark.wal.store.StoreRecord;
 
 /**
  * Knows which snapshot in a replica's directory can stand for discarded records. It checks the file
- * when the replica opens, and then again and again in the background. A damaged file counts as
- * none, but stays until a sound one replaces it.
+ * when the replica opens, and then again and again in the background, where it reads the device. A
+ * damaged file counts as none, but stays until a sound one replaces it.
  *
  * <p>Thread-safe. Methods that throw {@link IOException} block on disk I/O.
  */
@@ -28,6 +31,9 @@ final class StoredSnapshot {
 
   /** One step of the check in so many retry intervals: up to 1 MiB/s by default. */
   private static final int TICKS_PER_STEP = 5;
+
+  /** A check that can't look is reported after so many steps: at least a minute by default. */
+  private static final int MAX_FAILED_STEPS = 60;
 
   private final Disk disk;
   private final Wal log;
@@ -44,12 +50,14 @@ final class StoredSnapshot {
   private volatile boolean storeRecords; // at the last look
   private volatile boolean sampled; // that look has found records
   private SnapshotCopies.Check check; // null between two passes
+  private volatile IOException obstacle; // has kept the check from looking for long; or null
+  private int failedSteps;
   private boolean closed;
 
   StoredSnapshot(Disk disk, Wal log, Executor background) throws IOException {
     this.disk = disk;
     this.log = log;
-    this.copies = new SnapshotCopies(disk);
+    this.copies = new SnapshotCopies(UnreadableFileException.thrownBy(disk));
     this.background = background;
     this.marked = disk.list().contains(ReplicaDirectory.STORE_MARK);
     examine(0);
@@ -65,14 +73,18 @@ final class StoredSnapshot {
     return losses.get();
   }
 
-  /** What is wrong with the newest snapshot. */
-  Optional<IOException> damage() {
-    return Optional.ofNullable(damage);
+  /** What is wrong with the newest snapshot, or with its check; empty if nothing is. */
+  Optional<String> trouble() {
+    return Optional.ofNullable(damage)
+        .map(e -> "its snapshot can't be read: " + e.getMessage())
+        .or(() ->
+            Optional.ofNullable(obstacle)
+                .map(e -> "its snapshot can't be checked: " + e.getMessage()));
   }
 
   /** The damage, if no store can open because of it. */
   Optional<IOException> fatalDamage() {
-    return damage().filter(_ -> marked && lsn + 1 < log.firstLsn());
+    return Optional.ofNullable(damage).filter(_ -> marked && lsn + 1 < log.firstLsn());
   }
 
   /** Whether the log has had a snapshot, or holds a store's records. */
@@ -117,7 +129,8 @@ final class StoredSnapshot {
     long deletedLsn = log.firstLsn() - 1; // first, because a store takes its snapshot first
     IOException found = null;
     long soundLsn = 0;
-    for (long named : copies.lsns(log)) {
+    List<Long> listed = copies.lsns(log);
+    for (long named : listed) {
       if (!marked) {
         mark(ReplicaDirectory.STORE_MARK);
         marked = true;
@@ -129,7 +142,12 @@ final class StoredSnapshot {
         }
         soundLsn = named;
         break;
+      } catch (NoSuchFileException e) { // a store here may have replaced it
+        long newestLsn = copies.newestLsn();
+        examine(newestLsn > listed.getFirst() ? newestLsn : 0);
+        return;
       } catch (IOException e) {
+        requireDamage(e);
         found = found == null ? e : found;
       }
     }
@@ -165,13 +183,13 @@ final class StoredSnapshot {
   void tick() {
     boolean due = ticks.incrementAndGet() % TICKS_PER_STEP == 0;
     if (due
-        && (lsn > 0 || mayPass() || !(marked || sampled))
+        && (lsn > 0 || obstacle != null || mayPass() || !(marked || sampled))
         && stepping.compareAndSet(false, true)) {
       background.execute(this::step);
     }
   }
 
-  /** An error such as too many open files says nothing about the file's content. */
+  /** A read that has failed may succeed later. */
   private boolean mayPass() {
     return damage != null && !(damage instanceof CorruptSnapshotException);
   }
@@ -182,19 +200,45 @@ final class StoredSnapshot {
       if (!closed && (mayPass() || (isOfStore() && lsn > 0 && !advance()))) {
         examine(0);
       }
-    } catch (IOException e) { // reported, but no reason to refuse records
+      failedSteps = 0;
+      obstacle = null;
+    } catch (UnreadableFileException e) { // reported, but no reason to refuse records
       settle(0, e);
+    } catch (IOException e) {
+      obstacle = ++failedSteps >= MAX_FAILED_STEPS ? e : null;
     }
   }
 
-  /** Returns false if the file is damaged or gone; a store here may just have replaced it. */
-  private boolean advance() {
+  /** Returns false if the file is damaged or gone, unless a store here has replaced it. */
+  private boolean advance() throws IOException {
     try {
-      check = check == null ? copies.check(lsn) : check;
+      if (check == null) {
+        copies.evict(lsn);
+        check = copies.check(lsn);
+      }
       check = check.advance() ? null : check;
       return true;
+    } catch (NoSuchFileException e) {
+      long goneLsn = lsn;
+      return refresh() > goneLsn;
     } catch (IOException e) {
+      requireDamage(e);
+      check = null;
       return false;
+    }
+  }
+
+  /**
+   * Rethrows an error that says nothing about the file yet, such as too many open files. If it
+   * lasts, it counts, provided that {@link #examine} gets a descriptor to list the directory.
+   */
+  private void requireDamage(IOException e) throws IOException {
+    boolean ofFile =
+        e instanceof CorruptSnapshotException
+            || e instanceof UnreadableFileException
+            || e instanceof AccessDeniedException;
+    if (!ofFile && lsn > 0 && obstacle == null) {
+      throw e;
     }
   }
 

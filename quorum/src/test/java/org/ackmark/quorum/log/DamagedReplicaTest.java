@@ -385,6 +385,20 @@ class DamagedReplicaTest {
   }
 
   @Test
+  void shouldNotReportAFailedTransferOnceNoSnapshotIsNeeded() throws Exception {
+    snapshot();
+    logs.ailing(BYZANTIUM).copyRoomBytes = 0;
+    disk().faults().failReads(SimDamage.files(disk(), "snapshot").getFirst(), 0);
+    pause();
+    assertSays("can't be stored", problem(log, BYZANTIUM));
+
+    disk().faults().clear();
+    pause();
+    assertEquals(
+        "", problem(log, BYZANTIUM) + logs.replica(BYZANTIUM).state().problem().orElse(""));
+  }
+
+  @Test
   void shouldNotCountAReplicaWithoutSegmentsUntilItIsFilledAgain() throws Exception {
     snapshot();
     put(1);

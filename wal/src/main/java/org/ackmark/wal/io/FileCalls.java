@@ -40,6 +40,7 @@ final class FileCalls {
   /** Since Linux 6.17: linux/falloc.h. */
   private static final int FALLOC_FL_WRITE_ZEROES = 0x80;
 
+  private static final int POSIX_FADV_DONTNEED = 4;
   private static final int AT_FDCWD = -100;
 
   /** Size of {@code struct statx} in linux/stat.h; the next three are for direct writes. */
@@ -62,6 +63,8 @@ final class FileCalls {
       link("ftruncate64", returningInt(JAVA_INT, JAVA_LONG));
   private static final MethodHandle FALLOCATE =
       link("fallocate64", returningInt(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG));
+  private static final MethodHandle FADVISE =
+      link("posix_fadvise", returningInt(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
   private static final MethodHandle LSEEK =
       link("lseek64", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_INT));
   private static final MethodHandle STATX = // null before glibc 2.28
@@ -236,6 +239,15 @@ final class FileCalls {
       return known && bytes > 0 ? OptionalInt.of(bytes) : OptionalInt.empty();
     } catch (Throwable t) {
       throw new IllegalStateException(t);
+    }
+  }
+
+  /** Only advice, which a file system or a sandbox may ignore or refuse. */
+  static void evict(int fd) throws IOException {
+    try {
+      var _ = (int) FADVISE.invokeExact(CALL_STATE.get(), fd, 0L, 0L, POSIX_FADV_DONTNEED);
+    } catch (Throwable t) {
+      throw rethrown(t);
     }
   }
 

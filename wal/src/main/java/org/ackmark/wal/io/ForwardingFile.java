@@ -50,6 +50,11 @@ public class ForwardingFile implements LogFile {
   }
 
   @Override
+  public void evict() throws IOException {
+    below.evict();
+  }
+
+  @Override
   public void close() throws IOException {
     below.close();
   }

@@ -74,4 +74,10 @@ public interface LogFile extends Closeable {
   default boolean extendWithDeviceZeros(long sizeBytes) throws IOException {
     return false;
   }
+
+  /**
+   * Evicts the file's synced pages from the page cache, so that later reads come from the device.
+   * Does nothing where that is not possible.
+   */
+  default void evict() throws IOException {}
 }

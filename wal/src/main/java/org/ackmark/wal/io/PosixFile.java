@@ -112,6 +112,12 @@ final class PosixFile implements LogFile {
   }
 
   @Override
+  public void evict() throws IOException {
+    requireOpen();
+    FileCalls.evict(fd);
+  }
+
+  @Override
   public synchronized void close() throws IOException {
     if (closed) {
       return;

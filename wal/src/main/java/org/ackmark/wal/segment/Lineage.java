@@ -5,7 +5,10 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.zip.CRC32C;
@@ -43,22 +46,31 @@ final class Lineage {
 
   /**
    * Returns the lineage of a new epoch that keeps the records up to {@code lastLsn}. If the header
-   * is full, it forgets the oldest origin, but not that of the record before {@code firstLsn}: a
-   * backup that ends there has no record to compare.
+   * is full, it forgets the oldest origins, except where a backup may end without a record to
+   * compare: before {@code firstLsn}, and at {@code backupLsns}.
    */
-  Lineage continuedAfter(long lastLsn, long firstLsn) {
+  Lineage continuedAfter(long lastLsn, long firstLsn, List<Long> backupLsns) {
     TreeMap<Long, Long> runs = new TreeMap<>(originByFirstLsn.headMap(lastLsn, true));
     runs.put(runs.isEmpty() ? lastLsn : lastLsn + 1, UUID.randomUUID().getLeastSignificantBits());
-    if (runs.size() > MAX_RUNS) {
-      long secondLsn = runs.higherKey(runs.firstKey());
-      if (secondLsn < firstLsn) {
-        runs.pollFirstEntry();
-      } else {
-        runs.put(secondLsn, 0L);
-        runs.remove(runs.higherKey(secondLsn));
+    Set<Long> needed = new HashSet<>();
+    needed.add(runs.floorKey(firstLsn - 1));
+    backupLsns.forEach(lsn -> needed.add(runs.floorKey(lsn)));
+    for (Long start = runs.firstKey(); runs.size() > MAX_RUNS; start = runs.higherKey(start)) {
+      if (!needed.contains(start)) {
+        Map.Entry<Long, Long> before = runs.lowerEntry(start);
+        if (before == null || before.getValue() == 0) {
+          runs.remove(start);
+        } else {
+          runs.put(start, 0L); // or its records would get the origin of the run before
+        }
       }
     }
     return new Lineage(runs);
+  }
+
+  /** For a log without backups. */
+  Lineage continuedAfter(long lastLsn, long firstLsn) {
+    return continuedAfter(lastLsn, firstLsn, List.of());
   }
 
   void writeTo(MemorySegment header) {

@@ -119,7 +119,8 @@ public final class Recovery {
     List<Segment> tail = merges ? end.subList(1, 3) : List.of(seal);
     LogScan.readEnd(disk, tail, 1 + (merges ? end.get(1).header().keptLsn() : lastLsn), lastLsn);
     files.adopt(names);
-    files.lineage = Lineage.read(disk, seal).continuedAfter(lastLsn, firstLsn);
+    files.lineage =
+        Lineage.read(disk, seal).continuedAfter(lastLsn, firstLsn, BackupPoint.lsns(names));
     return newEpoch(tail, names, takeover(tail, firstLsn, lastLsn), firstLsn, Cut.nothing(lastLsn));
   }
 
@@ -141,7 +142,8 @@ public final class Recovery {
     rewriteAbove(takeover.staying(), found.durableLsn(), takeover.keptLsn());
     files.adopt(names);
     files.lineage =
-        Lineage.read(disk, segments.getLast()).continuedAfter(found.lastLsn(), found.lowWaterLsn());
+        Lineage.read(disk, segments.getLast())
+            .continuedAfter(found.lastLsn(), found.lowWaterLsn(), BackupPoint.lsns(names));
     return newEpoch(
         segments,
         names,
@@ -367,7 +369,8 @@ public final class Recovery {
       Disk disk, WalOptions options, SegmentWriter writer, long lsn, long lowWaterLsn)
       throws IOException {
     writer.abandon();
-    writer.files.lineage = writer.lineage.continuedAfter(lsn, lowWaterLsn);
+    writer.files.lineage =
+        writer.lineage.continuedAfter(lsn, lowWaterLsn, BackupPoint.lsns(disk.list()));
     Recovery recovery = new Recovery(disk, options, writer.files);
     return recovery.opened(recovery.cutAfter(writer.segments(), lsn, lowWaterLsn));
   }

@@ -61,6 +61,16 @@ public final class StoredLog {
     return ofNewest(disk, newest -> Lineage.read(disk, newest).originOf(lsn)).orElse(0L);
   }
 
+  /**
+   * Asks the log in a directory, which may be open, to remember the origin of a backup's last
+   * record, however often it is opened. Replaces that backup's earlier requests, except one for
+   * {@code keptLsn}. Durable with the log's next segment, or when the file system writes it back.
+   */
+  public static void rememberOrigin(Disk disk, UUID backup, long lsn, long keptLsn)
+      throws IOException {
+    new BackupPoint(backup, lsn).store(disk, keptLsn);
+  }
+
   private interface Reading<T> {
     T of(Segment segment) throws IOException;
   }
@@ -98,12 +108,16 @@ public final class StoredLog {
     }
   }
 
-  /** Whether a log gives this name to a segment, a spare or a file that it is preparing. */
+  /**
+   * Whether a log gives this name to a segment, a spare, a backup point or a file that it is
+   * preparing.
+   */
   public static boolean owns(String name) {
     return SegmentName.segmentNumber(name).isPresent()
         || SegmentName.spareNumber(name).isPresent()
         || SegmentName.isUnfinished(name)
-        || SpareMaker.hasMade(name);
+        || SpareMaker.hasMade(name)
+        || BackupPoint.named(name).isPresent();
   }
 
   /** The low-water mark. */

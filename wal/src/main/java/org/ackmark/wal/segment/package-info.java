@@ -12,6 +12,7 @@
  *   LogScan         finds the valid prefix, its end and the durable LSN in a directory
  *   TailCopy        copies the records of nearly empty segments into a new segment
  *   Lineage         says which epoch appended which records, for backups
+ *   BackupPoint     a file that names a record whose origin a backup needs
  *   Recovery        rejects corruption, or truncates a torn tail and starts an epoch
  * </pre>
  *

@@ -27,6 +27,10 @@ import org.ackmark.wal.io.UnfinishedCopy;
  * the copy is closed to them before it is written. So is the target's directory, unless it has
  * another owner. The call fails on a file system that refuses these modes.
  *
+ * <p>An update leaves one empty file in the directory of a single log, so that the log remembers
+ * the origin of the backup's last record. The previous one is deleted only after the label has the
+ * new LSN. If it can't be created, the update succeeds without it.
+ *
  * <p>A crash, a full disk or another failure leaves one of these states. In each of them, the call
  * can be repeated.
  *
@@ -37,7 +41,7 @@ import org.ackmark.wal.io.UnfinishedCopy;
  *   <tr><td><td>the mark {@code *.unfinished}; then snapshot, records, and label or {@link Finish}
  *       <td>a refusal<td>a refusal
  *   <tr><td><td>the mark is removed<td>the whole copy<td>the whole copy
- *   <tr><td>later update<td>the log is opened, then the label says "updating"<td>the old backup<td>the old backup
+ *   <tr><td>later update<td>the log is opened, then the label says "updating", and up to which record<td>the old backup<td>the old backup
  *   <tr><td><td>a new snapshot within the old records<td>the old state<td>the old state
  *   <tr><td><td>a new snapshot beyond the old records<td>that snapshot, which is newer than the old
  *       backup<td>as a store, a refusal until the old records are discarded; then that snapshot

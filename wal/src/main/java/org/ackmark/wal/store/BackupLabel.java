@@ -5,6 +5,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.List;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 import org.ackmark.wal.CorruptLogException;
@@ -24,6 +25,8 @@ import org.ackmark.wal.io.WholeFile;
  *   | origin | first LSN | state | CRC32C |        version 1 has only the CRC32C here
  * </pre>
  *
+ * <p>Version 3 has the {@link Attempt} before the CRC32C. A finished update writes version 2.
+ *
  * @param updating whether a later update has begun, which may have added records and a snapshot
  * @param snapshotLsn 0 when there was no snapshot
  * @param sourceId the ID of the source's log; {@link #NO_ID} if unknown
@@ -40,32 +43,60 @@ record BackupLabel(
     UUID sourceId,
     long origin,
     long firstLsn,
-    long state) {
+    long state,
+    Attempt attempt) {
+  /**
+   * The update that has begun. While the source gives {@code goalLsn} the same origin, it has
+   * replaced nothing that this update has kept or added.
+   *
+   * @param keptLsn the backup's last record before the update added any
+   * @param goalLsn the last record that it set out to copy
+   * @param goalOrigin 0 if unknown
+   */
+  record Attempt(long keptLsn, long goalLsn, long goalOrigin) {
+    static final Attempt NONE = new Attempt(0, 0, 0);
+  }
+
   static final String NAME = "backup.label";
   static final String TEMPORARY = "backup.label.new";
   static final UUID NO_ID = new UUID(0, 0);
 
   private static final long MAGIC = 0x314b_4341_424b_4341L; // ACKBACK1
-  private static final int VERSION = 2;
-  private static final int BYTES = 76;
-  private static final int VERSION_1_BYTES = 52;
+  private static final List<Integer> BYTES_BY_VERSION = List.of(52, 76, 100);
+
+  BackupLabel(
+      boolean updating,
+      long lastLsn,
+      long snapshotLsn,
+      UUID sourceId,
+      long origin,
+      long firstLsn,
+      long state) {
+    this(updating, lastLsn, snapshotLsn, sourceId, origin, firstLsn, state, Attempt.NONE);
+  }
 
   /** Throws {@link CorruptLogException} when the file is damaged. */
   static BackupLabel load(Disk disk) throws IOException {
     try (Arena arena = Arena.ofConfined();
         LogFile file = disk.open(NAME, FileMethod.FDATASYNC)) {
-      MemorySegment memory = arena.allocate(BYTES + 1);
+      MemorySegment memory = arena.allocate(BYTES_BY_VERSION.getLast() + 1L);
       int bytes = (int) file.read(memory, 0, memory.byteSize(), 0);
       ByteBuffer in = memory.asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
-      check(bytes >= VERSION_1_BYTES && in.getLong() == MAGIC, 0, "not the label of a backup");
+      check(
+          bytes >= BYTES_BY_VERSION.getFirst() && in.getLong() == MAGIC,
+          0,
+          "not the label of a backup");
       int crcAt = bytes - Integer.BYTES;
       check(in.getInt(crcAt) == crc(in, crcAt), crcAt, "the checksum does not match");
       int version = in.getInt();
       check(
-          version == 1 ? bytes == VERSION_1_BYTES : version == VERSION && bytes == BYTES,
+          version > 0 && version == BYTES_BY_VERSION.indexOf(bytes) + 1,
           8,
-          "unsupported format version=" + version + ", expected at most " + VERSION);
-      in.putInt(crcAt, 0); // so the fields that version 1 lacks are 0
+          "unsupported format version="
+              + version
+              + ", expected at most "
+              + BYTES_BY_VERSION.size());
+      in.putInt(crcAt, 0); // so the fields that older versions lack are 0
       return new BackupLabel(
           in.getInt() != 0,
           in.getLong(),
@@ -73,7 +104,8 @@ record BackupLabel(
           new UUID(in.getLong(), in.getLong()),
           in.getLong(),
           in.getLong(),
-          in.getLong());
+          in.getLong(),
+          new Attempt(in.getLong(), in.getLong(), in.getLong()));
     }
   }
 
@@ -82,21 +114,26 @@ record BackupLabel(
   }
 
   /** Returns this label as an update from that source leaves it until it has finished. */
-  BackupLabel updating(UUID id, long sourceOrigin, long ownOrigin) {
-    return new BackupLabel(true, lastLsn, snapshotLsn, id, sourceOrigin, firstLsn, ownOrigin);
+  BackupLabel updating(UUID id, long sourceOrigin, long ownOrigin, Attempt begun) {
+    return new BackupLabel(
+        true, lastLsn, snapshotLsn, id, sourceOrigin, firstLsn, ownOrigin, begun);
   }
 
   /** Replaces the file atomically; durable on return. */
   void store(Disk disk) throws IOException {
     try (Arena arena = Arena.ofConfined()) {
-      MemorySegment memory = arena.allocate(BYTES);
+      int version = attempt.equals(Attempt.NONE) ? 2 : 3;
+      MemorySegment memory = arena.allocate(BYTES_BY_VERSION.get(version - 1));
       ByteBuffer out = memory.asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
-      out.putLong(MAGIC).putInt(VERSION).putInt(updating ? 1 : 0);
+      out.putLong(MAGIC).putInt(version).putInt(updating ? 1 : 0);
       out.putLong(lastLsn).putLong(snapshotLsn);
       out.putLong(sourceId.getMostSignificantBits()).putLong(sourceId.getLeastSignificantBits());
       out.putLong(origin).putLong(firstLsn).putLong(state);
+      if (version == 3) {
+        out.putLong(attempt.keptLsn).putLong(attempt.goalLsn).putLong(attempt.goalOrigin);
+      }
       out.putInt(crc(out, out.position()));
-      WholeFile.write(disk, TEMPORARY, NAME, file -> file.write(memory, 0, BYTES, 0));
+      WholeFile.write(disk, TEMPORARY, NAME, file -> file.write(memory, 0, memory.byteSize(), 0));
     }
   }
 

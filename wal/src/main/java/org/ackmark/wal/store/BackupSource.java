@@ -141,12 +141,8 @@ record BackupSource(
   }
 
   private List<Long> snapshotLsns() throws IOException {
-    if (directory.isEmpty()) {
-      return List.of();
-    }
-    SnapshotFiles files = new SnapshotFiles(directory.get());
-    List<Long> lsns = files.lsnsDescending();
-    // A listing during which one snapshot replaces another may show neither.
-    return lsns.isEmpty() ? files.lsnsDescending() : lsns;
+    return directory.isEmpty()
+        ? List.of()
+        : new SnapshotFiles(directory.get()).liveLsnsDescending();
   }
 }

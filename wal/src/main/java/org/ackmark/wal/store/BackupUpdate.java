@@ -3,11 +3,13 @@ package org.ackmark.wal.store;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.ackmark.wal.CorruptLogException;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.ReplicaDirectory;
 import org.ackmark.wal.io.UnfinishedCopy;
+import org.ackmark.wal.segment.StoredLog;
 import org.ackmark.wal.store.BackupSource.State;
 
 /**
@@ -18,12 +20,13 @@ final class BackupUpdate {
   private final CopyTarget target;
   private final BackupSource source;
   private final Wal log;
+  private final Optional<Disk> logDirectory;
   private StoredBackup old; // null in the first backup
   private Overlap overlap; // null until the backup has been read whole
   private long oldLsn; // the backup's last record that stays
   private long checkedOrigin; // the source's, of the label's last record, before any comparison
-  private boolean
-      keepsRecords; // the caller has passed a log, and it continues the backup without a gap
+  private long goalOrigin; // likewise, of the source's last record
+  private boolean keepsRecords; // the caller has passed a log, which continues the backup
   private long durableSnapshotLsn; // of the backup
   private boolean begun;
 
@@ -31,7 +34,8 @@ final class BackupUpdate {
     this.target = target;
     this.source = source;
     this.log = source.log();
-    for (Optional<Disk> directory : List.of(source.directory(), log.directory())) {
+    this.logDirectory = log.directory().or(source::directory);
+    for (Optional<Disk> directory : List.of(source.directory(), logDirectory)) {
       if (directory.isPresent()) { // a store may keep its log elsewhere
         target.admitOnly(Readers.of(directory.get()));
       }
@@ -91,7 +95,7 @@ final class BackupUpdate {
     oldLsn = old == null ? requireWhole(found) : old.continuesAfter(found, ofLog);
     keepsRecords = ofLog && found.firstLsn() <= oldLsn + 1;
     State now = keepsRecords && holdsEveryRecord() ? found.withoutSnapshot() : found;
-    long origin = source.originOf(now.lastLsn());
+    goalOrigin = source.originOf(now.lastLsn());
     long comparedLsn = old == null ? Long.MAX_VALUE : requirePrefix(now);
     long heldLsn = keepsRecords ? oldLsn : Math.max(oldLsn, now.snapshotLsn());
     if (heldLsn + 1 < now.firstLsn()) {
@@ -110,12 +114,12 @@ final class BackupUpdate {
               }
             });
     long originNow = source.originOf(now.lastLsn());
-    if (visitedLsn < now.lastLsn() || (originNow != 0 && originNow != origin)) {
+    if (visitedLsn < now.lastLsn() || (originNow != 0 && originNow != goalOrigin)) {
       throw new IOException(
           "the source was truncated below lsn=" + now.lastLsn() + " during the backup");
     }
     begin(now, heldLsn); // if there was no new record
-    finish(now, origin);
+    finish(now);
   }
 
   /**
@@ -188,18 +192,26 @@ final class BackupUpdate {
    * does not show that, because an older copy of the source has it too.
    */
   private boolean vouches(State now, boolean continued) throws IOException {
-    // What an interrupted update has added has no origin of its own, so it stays only if the
-    // label's reaches that far.
+    BackupLabel.Attempt attempt = old.label().attempt();
+    boolean resumes =
+        attempt.goalOrigin() != 0
+            && oldLsn <= attempt.goalLsn()
+            && source.originOf(attempt.goalLsn()) == attempt.goalOrigin();
+    // Without that, what an interrupted update has added stays only if the label's origin reaches
+    // it.
     boolean mayStay =
-        oldLsn <= old.label().lastLsn() || (continued && source.originOf(oldLsn) == checkedOrigin);
+        resumes
+            || oldLsn <= old.label().lastLsn()
+            || (continued && source.originOf(oldLsn) == checkedOrigin);
     if (keepsRecords && oldLsn > old.promisedLsn()) {
-      return mayStay && old.endsWithAdded();
+      return mayStay && (old.endsWithAdded() || oldLsn <= attempt.keptLsn());
     }
     // Only another leader of a replicated log has a reason for an older snapshot than the backup's.
     long coveredLsn =
         mayStay && source.identified().isPresent() ? newestSnapshotLsn(now) : now.snapshotLsn();
     return coveredLsn >= oldLsn
         && (continued
+            || resumes
             || old.label().lastLsn() == 0
             || (source.store().isPresent() && overlap.isAllIn(source.store().get())));
   }
@@ -212,7 +224,8 @@ final class BackupUpdate {
     }
     return old.label().isOf(now.id()) || old.label().sourceId().equals(BackupLabel.NO_ID)
         ? "after an upgrade or many restarts, nothing else tells the source from an older copy of"
-            + " it"
+            + " it; update backups more often, or let the LowWaterMark keep records until the"
+            + " next update"
         : "it may be another log or store, or a restored one";
   }
 
@@ -248,13 +261,26 @@ final class BackupUpdate {
     if (old == null) {
       target.beginAnew();
     } else {
-      long ownOrigin = reading(() -> target.continueAfter(oldLsn, old));
-      old.label().updating(now.id(), checkedOrigin, ownOrigin).store(target.disk());
+      reading(() -> {
+        target.continueAfter(oldLsn, old);
+        return null;
+      });
+      markUpdating(now, oldLsn);
+      rememberOrigin(now.lastLsn(), old.label().lastLsn());
     }
     // After a crash, a snapshot beyond the last record would replace the records. So it waits for
     // them.
     storeSnapshot(now, keepsRecords && old != null ? old.snapshotLsn() : newestSnapshotLsn(now));
-    target.reach(heldLsn);
+    if (target.reach(heldLsn) && old != null) {
+      markUpdating(now, heldLsn); // the skip has changed the origin of the added records
+    }
+  }
+
+  private void markUpdating(State now, long keptLsn) throws IOException {
+    BackupLabel.Attempt attempt = new BackupLabel.Attempt(keptLsn, now.lastLsn(), goalOrigin);
+    old.label()
+        .updating(now.id(), checkedOrigin, target.nextOrigin(), attempt)
+        .store(target.disk());
   }
 
   private void storeSnapshot(State now, long lsn) throws IOException {
@@ -269,17 +295,31 @@ final class BackupUpdate {
     durableSnapshotLsn = lsn;
   }
 
-  private void finish(State now, long origin) throws IOException {
+  private void finish(State now) throws IOException {
     long snapshotLsn = newestSnapshotLsn(now);
     long firstLsn = target.closeLog(keepsRecords ? 1 : snapshotLsn + 1);
     storeSnapshot(now, snapshotLsn);
     new SnapshotFiles(target.disk()).deleteOlder(snapshotLsn);
     long files = StoredBackup.digestOfFiles(target.disk());
-    new BackupLabel(false, now.lastLsn(), snapshotLsn, now.id(), origin, firstLsn, files)
+
+    new BackupLabel(false, now.lastLsn(), snapshotLsn, now.id(), goalOrigin, firstLsn, files)
         .store(target.disk());
+    rememberOrigin(now.lastLsn(), now.lastLsn());
     target.confine(BackupLabel.NAME);
     if (old == null) {
       target.removeMark();
+    }
+  }
+
+  /** Only for a single log: the origins of a replicated one are its terms. */
+  private void rememberOrigin(long lsn, long keptLsn) throws IOException {
+    UUID backupId = StoredLog.id(target.disk()).orElseThrow();
+    try {
+      if (logDirectory.isPresent() && !ReplicaDirectory.holdsTerms(logDirectory.get())) {
+        StoredLog.rememberOrigin(logDirectory.get(), backupId, lsn, keptLsn);
+      }
+    } catch (IOException e) {
+      // A full or failed source needs this backup most. At worst, a later update is refused.
     }
   }
 

@@ -133,12 +133,8 @@ final class CopyTarget implements Closeable {
     }
   }
 
-  /**
-   * Opens the log of an earlier backup, and removes its records above {@code lsn}.
-   *
-   * @return the origin of the records that are appended next
-   */
-  long continueAfter(long lsn, StoredBackup old) throws IOException {
+  /** Opens the log of an earlier backup, and removes its records above {@code lsn}. */
+  void continueAfter(long lsn, StoredBackup old) throws IOException {
     log =
         old.log() == null
             ? SegmentedLog.resume(new Unmarked(), OPTIONS, old.firstLsn(), old.lastLsn())
@@ -146,17 +142,25 @@ final class CopyTarget implements Closeable {
     if (log.appendedLsn() > lsn) {
       log.truncateAfter(lsn);
     }
+  }
+
+  /** The origin of the records that are appended next. */
+  long nextOrigin() {
     return log.originOf(log.appendedLsn() + 1);
   }
 
-  /** Opens or creates the log. If it ends before {@code lsn}, its records are discarded. */
-  void reach(long lsn) throws IOException {
+  /**
+   * Opens or creates the log. If it ends before {@code lsn}, discards its records and returns true.
+   */
+  boolean reach(long lsn) throws IOException {
     if (log == null) {
       log = Wal.open(new Unmarked(), OPTIONS);
     }
-    if (log.appendedLsn() < lsn) {
+    boolean skips = log.appendedLsn() < lsn;
+    if (skips) {
       log.skipTo(lsn + 1);
     }
+    return skips;
   }
 
   /** Appends the record that follows the log's last one. */

@@ -56,7 +56,7 @@ public final class SnapshotCopies {
    */
   public List<Long> lsns(Wal log) throws IOException {
     List<Long> lsns = new ArrayList<>();
-    for (long lsn : files.lsnsDescending()) {
+    for (long lsn : files.liveLsnsDescending()) {
       try {
         if (Author.isSnapshot(disk, lsn, () -> Author.of(log))) {
           lsns.add(lsn);
@@ -88,6 +88,13 @@ public final class SnapshotCopies {
         return reader.readSome(snapshot.file(), SnapshotFormat.CHUNK_BYTES / 2);
       }
     };
+  }
+
+  /** {@linkplain LogFile#evict Evicts} a snapshot, so that the next check reads the device. */
+  public void evict(long lsn) throws IOException {
+    try (OpenSnapshot snapshot = files.open(lsn)) {
+      snapshot.file().evict();
+    }
   }
 
   /**

@@ -96,6 +96,14 @@ record SnapshotFiles(Disk disk) {
     }
   }
 
+  /**
+   * Beside a running store: a listing during which one snapshot replaces another may show neither.
+   */
+  List<Long> liveLsnsDescending() throws IOException {
+    List<Long> lsns = lsnsDescending();
+    return lsns.isEmpty() ? lsnsDescending() : lsns;
+  }
+
   List<Long> lsnsDescending() throws IOException {
     List<Long> lsns = new ArrayList<>();
     for (String name : disk.list()) {

@@ -81,10 +81,39 @@ final class BackupSchedule {
   }
 
   void run() throws Exception {
+    run(STEPS, this::step);
+  }
+
+  /** The source never goes back, and most updates fail. None may be refused for that. */
+  void runForward() throws Exception {
+    run(
+        2 * STEPS,
+        () -> {
+          switch (random.nextInt(8)) {
+            case 0 -> update();
+            case 1, 2 -> {
+              restart();
+              write();
+            }
+            case 3, 4 -> failUpdate();
+            case 5 -> write();
+            default -> {
+              failUpdate();
+              discard();
+            }
+          }
+        });
+  }
+
+  private interface Step {
+    void take() throws Exception;
+  }
+
+  private void run(int steps, Step step) throws Exception {
     try {
       open(ofStore);
-      for (int i = 0; i < STEPS; i++) {
-        step();
+      for (int i = 0; i < steps; i++) {
+        step.take();
       }
       update();
     } catch (Exception | AssertionError e) {
@@ -349,10 +378,7 @@ final class BackupSchedule {
       boolean reaches = ofStore || log.firstLsn() <= held.size() + 1;
       // An older source can't vouch for what an interrupted update has added.
       boolean unprovable =
-          ofStore
-              && (wentBack
-                  || ((forgot || hasUnlabelled())
-                      && e.getMessage().contains("no record to compare")));
+          ofStore && (wentBack || (forgot && e.getMessage().contains("no record to compare")));
       assertFalse(beginsWith(held) && reaches && !otherId && !unprovable, "refused: " + e);
       assertEquals(operations, backup.operations(), "changes to a backup that was refused");
       trace.add("refused");
@@ -372,11 +398,6 @@ final class BackupSchedule {
     durable = held.size();
     otherId = interrupted = wentBack = false;
     requireHolding(reported, Backups.restored(backup.crashLosingAll(CrashClass.POWER)));
-  }
-
-  /** Whether an interrupted update has left data for which the label has no origin. */
-  private boolean hasUnlabelled() throws IOException {
-    return StoredBackup.read(backup).lastLsn() > BackupLabel.load(backup).lastLsn();
   }
 
   private boolean beginsWith(List<Write> writes) {

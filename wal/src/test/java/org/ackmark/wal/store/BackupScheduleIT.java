@@ -1,5 +1,6 @@
 package org.ackmark.wal.store;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -35,6 +36,14 @@ class BackupScheduleIT {
   @Test
   void shouldRestoreEveryBackupAndContinueOnlyAPrefix() throws Exception {
     search(Integer.getInteger("backup.schedules", 100), Map.of());
+  }
+
+  @Test
+  void shouldNotRefuseASourceThatOnlyMovedForward() {
+    for (int i = 0; i < Integer.getInteger("backup.schedules", 100); i++) {
+      assertDoesNotThrow(
+          new BackupSchedule(Seeds.nth(seed, i), Map.of())::runForward, "schedule=" + i);
+    }
   }
 
   @Test
