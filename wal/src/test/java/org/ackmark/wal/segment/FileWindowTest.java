@@ -90,8 +90,8 @@ class FileWindowTest {
     assumeReadsAhead();
     try (FileWindow window = open()) {
       for (int jump = 0; jump < 20; jump++) {
-        int from = random.nextInt(FILE_BYTES - 400 * 5_000 + 1);
-        for (int at = from; at < from + 400 * 5_000; at += 5_000) {
+        int from = random.nextInt(FILE_BYTES - 600 * 5_000 + 1);
+        for (int at = from; at < from + 600 * 5_000; at += 5_000) {
           assertShows(window, at, 5_000);
         }
       }
