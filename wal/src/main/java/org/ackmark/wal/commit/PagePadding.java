@@ -24,6 +24,12 @@ final class PagePadding {
   /** Where each write syncs, a second one costs more than any copy, and even than the read. */
   private static final int MAX_COPIED_SYNCED_BYTES = 1 << 20;
 
+  static {
+    // The first short copy initialises a class of the JDK, and may come after hours. If the heap
+    // were full then, that class would stay unusable, and fail every log of this JVM.
+    MemorySegment.ofArray(new long[1]).copyFrom(MemorySegment.ofArray(new long[1]));
+  }
+
   private final int pageBytes; // 1 where nothing is padded
   private final boolean syncsOnWrite;
   private final int maxCopiedBytes;
