@@ -80,4 +80,11 @@ public record Cost(
     return new Cost(
         commits, commitsPerSecond, null, syncsPerCommit, null, null, null, null, null, null);
   }
+
+  /** Returns the syncs of all replicas per second; null if they were not counted. */
+  public Double syncsPerSecond() {
+    return syncsPerCommit == null || commitsPerSecond == null
+        ? null
+        : Double.valueOf(syncsPerCommit * commitsPerSecond);
+  }
 }

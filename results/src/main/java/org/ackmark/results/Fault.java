@@ -4,9 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A fault injected into one replica during a benchmark. The benchmark's metrics cover the periods
- * before, during and after the fault. Because they mix normal and degraded operation, they are not
- * ranked or compared with other results. Immutable.
+ * A fault injected into one replica during a benchmark. An observation's rate and latency cover the
+ * whole window, so tables show its {@linkplain FaultPhase phases} instead. Immutable.
  *
  * @param kind {@code slow}, {@code down}, or {@code back} for a replica that goes down and returns
  */

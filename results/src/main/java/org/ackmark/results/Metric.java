@@ -148,6 +148,16 @@ public enum Metric {
   FAULT_AT_NS("faultAtNs", "ns", Use.EXPORTED),
   /** Time at which the replica was restored, since the start of the measured time. */
   BACK_AT_NS("backAtNs", "ns", Use.EXPORTED),
+  // The phases of a window with a fault, without the time that it takes to inject or end the fault
+  BEFORE_FAULT_PER_SECOND("beforeFaultPerSecond", "ops/s", Use.EXPORTED),
+  BEFORE_FAULT_P50_NS("beforeFaultP50Ns", "ns", Use.EXPORTED),
+  BEFORE_FAULT_P99_NS("beforeFaultP99Ns", "ns", Use.EXPORTED),
+  DURING_FAULT_PER_SECOND("duringFaultPerSecond", "ops/s", Use.EXPORTED),
+  DURING_FAULT_P50_NS("duringFaultP50Ns", "ns", Use.EXPORTED),
+  DURING_FAULT_P99_NS("duringFaultP99Ns", "ns", Use.EXPORTED),
+  AFTER_FAULT_PER_SECOND("afterFaultPerSecond", "ops/s", Use.EXPORTED),
+  AFTER_FAULT_P50_NS("afterFaultP50Ns", "ns", Use.EXPORTED),
+  AFTER_FAULT_P99_NS("afterFaultP99Ns", "ns", Use.EXPORTED),
 
   // Evidence for the checks
 

@@ -1,5 +1,6 @@
 package org.ackmark.results;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -76,6 +77,11 @@ public record Point(
   /** Returns the variant, followed by its quorum if it is replicated. */
   public String variantWithQuorum() {
     return variant + Replication.labelOf(this);
+  }
+
+  /** Like {@link #variantWithQuorum}, with the network if others have the same zones on another. */
+  public String variantAmong(List<Point> all) {
+    return variantWithQuorum() + Zoning.networkAmong(this, all);
   }
 
   /**

@@ -45,6 +45,15 @@ public record Replication(
    */
   public static final String HEDGING = "hedging";
 
+  /** The name of the setting for the emulated delay of each message; absent if there is none. */
+  public static final String DELAY = "emulatedDelayNs";
+
+  /** The name of the setting for the share of dropped messages; absent if none are. */
+  public static final String MESSAGE_LOSS = "emulatedLossPercent";
+
+  /** The name of the setting for the limit of each link; absent if there is none. */
+  public static final String BANDWIDTH = "linkBytesPerSecond";
+
   /** The default placement: all replicas in one process. */
   public static final String ONE_PROCESS = "one-process";
 
@@ -93,8 +102,17 @@ public record Replication(
   public static String labelOf(Point point) {
     String emulated = Zoning.of(point).filter(Zoning::emulated).isPresent() ? " (emulated)" : "";
     return of(point)
-        .map(replication -> " " + replication.label() + ways(point) + emulated)
+        .map(replication -> " " + replication.label() + ways(point) + links(point) + emulated)
         .orElse("");
+  }
+
+  private static String links(Point point) {
+    Map<String, Object> values = point.params().values();
+    return (values.get(DELAY) instanceof Long ns ? ", delay " + Quantities.exactTime(ns) : "")
+        + (values.get(MESSAGE_LOSS) instanceof Long percent
+            ? ", " + percent + " % of messages dropped"
+            : "")
+        + (values.get(BANDWIDTH) instanceof Long rate ? ", " + Quantities.size(rate) + "/s" : "");
   }
 
   private static String ways(Point point) {

@@ -162,4 +162,14 @@ public record Run(
   public JsonNode profile() {
     return profile.deepCopy();
   }
+
+  /** Returns the variant behind a label of the profile, or the label itself if there is none. */
+  public String variantOf(String label) {
+    for (var setup : profile.path("variants")) {
+      if (setup.path("label").asText().equals(label)) {
+        return setup.path("variant").asText(label);
+      }
+    }
+    return label;
+  }
 }

@@ -40,7 +40,9 @@ public record Zoning(
   public static final String NEW_LEADER =
       "If the leader's zone fails, writes wait until you start a leader in another zone.";
 
-  private static final String ZONES = "zones";
+  /** The name of the setting that says whether the zones are real. */
+  public static final String ZONES = "zones";
+
   private static final String EMULATED = "emulated";
   private static final String LEADER = "leaderZone";
   private static final String ALIKE = "alikeZones";
@@ -127,5 +129,27 @@ public record Zoning(
   /** Returns a phrase such as {@code leader in a, b down}. */
   public String words() {
     return "leader in " + leader + (down == null ? "" : ", " + down + " down");
+  }
+
+  /** Returns what tells it from the same zones on another network, in brackets; usually empty. */
+  public String networkAmong(List<Zoning> all) {
+    List<Zoning> namesakes =
+        all.stream()
+            .filter(it -> it.words().equals(words()) && !it.followers.equals(followers))
+            .toList();
+    if (namesakes.isEmpty()) {
+      return "";
+    }
+    boolean byTime =
+        roundTripNs != null
+            && namesakes.stream().noneMatch(it -> roundTripNs.equals(it.roundTripNs));
+    return " (" + (byTime ? Quantities.exactTime(roundTripNs) : followers) + ")";
+  }
+
+  /** Like {@link #networkAmong(List)}, for a point that may have no zones. */
+  public static String networkAmong(Point point, List<Point> all) {
+    return of(point)
+        .map(it -> it.networkAmong(all.stream().flatMap(other -> of(other).stream()).toList()))
+        .orElse("");
   }
 }

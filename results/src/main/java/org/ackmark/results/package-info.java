@@ -24,6 +24,7 @@
  *   tune          the result of a tuning run
  *   watch         how a running program wrote and synced its files
  *   answer        which log to use for each guarantee
+ *   sweep         the rows along what the user varied
  *   tradeoff      cost beside loss, and the advice
  * Results of several runs or builds
  *   baseline      sets of reference runs

@@ -78,7 +78,13 @@ final class Converters {
 
   private static ITypeConverter<Long> quantity(Within bounds) {
     Rule<Long> rule = Rule.between(bounds.min(), bounds.max());
-    return text -> NearestForm.ofRate(text, rule::read);
+    return text -> {
+      if (text.matches(".*\\p{L}, ?\\d.*")) {
+        throw new IllegalArgumentException(
+            "takes one value in this command, but is '" + text + "'");
+      }
+      return NearestForm.ofRate(text, rule::read);
+    };
   }
 
   private static Path path(String text) {

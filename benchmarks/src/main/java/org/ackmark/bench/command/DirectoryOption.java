@@ -2,6 +2,8 @@ package org.ackmark.bench.command;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.process.Interruption;
 import picocli.CommandLine.Option;
@@ -17,10 +19,10 @@ public final class DirectoryOption {
       description =
           "Use the disk that holds this directory (default: ackmark-data in the current"
               + " directory).")
-  private Path directory;
+  private List<Path> directories = new ArrayList<>();
 
   boolean given() {
-    return directory != null;
+    return !directories.isEmpty();
   }
 
   /**
@@ -44,7 +46,14 @@ public final class DirectoryOption {
     }
   }
 
+  /** Returns the directories that were typed. */
+  public List<Path> all() {
+    return List.copyOf(directories);
+  }
+
   public Path path() {
-    return directory == null ? Path.of(WorkDirectory.DEFAULT_NAME) : directory;
+    return given()
+        ? OptionValues.single("--dir", directories)
+        : Path.of(WorkDirectory.DEFAULT_NAME);
   }
 }

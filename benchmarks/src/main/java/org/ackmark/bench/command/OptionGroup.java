@@ -44,7 +44,7 @@ public record OptionGroup(String heading, List<OptionSpec> options) {
           new Topic("Comparing builds", "--against --build --handicap"),
           new Topic(
               "Your own log or setting",
-              "--log --log-path --tuned --crashes --known-flaws --fail-fast"),
+              "--log --log-path --tuned --current --crashes --known-flaws --fail-fast"),
           new Topic("Replication", "--quorum --survive --level --protocol --fault --hedging"),
           new Topic(
               "Replica placement",

@@ -36,6 +36,14 @@ public final class OptionValues {
                         option, text, NearestName.hint(text, all.stream().map(label).toList()))));
   }
 
+  /** Returns the one value of an option that takes several elsewhere; null if it has none. */
+  public static <T> T single(String option, List<T> values) {
+    if (values.size() > 1) {
+      throw new UsageException(option + " takes one value here; ackmark run compares several");
+    }
+    return values.isEmpty() ? null : values.getFirst();
+  }
+
   public static OptionalLong optional(Long value) {
     return value == null ? OptionalLong.empty() : OptionalLong.of(value);
   }

@@ -30,11 +30,14 @@ public class ParameterOptions {
    */
   final void addTo(CommandSpec owner) {
     offered()
-        .map(Parameter::option)
-        .filter(option -> owner.findOption(option.name()) == null)
-        .map(option ->
-            OptionSpec.builder(option.name()).paramLabel(option.label()).description(option.help()))
-        .forEach(option -> owner.addOption(option.type(String.class).build()));
+        .filter(each -> owner.findOption(each.option().name()) == null)
+        .forEach(each ->
+            owner.addOption(
+                OptionSpec.builder(each.option().name())
+                    .paramLabel(each.option().label())
+                    .description(each.option().help())
+                    .type(each.defaultValue() instanceof Long ? String[].class : String.class)
+                    .build()));
   }
 
   Stream<Parameter<?>> offered() {

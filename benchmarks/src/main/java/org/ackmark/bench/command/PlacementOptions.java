@@ -1,10 +1,12 @@
 package org.ackmark.bench.command;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.replicas.HostSource;
 import org.ackmark.bench.replicas.ReplicaHosts;
 import org.ackmark.bench.replicas.spec.Hosts;
@@ -35,7 +37,7 @@ public final class PlacementOptions {
               + " iproute2.")
   private Integer namespaces;
 
-  @Mixin HostOptions hosts = new HostOptions();
+  @Mixin public HostOptions hosts = new HostOptions();
 
   @Option(
       names = "--bandwidth",
@@ -43,13 +45,13 @@ public final class PlacementOptions {
       description =
           "Limit the links between network namespaces to this rate in each direction, such as"
               + " 8MiB/s.")
-  String bandwidth;
+  List<String> bandwidths;
 
   @Option(
       names = "--delay",
       paramLabel = "TIME",
       description = "Delay each message between replicas by this time, such as 1ms.")
-  String delay;
+  List<String> delays;
 
   /**
    * Creates the options.
@@ -69,7 +71,7 @@ public final class PlacementOptions {
   }
 
   /** Returns where the replicas run; in this process if no option says otherwise. */
-  Placement placement() {
+  public Placement placement() {
     if (Stream.of(processes != null, namespaces != null, hosts.given()).filter(it -> it).count()
         > 1) {
       throw new UsageException(
@@ -105,7 +107,7 @@ public final class PlacementOptions {
    *
    * @param words the option that asks for {@code n} replicas, for the error message
    */
-  void require(int n, String words) {
+  public void require(int n, String words) {
     OptionValues.within(words + ": N", n, 1, most());
     int named = replicas().orElse(n);
     if (!hosts.given() && n != named) {
@@ -120,7 +122,26 @@ public final class PlacementOptions {
     }
   }
 
-  Link link() {
+  /** Checks each value of the links, for a command that takes several. */
+  void requireValidLinks() {
+    values(bandwidths).forEach(it -> link(it, null));
+    values(delays).forEach(it -> link(null, it));
+  }
+
+  private static List<String> values(List<String> typed) {
+    return typed == null
+        ? List.of()
+        : Change.of(String.join(",", typed), "", String.join(",", typed)).texts();
+  }
+
+  /** Returns the links, for a command that takes one value of each option. */
+  public Link link() {
+    return link(
+        OptionValues.single("--bandwidth", values(bandwidths)),
+        OptionValues.single("--delay", values(delays)));
+  }
+
+  private static Link link(String bandwidth, String delay) {
     return new Link(
         bandwidth == null || bandwidth.equals("off")
             ? 0

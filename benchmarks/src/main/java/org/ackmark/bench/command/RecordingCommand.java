@@ -15,6 +15,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Reason;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.TypedCommand;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.report.Report;
 import org.ackmark.results.text.Shell;
@@ -75,9 +76,29 @@ public abstract class RecordingCommand extends ResultCommand {
     }
     List<String> all = new ArrayList<>(terminal.words());
     all.addAll(all.indexOf(spec.name()) + 1, implied);
-    RecordingCommand longer = (RecordingCommand) parsed(all).commandSpec().userObject();
-    longer.words = all;
-    return type.cast(longer);
+    return typedAs(type, all);
+  }
+
+  /** Returns a command for each of several directories, with the other options of this one. */
+  protected final <C extends RecordingCommand> List<C> perDirectory(Class<C> type) {
+    List<C> all = new ArrayList<>();
+    for (Path each : directory.all()) {
+      List<String> line =
+          new ArrayList<>(
+              new TypedCommand(terminal.words()).without("--dir").without("--out").words());
+      line.addAll(List.of("--dir", each.toString()));
+      if (out != null) {
+        line.addAll(List.of("--out", out.resolve("disk-" + (all.size() + 1)).toString()));
+      }
+      all.add(typedAs(type, line));
+    }
+    return all;
+  }
+
+  private <C extends RecordingCommand> C typedAs(Class<C> type, List<String> line) {
+    RecordingCommand other = (RecordingCommand) parsed(line).commandSpec().userObject();
+    other.words = line;
+    return type.cast(other);
   }
 
   protected final Run resumedRun() {

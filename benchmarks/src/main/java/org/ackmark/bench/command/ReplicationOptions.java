@@ -42,7 +42,8 @@ public final class ReplicationOptions {
       split = ",",
       description =
           "Replicate the logs and stores: N replicas with read quorum R and write quorum W, such as"
-              + " 3/2/2 or '2 of 3'; repeatable. With only N, W is a majority.")
+              + " 3/2/2 or '2 of 3'; repeatable. With only N, W is a majority; none is"
+              + " unreplicated.")
   private List<String> quorums = new ArrayList<>();
 
   @Option(
@@ -105,14 +106,14 @@ public final class ReplicationOptions {
       names = "--loss",
       paramLabel = "PERCENT",
       description = "Drop this percentage of the messages between replicas.")
-  String loss;
+  List<String> losses;
 
   @Option(
       names = "--fault",
       split = ",",
       description =
-          "State of the last replica during the measurement: slow, down or back (restarted);"
-              + " repeatable.")
+          "Give one follower a fault after a third of each measurement: slow (its disk is delayed"
+              + " by 20 ms), down (killed), back (killed and restarted) or none; repeatable.")
   List<String> faults;
 
   /**
@@ -178,9 +179,11 @@ public final class ReplicationOptions {
   private List<Change> ofPlaces(TypedOptions typed, boolean majorities) {
     List<Change> changes = new ArrayList<>();
     OptionalInt replicas = places.replicas();
-    Optional<Zones> zoned = zones.zones(places.hosts);
-    zoned.ifPresent(zones::leader); // these two check their options
-    places.link();
+    List<Zones> zoned = zones.zones(places.hosts);
+    if (!zoned.isEmpty()) {
+      var _ = zones.leaders(zoned); // checks the option
+    }
+    places.requireValidLinks();
     String place =
         typed.quoted(
             typed.first("--processes", "--namespaces", "--ssh", "--hosts").orElse("--zones"));
@@ -200,27 +203,42 @@ public final class ReplicationOptions {
     return changes;
   }
 
-  /** Returns the profile for the engine or the zones that were named; empty if none were. */
+  /**
+   * Returns the profile for the engine, the zones or the faults that were named; empty if none
+   * were.
+   */
   public Optional<String> profile() {
     return engine
         .protocol()
         .map(_ -> "quorum-ratis")
-        .or(() -> zones.source(places.hosts).map(_ -> "quorum-zones"));
+        .or(() -> zones.source(places.hosts).map(_ -> "quorum-zones"))
+        .or(() -> Optional.of("quorum-faults").filter(_ -> needsProcesses()));
+  }
+
+  private boolean needsProcesses() {
+    return faults != null
+        && !faults.stream().allMatch("none"::equalsIgnoreCase)
+        && places.replicas().isEmpty();
   }
 
   private OptionalInt maxReplicas() {
     return quorums.stream()
-        .mapToInt(text -> OptionValues.read("--quorum", text, ReplicationReader::quorum).n())
+        .flatMap(
+            text -> OptionValues.read("--quorum", text, ReplicationReader::quorumOrNone).stream())
+        .mapToInt(Replication.Numbers::n)
         .max();
   }
 
   /** If any W survives the failure of each zone, then a majority does. */
   private static List<String> impliedQuorums(
-      OptionalInt replicas, Optional<Zones> zoned, boolean majorities) {
-    int n = replicas.orElse(zoned.map(Zones::replicas).orElse(0));
-    if (zoned.isPresent()) {
-      return List.of(Integer.toString(n));
+      OptionalInt replicas, List<Zones> zoned, boolean majorities) {
+    if (!zoned.isEmpty()) {
+      return zoned.stream()
+          .map(it -> Integer.toString(replicas.orElse(it.replicas())))
+          .distinct()
+          .toList();
     }
+    int n = replicas.orElse(0);
     return majorities && n > 0
         ? Stream.of(3, 5, n).filter(it -> it <= n).distinct().map(String::valueOf).toList()
         : IntStream.rangeClosed(1, n).mapToObj(w -> n + "/" + (n - w + 1) + "/" + w).toList();

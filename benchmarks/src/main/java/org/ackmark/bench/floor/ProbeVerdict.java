@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.SyncPath;
@@ -13,6 +14,7 @@ import org.ackmark.bench.machine.probe.ProbePlan;
 import org.ackmark.bench.machine.probe.ProbeResult;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.text.Phrases;
 import org.ackmark.results.verdict.Evidence;
 import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.verdict.Verdict;
@@ -47,7 +49,8 @@ final class ProbeVerdict {
           case Verdict.Failed failed -> "NOT TO BE TRUSTED: " + failed.sentence();
           case Verdict.NotJudged open -> "no proof that syncs reach the device: " + open.sentence();
         };
-    return Stream.of(proof, fastest(result, sizeBytes), steadiness(result))
+    return Stream.of(
+            proof, fastest(result, sizeBytes), alternatives(result, sizeBytes), steadiness(result))
         .filter(sentence -> !sentence.isEmpty())
         .toList();
   }
@@ -102,6 +105,36 @@ final class ProbeVerdict {
                 p.method(),
                 Quantities.time(1e9 / p.opsPerSecond()),
                 Quantities.rate(p.opsPerSecond())))
+        .orElse("");
+  }
+
+  /** Compares medians, because a single stall moves the mean of so short a measurement. */
+  private static String alternatives(ProbeResult result, int sizeBytes) {
+    Function<ProbeMethod, Optional<Long>> p50Ns =
+        method -> result.measured(method, sizeBytes, 1).map(it -> it.latency().p50Ns());
+    Function<ProbeMethod, Optional<String>> times =
+        method ->
+            p50Ns
+                .apply(method)
+                .flatMap(ns ->
+                    p50Ns
+                        .apply(ProbeMethod.FDATASYNC)
+                        .map(base -> Quantities.times((double) ns / base)));
+    return times
+        .apply(ProbeMethod.FSYNC)
+        .map(factor ->
+            Phrases.joined(
+                "; ",
+                "on a zero-filled file, the median fsync takes %s times as long as fdatasync"
+                    .formatted(factor),
+                times
+                    .apply(ProbeMethod.FALLOCATED_FDATASYNC)
+                    .map("fdatasync takes %s times as long after fallocate"::formatted)
+                    .orElse(""),
+                times
+                    .apply(ProbeMethod.APPEND_FDATASYNC)
+                    .map("on a growing file it takes %s times as long"::formatted)
+                    .orElse("")))
         .orElse("");
   }
 

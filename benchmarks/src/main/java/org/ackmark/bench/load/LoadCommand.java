@@ -77,6 +77,8 @@ public final class LoadCommand extends RecordingCommand {
 
   @Option(
       names = "--rate",
+      split = "(?<=/s),",
+      splitSynopsisLabel = ",",
       description =
           "Measure at this rate, such as 20k/s; repeatable (default: several rates up to maximum"
               + " throughput).")

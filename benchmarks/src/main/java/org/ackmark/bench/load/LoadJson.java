@@ -1,9 +1,12 @@
 package org.ackmark.bench.load;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.answer.LoadCurve;
+import org.ackmark.results.answer.OverriddenSettings;
 import org.ackmark.results.json.JsonText;
 
 /** Renders the results of {@code ackmark load} as JSON. Has no side effects. */
@@ -18,6 +21,12 @@ final class LoadJson {
     tree.put("variants", outcome.variants().stream().map(LoadJson::variant).toList());
     if (!outcome.background().isEmpty()) {
       tree.put("background", outcome.background());
+    }
+    LoadCurve.comparison(LoadCurve.of(outcome.observations()))
+        .ifPresent(it -> tree.put("comparison", it));
+    List<String> overridden = OverriddenSettings.of(outcome.observations(), label -> label);
+    if (!overridden.isEmpty()) {
+      tree.put("overriddenSettings", overridden);
     }
     tree.put("observations", outcome.observations());
     return JsonText.pretty(tree);

@@ -145,7 +145,8 @@ final class LoadMain {
           .ifPresent(ns -> counts.put("lateSendP99Ns", ns));
       counts.put("clampedValues", service.clampedCount() + response.clampedCount());
       counts.put("blockedSends", inFlight.blockedSends());
-      if (request.assignment.log().spec().syncsOnlyOnRequest()) {
+      if (request.assignment.log().spec().syncsOnlyOnRequest()
+          || request.assignment.log().spec().defersSyncs()) {
         counts.put(
             LoadMetrics.WRITE_BACK,
             Math.max(disk.syncsNs(), request.rules.paysWriteBack() ? writeBackNs : 0));

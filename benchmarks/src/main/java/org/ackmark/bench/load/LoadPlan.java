@@ -112,7 +112,8 @@ public record LoadPlan(
 
   /** A single log that is cleaned pays through its cleaner. */
   boolean paysWriteBack(LogSpec log) {
-    return log.syncsOnlyOnRequest() && (log.replication().isPresent() || grows(log));
+    return log.defersSyncs()
+        || (log.syncsOnlyOnRequest() && (log.replication().isPresent() || grows(log)));
   }
 
   /** Returns how much of the expected bytes a log stores at once. */

@@ -83,7 +83,8 @@ public final class LoadSubjects {
     }
   }
 
-  static void requireKnob(Change change) {
+  /** Refuses a key of a profile that is no setting of a log. */
+  public static void requireKnob(Change change) {
     String key = change.key();
     List<String> knobs =
         ProfileReader.overrideKeys().stream()
@@ -91,7 +92,8 @@ public final class LoadSubjects {
             .toList();
     if (ProfileReader.overrideKeys().contains(key) && !knobs.contains(key)) {
       throw new UsageException(
-          "-p %s is not a log setting; load accepts %s".formatted(key, String.join(", ", knobs)));
+          "-p %s is not a log setting; this command accepts %s"
+              .formatted(key, String.join(", ", knobs)));
     }
   }
 }

@@ -9,6 +9,8 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.BackgroundComparison;
+import org.ackmark.results.answer.LoadCurve;
+import org.ackmark.results.answer.OverriddenSettings;
 import org.ackmark.results.answer.SizeLatencies;
 import org.ackmark.results.table.LoadTable;
 import org.ackmark.results.text.Document;
@@ -75,6 +77,8 @@ final class LoadText {
       text.paragraph("No rate was tried.");
     }
     text.add(LoadTable.untried(outcome.observations()));
+    LoadCurve.comparison(LoadCurve.of(outcome.observations())).ifPresent(text::strong);
+    OverriddenSettings.of(outcome.observations(), label -> label).forEach(text::warning);
     return text.add(BackgroundComparison.document(outcome.background())).space().render(style);
   }
 

@@ -15,6 +15,11 @@ interface CleanedLog {
 
   long lastLsn();
 
+  /** Returns how far a truncation would reach now. */
+  default long discardableLsn() {
+    return lastLsn();
+  }
+
   /** Blocks until the records up to this one are on the device. */
   void sync(long lsn) throws IOException, InterruptedException;
 
@@ -43,8 +48,13 @@ interface CleanedLog {
     }
 
     @Override
+    public long discardableLsn() {
+      return log instanceof ForeignWal ? log.writtenLsn() : log.durableLsn();
+    }
+
+    @Override
     public boolean truncate() throws IOException {
-      long lsn = log instanceof ForeignWal ? log.writtenLsn() : log.durableLsn();
+      long lsn = discardableLsn();
       if (lsn < log.firstLsn()) {
         return false;
       }

@@ -34,6 +34,7 @@ final class Cleaner implements AutoCloseable {
   private final WriteBack writeBack;
   private final WriterGroup group;
   private final boolean syncs;
+  private final boolean followsOwnSyncs;
   private final boolean countsRolls;
   private final long roomBytes; // 0 if writers never wait
   private final int recordBytes;
@@ -50,6 +51,7 @@ final class Cleaner implements AutoCloseable {
     this.group = group;
     this.recordBytes = recordBytes;
     this.syncs = spec.syncsOnlyOnRequest();
+    this.followsOwnSyncs = spec.defersSyncs();
     // The listeners of a replicated log may run on a thread that its sync needs.
     this.roomBytes =
         syncs && spec.replication().isEmpty() ? roomBytes(spec.options().orElseThrow()) : 0;
@@ -90,6 +92,7 @@ final class Cleaner implements AutoCloseable {
 
   private void work(HelperThread self) {
     long markedRolls = 0;
+    long markedDurableLsn = 0;
     try {
       while (!self.stopped()) {
         WalCounters counted = log.counters();
@@ -100,7 +103,10 @@ final class Cleaner implements AutoCloseable {
         if (syncs && (due || !group.isOpen())) {
           sync();
         }
-        if (due && log.truncate()) {
+        // Truncations in quick succession would sync far more often than the log's interval says.
+        boolean early = followsOwnSyncs && log.discardableLsn() <= markedDurableLsn;
+        if (due && !early && log.truncate()) {
+          markedDurableLsn = log.discardableLsn();
           markedRolls = rolls;
           moveLimit(counted);
           writerWaits = false;

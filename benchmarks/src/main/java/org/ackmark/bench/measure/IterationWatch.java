@@ -26,13 +26,20 @@ final class IterationWatch {
   private final UsageMeter usage;
   private final ByteLimit limit;
   private final TimeSeries series;
+  private final Runnable atLimit;
   private final long loggedBefore;
   private HelperThread thread; // null until the writers first work
   private volatile boolean sawEnd;
   private long allocatedBytes; // written by the thread, read when it has ended
 
   IterationWatch(
-      Target target, WriterGroup group, UsageMeter usage, ByteLimit limit, TimeSeries series) {
+      Target target,
+      WriterGroup group,
+      UsageMeter usage,
+      ByteLimit limit,
+      TimeSeries series,
+      Runnable atLimit) {
+    this.atLimit = atLimit;
     this.target = target;
     this.group = group;
     this.usage = usage;
@@ -56,6 +63,7 @@ final class IterationWatch {
       LockSupport.parkNanos(POLL_INTERVAL_NS);
       if (group.isOpen() && isFull(polls % POLLS_PER_DEVICE_COUNT == 0)) {
         sawEnd = true;
+        atLimit.run();
         group.setOpen(false);
         LockSupport.parkNanos(IDLE_POLL_INTERVAL_NS); // for the operations in flight
         usage.stopCpu();

@@ -26,6 +26,7 @@ import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.results.Breakdown;
+import org.ackmark.results.FaultPhase;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Readings;
 import org.ackmark.wal.WalCounters;
@@ -73,14 +74,22 @@ final class Meter {
     next.generator = group.generator;
 
     next.series = new TimeSeries(group, log.runDirectory() != null, durationNs, fault);
-    next.watch = new IterationWatch(target, group, usage, limit, next.series);
+
     next.client = client ? ClientShare.fromNow(UsageCounter.of(directory).withoutDevice()) : null;
     next.hosts =
         Optional.ofNullable(target.opened().replicas()).flatMap(Replicas::hostMeter).orElse(null);
-    // Arms that take turns share competition alike, and a fault ends and starts processes.
-    if (target.assignment().turns() == null && !fault) {
+    // Arms that take turns share competition alike.
+    if (target.assignment().turns() == null) {
       next.competition = Optional.of(CpuCompetition.fromNow(log.hosts() != null));
     }
+    boolean stops = fault && log.replication().losesQuorum();
+    next.phases =
+        new FaultMeter(next.series, stops ? target.assignment().writers() : 0, next.competition);
+    if (!fault
+        || target.assignment().turns() != null) { // the turns of others would count as outages
+      next.phases.stop();
+    }
+    next.watch = new IterationWatch(target, group, usage, limit, next.series, next.phases::stop);
     next.cpuBefore = lostCpu.read();
     next.atBegin = iterationCounters();
     iteration = next;
@@ -100,6 +109,7 @@ final class Meter {
       now.hosts.resume();
     }
     now.watch.resume();
+    now.phases.began(FaultPhase.BEFORE);
     now.allocatedBytes -= THREADS.getTotalThreadAllocatedBytes();
     now.working = true;
     return true;
@@ -136,6 +146,10 @@ final class Meter {
     now.counted = now.counted == null ? counted : now.counted.plus(counted);
   }
 
+  FaultMeter phases() {
+    return iteration.phases;
+  }
+
   WorkInterval work() {
     return iteration.work;
   }
@@ -161,6 +175,7 @@ final class Meter {
       ended.counted.values().forEach(readings::put);
     }
     lone.values().forEach(readings::put);
+    ended.phases.readings().values().forEach(readings::put);
     double workedNs = Math.max(1, ended.work.activeNs());
     ended.compiler.ifPresent(
         time -> readings.put(Metric.COMPILER_CORES, time.runningNs() / workedNs));
@@ -270,6 +285,7 @@ final class Meter {
     boolean fault;
     boolean working;
     Thread generator; // null if unknown
+    FaultMeter phases;
     TimeSeries series;
     IterationWatch watch;
     ClientShare client; // null unless this process is only a client

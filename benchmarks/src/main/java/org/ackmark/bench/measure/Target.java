@@ -120,12 +120,18 @@ public final class Target implements CommitTarget, AutoCloseable {
   }
 
   /**
-   * Describes the last {@link #awaitSynced}; empty unless only a store's snapshots sync the log.
+   * Describes the last {@link #awaitSynced}; empty unless only a store's snapshots sync the log, or
+   * it defers its syncs.
    */
   Optional<FinalWriteBack> finalWriteBack(WorkInterval load, long writeBackNs) {
-    return recordsPerSnapshot > 0 && spec.syncsOnlyOnRequest()
+    return (recordsPerSnapshot > 0 && spec.syncsOnlyOnRequest())
+            || (paysWriteBack && spec.defersSyncs())
         ? Optional.of(
-            FinalWriteBack.after(load, writeBackNs, recordsPerSnapshot, writeBack.lastIdleShare()))
+            FinalWriteBack.after(
+                load,
+                writeBackNs,
+                recordsPerSnapshot > 0 ? recordsPerSnapshot : Long.MAX_VALUE,
+                writeBack.lastIdleShare()))
         : Optional.empty();
   }
 

@@ -9,7 +9,7 @@ import org.ackmark.results.latency.Timing;
 
 /**
  * Records per-second throughput and per-interval latency histograms during a benchmark iteration,
- * to reveal drift. Not thread-safe.
+ * to reveal drift. Thread-safe.
  */
 final class TimeSeries {
   private static final long SECOND_NS = 1_000_000_000;
@@ -31,6 +31,7 @@ final class TimeSeries {
   private long intervalStartNs;
   private long secondStartNs;
   private long completed;
+  private int intervalsAtCut;
 
   /** Discards earlier times. A series that is not {@code stored} has a single interval. */
   TimeSeries(WriterGroup group, boolean stored, long durationNs, boolean fault) {
@@ -42,7 +43,7 @@ final class TimeSeries {
     intervals.clear();
   }
 
-  void start() {
+  synchronized void start() {
     intervalStartedAt = Instant.now();
     intervalStartNs = System.nanoTime();
     secondStartNs = intervalStartNs;
@@ -50,7 +51,7 @@ final class TimeSeries {
   }
 
   /** Ends the second or the interval if it is over. */
-  void poll() {
+  synchronized void poll() {
     long nowNs = System.nanoTime();
     if (nowNs - secondStartNs >= SECOND_NS) {
       long count = group.completed();
@@ -64,13 +65,22 @@ final class TimeSeries {
     }
   }
 
+  /** Ends the interval now, and returns the service times since the last call. */
+  synchronized LatencyHistogram cut() {
+    takeInterval();
+    intervalStartNs = System.nanoTime();
+    List<LatencyInterval> since = intervals.subList(intervalsAtCut, intervals.size());
+    intervalsAtCut = intervals.size();
+    return LatencyInterval.merged(since, Timing.SERVICE);
+  }
+
   /** Returns all intervals that have values. The writers must be idle. */
-  List<LatencyInterval> finish() {
+  synchronized List<LatencyInterval> finish() {
     takeInterval();
     return List.copyOf(intervals);
   }
 
-  List<Double> perSecond() {
+  synchronized List<Double> perSecond() {
     return List.copyOf(perSecond);
   }
 

@@ -136,7 +136,7 @@ public final class Trial implements AutoCloseable {
       log.awaitCompiler(System.nanoTime() + MAX_COMPILER_WAIT_NS); // for the meter's own code
     }
     if (outage != null) {
-      outage.begin();
+      outage.begin(meter.phases());
     }
   }
 
@@ -163,6 +163,7 @@ public final class Trial implements AutoCloseable {
   public void restore() throws IOException, InterruptedException {
     group().setOpen(false);
     if (outage != null) {
+      meter.phases().stop();
       outage.end();
     }
   }

@@ -48,6 +48,18 @@ public record TrialResult(
         : this;
   }
 
+  /** Returns a failure if a trial that was to have a fault saw too little of it. */
+  public TrialResult failedIfFaultIsMissing() {
+    boolean seen =
+        readings.has(Metric.BEFORE_FAULT_PER_SECOND)
+            && readings.has(Metric.DURING_FAULT_PER_SECOND);
+    return failure != null || seen
+        ? this
+        : failed(
+            "the measurement ended too early to show the fault; raise observation."
+                + (readings.count(Metric.ENDED_AT_BYTES) == 1 ? "bytes" : "time"));
+  }
+
   /** Returns the evidence about the JIT compiler; empty for a single shot, or an older build. */
   public Optional<WarmUpStats> warmth() {
     return WarmUpStats.of(readings);

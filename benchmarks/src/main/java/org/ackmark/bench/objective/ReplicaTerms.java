@@ -2,6 +2,7 @@ package org.ackmark.bench.objective;
 
 import static org.ackmark.results.Replication.mayForget;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.quorum.Quorum;
+import org.ackmark.results.crash.LossBound;
 import org.ackmark.wal.Level;
 
 /**
@@ -29,15 +31,20 @@ import org.ackmark.wal.Level;
  * @param placement where the replicas run during the measurements
  * @param zones the availability zones of the replicas; empty if zones are not used
  * @param alternatives other quorums that would do as well
+ * @param levels the levels at which replicas may acknowledge
  */
+@RecordBuilder
 public record ReplicaTerms(
     int n,
     OptionalInt w,
     Failures failures,
     Placement placement,
     Optional<ZoneTerms> zones,
-    List<ReplicaTerms> alternatives) {
-  private static final int MIN_REPLICAS = 2;
+    List<ReplicaTerms> alternatives,
+    Link link,
+    List<Level> levels)
+    implements ReplicaTermsBuilder.With {
+  private static final int MIN_REPLICAS = 1;
   private static final Pattern FORM =
       Pattern.compile("([0-9]{1,4})(?:/([0-9]{1,4})/([0-9]{1,4}))?");
 
@@ -65,7 +72,7 @@ public record ReplicaTerms(
    */
   public static ReplicaTerms parse(String list, Failures failures, Placement placement) {
     String[] parts = list.split(",", -1);
-    String text = parts[0];
+    String text = parts[0].strip().equalsIgnoreCase(Replication.NONE) ? "1" : parts[0];
     List<ReplicaTerms> others =
         Stream.of(parts).skip(1).map(it -> parse(it, failures, placement)).toList();
     Matcher matcher = FORM.matcher(Replication.Numbers.slashed(text.strip()));
@@ -82,7 +89,14 @@ public record ReplicaTerms(
                 .formatted(MIN_REPLICAS, Quorum.MOST_REPLICAS, text, n));
       }
       return new ReplicaTerms(
-          n, OptionalInt.empty(), failures, placement, Optional.empty(), others);
+          n,
+          OptionalInt.empty(),
+          failures,
+          placement,
+          Optional.empty(),
+          others,
+          Link.PLAIN,
+          List.of(Level.values()));
     }
     int w = Math.clamp(Integer.parseInt(matcher.group(3)), 1, n);
     String nearest = n + "/" + (n - w + 1) + "/" + w;
@@ -91,7 +105,15 @@ public record ReplicaTerms(
           "can't be %s: N must be from %s to %s, W at most N, and R equal to N - W + 1; did you mean %s?"
               .formatted(text, MIN_REPLICAS, Quorum.MOST_REPLICAS, nearest));
     }
-    return new ReplicaTerms(n, OptionalInt.of(w), failures, placement, Optional.empty(), others);
+    return new ReplicaTerms(
+        n,
+        OptionalInt.of(w),
+        failures,
+        placement,
+        Optional.empty(),
+        others,
+        Link.PLAIN,
+        List.of(Level.values()));
   }
 
   /**
@@ -102,7 +124,11 @@ public record ReplicaTerms(
    */
   public ReplicaTerms in(ZoneTerms where) {
     ReplicaTerms zoned =
-        new ReplicaTerms(n, w, failures, where.zones().placement(), Optional.of(where), List.of());
+        with()
+            .placement(placement == Placement.NAMESPACES ? placement : where.zones().placement())
+            .zones(Optional.of(where))
+            .alternatives(List.of())
+            .build();
     Optional<String> stop = zoned.layouts().getFirst().zoning(writes()).stop(n, writes());
     if (failures == Failures.ZONE && stop.isPresent()) {
       throw new IllegalArgumentException(
@@ -110,6 +136,15 @@ public record ReplicaTerms(
               + stop.get().replaceFirst("\\.$", ""));
     }
     return zoned;
+  }
+
+  /** Returns a copy in which all quorums have these links and levels. */
+  public ReplicaTerms over(Link links, List<Level> allowed) {
+    return with()
+        .link(links)
+        .levels(allowed)
+        .alternatives(alternatives.stream().map(it -> it.over(links, allowed)).toList())
+        .build();
   }
 
   /** Returns these terms, and then those of each other quorum. */
@@ -151,7 +186,8 @@ public record ReplicaTerms(
 
   /** Returns a replication for each quorum and acknowledgement level, the cheapest first. */
   public List<Replication> replications() {
-    return Stream.of(Level.values())
+    return levels.stream()
+        .sorted()
         .flatMap(level -> each().map(it -> it.replication(level)))
         .distinct()
         .toList();
@@ -160,7 +196,7 @@ public record ReplicaTerms(
   public Replication replication(Level level) {
     Quorum quorum = new Quorum(n, n - writes() + 1, writes(), level);
     return new Replication(
-        Protocol.LOG, quorum, placement, Link.PLAIN.in(decisive()), Fault.NONE, null, null);
+        Protocol.LOG, quorum, placement, link.in(decisive()), Fault.NONE, null, null);
   }
 
   /**
@@ -170,6 +206,19 @@ public record ReplicaTerms(
   public boolean keeps(LogSpec log, CrashKind crash) {
     return !losesOnlyCopy(crash)
         && (crash.crashClass().coveredBy(log.guarantee()) || leavesACopy());
+  }
+
+  /**
+   * Returns the most that a log on these replicas may lose in the crash, as the table of a run
+   * states it.
+   */
+  public LossBound mayLose(LogSpec log, CrashKind crash) {
+    if (keeps(log, crash)) {
+      return LossBound.NOTHING;
+    }
+    return losesOnlyCopy(crash) || log.level() == Level.RECEIVED
+        ? LossBound.ANYTHING
+        : log.on(Optional.empty()).lossWindow().onReplicas(n, writes());
   }
 
   /** Returns whether the one machine that has a record may stay away. */
@@ -206,7 +255,7 @@ public record ReplicaTerms(
       notes.add(
           "The network was emulated, and all %s replicas shared this disk and these CPUs. Use --hosts to measure real zones."
               .formatted(n));
-    } else if (placement != Placement.HOSTS) {
+    } else if (placement != Placement.HOSTS && n > 1) {
       notes.add(
           "All %s replicas shared this disk. The results rank the settings, but do not predict performance on"
                   .formatted(n)

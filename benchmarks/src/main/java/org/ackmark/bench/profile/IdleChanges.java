@@ -53,8 +53,7 @@ public record IdleChanges(List<Change> changes, List<LogSpec> logs, List<Benchma
           change.texts().contains("all")
                   || logs.stream().anyMatch(IdleChanges::isRatis)
                   || logs.stream()
-                      .anyMatch(
-                          log -> change.texts().stream().anyMatch(log.name()::equalsIgnoreCase))
+                      .anyMatch(log -> change.texts().stream().anyMatch(name -> isNamed(log, name)))
               ? null
               : "none of these logs is measured";
       case "failures" ->
@@ -62,6 +61,9 @@ public record IdleChanges(List<Change> changes, List<LogSpec> logs, List<Benchma
               log -> log.replication().filter(on -> on.quorum().w() < on.quorum().n()).isPresent(),
               "quorums that can do without a replica");
       default -> {
+        if (key.equals("quorum") && change.texts().contains("none")) {
+          yield null;
+        }
         if (key.equals("level")
             && logs.stream().allMatch(IdleChanges::isRatis)
             && changes.stream().anyMatch(it -> it.key().equals("workloads.sync"))) {
@@ -76,6 +78,11 @@ public record IdleChanges(List<Change> changes, List<LogSpec> logs, List<Benchma
 
   private String unlessAny(Predicate<LogSpec> reader, String readers) {
     return logs.stream().anyMatch(reader) ? null : "it applies only to " + readers;
+  }
+
+  private static boolean isNamed(LogSpec log, String name) {
+    return name.equalsIgnoreCase(log.name())
+        || log.options().filter(it -> name.equalsIgnoreCase(it.variant().label())).isPresent();
   }
 
   private static boolean isRatis(LogSpec log) {

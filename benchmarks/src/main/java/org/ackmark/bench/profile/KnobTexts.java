@@ -27,7 +27,7 @@ public final class KnobTexts {
     return texts;
   }
 
-  private static String text(Knob knob, WalOptions options) {
+  static String text(Knob knob, WalOptions options) {
     Object value = knob.value(options);
     if (knob.resolvedName().endsWith("Ns") && value instanceof Long ns) {
       return Quantity.ofNs(ns);

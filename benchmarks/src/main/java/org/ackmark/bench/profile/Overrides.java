@@ -3,6 +3,7 @@ package org.ackmark.bench.profile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.Rule;
@@ -47,7 +48,8 @@ final class Overrides {
 
   static boolean replicates(Mapping overrides) {
     return new Fields(overrides).node(WORKLOADS).orElse(null) instanceof Mapping workloads
-        && workloads.entries().containsKey(ReplicationReader.QUORUM);
+        && new ReplicationReader(new Fields(workloads))
+            .quorums().stream().anyMatch(Optional::isPresent);
   }
 
   /** Returns the options as one mapping, in which later options replace earlier ones. */

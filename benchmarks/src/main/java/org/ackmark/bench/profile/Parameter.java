@@ -64,13 +64,12 @@ public record Parameter<T>(
 
   /** Percentage of gets. */
   public static final Parameter<Long> GET_PERCENT =
-      new Parameter<>(
+      number(
           "getPercent",
           Benchmark.STORE_MIX::equals,
-          (fields, key) -> List.of(fields.required(key, Rule.wholeNumber(0, 100))),
-          50L,
-          percent -> "get-" + percent,
-          null);
+          Rule.wholeNumber(0, 100),
+          50,
+          percent -> "get-" + percent);
 
   /** Size of the log to recover. */
   public static final Parameter<Long> LOG_BYTES =
@@ -242,6 +241,8 @@ public record Parameter<T>(
   /** Returns the values as a resolved profile contains them. */
   Object resolved(List<?> values) {
     List<Object> stored = values.stream().map(Parameter::stored).toList();
-    return equals(GET_PERCENT) || equals(RECORD_SIZES) ? stored.getFirst() : stored;
+    return (equals(GET_PERCENT) && stored.size() == 1) || equals(RECORD_SIZES)
+        ? stored.getFirst()
+        : stored;
   }
 }

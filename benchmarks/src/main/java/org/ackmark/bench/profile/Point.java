@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.BackgroundPlace;
@@ -60,6 +61,10 @@ public record Point(
 
   public Scenario scenario() {
     return Parameter.scenario(values, place);
+  }
+
+  public boolean hasFault() {
+    return log.replication().filter(on -> on.fault() != Fault.NONE).isPresent();
   }
 
   public int writers() {

@@ -111,7 +111,11 @@ public record Profile(
     if (!limits.sustains(point)) {
       return limits;
     }
-    boolean lone = point.writers() == 1 && points().stream().anyMatch(it -> it.writers() > 1);
+    boolean lone =
+        point.writers() == 1
+            && point.threadKind() != ThreadKind.CALLBACKS
+            && !point.hasFault()
+            && points().stream().map(Point::writers).distinct().count() == 2;
     long timeNs = lone ? Math.min(LONE_WINDOW_NS, limits.timeNs()) : limits.timeNs();
     LimitsBuilder timed = limits.with().timeNs(timeNs);
     if (point.log().grows()) {
@@ -168,7 +172,7 @@ public record Profile(
     boolean core = limits.sustainNs() > 0;
     providers.stream()
         .map(core ? LogSpec::underCoreStore : LogSpec::of)
-        .forEach(log -> all.add(new ProfileEntry(log, ProfileEntry.DEFAULT_METRIC)));
+        .forEach(log -> all.add(new ProfileEntry(log, ProfileEntry.DEFAULT_METRIC, log.name())));
     return withVariants(all)
         .withWorkloads(workloads.stream().map(w -> w.withForeignLogs(providers, core)).toList());
   }

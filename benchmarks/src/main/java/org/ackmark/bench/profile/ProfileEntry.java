@@ -10,8 +10,9 @@ import org.ackmark.results.Metric;
  *     label is required if the same variant is listed twice
  * @param primaryMetric the metric that is checked for performance regressions, which is chosen
  *     before the run starts
+ * @param listedAs its label without the values that lists of settings have added
  */
-record ProfileEntry(LogSpec log, Metric primaryMetric) {
+record ProfileEntry(LogSpec log, Metric primaryMetric, String listedAs) {
   static final Metric DEFAULT_METRIC = Metric.COMMITS_PER_SECOND;
 
   String label() {
@@ -21,6 +22,7 @@ record ProfileEntry(LogSpec log, Metric primaryMetric) {
   /** Returns whether a name on the command line selects this: its label, or that of its variant. */
   boolean isNamed(String name) {
     return label().equals(name)
+        || listedAs.equals(name)
         || log.options().filter(options -> options.variant().label().equals(name)).isPresent();
   }
 }

@@ -22,7 +22,7 @@ record ProfileSource(String name, Path file) {
   /** The names of the profiles in this jar, quickest first. */
   static final List<String> EMBEDDED =
       List.of(
-          ("smoke quick tradeoffs background quorum quorum-peers quorum-ratis quorum-faults"
+          ("smoke quick sweep tradeoffs background quorum quorum-peers quorum-ratis quorum-faults"
                   + " quorum-hedging quorum-zones gate standard full quorum-full")
               .split(" "));
 
@@ -47,6 +47,10 @@ record ProfileSource(String name, Path file) {
           "unknown profile '" + name + "'; " + NearestName.hint(name, EMBEDDED));
     }
     return new ProfileSource(name, null);
+  }
+
+  static boolean isBuiltIn(SourceLocation place) {
+    return EMBEDDED.stream().anyMatch(name -> place.source().equals(name + YAML));
   }
 
   String title() {

@@ -57,10 +57,10 @@ public record ReplicationReader(Fields fields) {
             : fields.many("level", Rule.constant(Level.class), List.of(Level.SYNCED));
     List<Fault> faults = fields.many("fault", Rule.constant(Fault.class), List.of(Fault.NONE));
     ZoneKeys zones = ZoneKeys.read(fields);
-    Placement placement =
-        fields.one("placement", Rule.constant(Placement.class), zones.placement());
+    List<Link> links = links();
+    List<Placement> placements = placements(zones, faults, links);
     List<Optional<Hedge>> hedges = fields.many("hedging", Hedge::parse, AT_ONCE);
-    Link link = link();
+
     if (fields.node(QUORUM).isEmpty()) {
       KEYS.forEach(
           key -> fields.refuseIfGiven(key, "has no effect without a 'quorum', such as 3/2/2"));
@@ -70,10 +70,17 @@ public record ReplicationReader(Fields fields) {
       fields.refuseIfGiven("sync", "has no effect without protocol 'ratis'");
       fields.refuseIfGiven("reads", "has no effect without protocol 'ratis'");
     }
-    List<Replication.Numbers> quorums = fields.many(QUORUM, ReplicationReader::quorum, List.of());
+    List<Replication.Numbers> quorums = quorums().stream().flatMap(Optional::stream).toList();
+    List<Integer> sizes = quorums.stream().map(Replication.Numbers::n).toList();
+    if (quorums.isEmpty()) {
+      return List.of(Optional.empty());
+    }
     List<?> longer = levels.size() > syncs.size() ? levels : syncs;
     Axes.require(
-        Axes.product(protocols, quorums, longer, reads, faults, hedges), 1, fields.placeOf(QUORUM));
+        Axes.product(protocols, quorums, longer, reads, faults, hedges, links, placements),
+        1,
+        fields.placeOf(QUORUM));
+    List<Setup> setups = Setup.all(placements, links, faults);
     List<Optional<Replication>> replications = new ArrayList<>();
     for (Protocol protocol : protocols) {
       for (Replication.Numbers numbers : quorums) {
@@ -84,18 +91,21 @@ public record ReplicationReader(Fields fields) {
           if (protocol == Protocol.ETCD && othersAreMeant(quorums, numbers, RatisSync.FORCED)) {
             continue;
           }
-          for (Fault fault : faults) {
+          for (Setup setup : setups) {
+            if (numbers.n() == 1 && setup.fault != Fault.NONE && quorums.size() > 1) {
+              continue; // it has no follower
+            }
             Replication plain =
                 one(() ->
                     new Replication(
                         protocol,
                         numbers.at(depth.level),
-                        placement,
-                        link,
-                        fault,
+                        setup.placement,
+                        setup.link,
+                        setup.fault,
                         depth.ratis,
                         null));
-            one(() -> zones.of(plain)).stream()
+            one(() -> zones.of(plain, sizes)).stream()
                 .flatMap(each -> hedged(each, hedges))
                 .map(Optional::of)
                 .forEach(replications::add);
@@ -107,7 +117,7 @@ public record ReplicationReader(Fields fields) {
       fields.refuseIfGiven(
           "hedging", "has no effect unless the protocol is 'abd' or 'lww' and R < N");
     }
-    if (alone()) {
+    if (alone() || quorums().contains(Optional.<Replication.Numbers>empty())) {
       replications.addFirst(Optional.empty());
     }
     return replications;
@@ -124,6 +134,17 @@ public record ReplicationReader(Fields fields) {
     }
     int n = Rule.count(1, Quorum.MOST_REPLICAS).read(text);
     return new Replication.Numbers(n, n - n / 2, n / 2 + 1);
+  }
+
+  /** Like {@link #quorum}, but reads {@code none}, as tables call an unreplicated log, as empty. */
+  public static Optional<Replication.Numbers> quorumOrNone(String text) {
+    return text.strip().equalsIgnoreCase(Replication.NONE)
+        ? Optional.empty()
+        : Optional.of(quorum(text.strip()));
+  }
+
+  List<Optional<Replication.Numbers>> quorums() {
+    return fields.many(QUORUM, ReplicationReader::quorumOrNone, List.of());
   }
 
   /** Returns whether each log is also measured without replicas. */
@@ -193,11 +214,51 @@ public record ReplicationReader(Fields fields) {
         .toList();
   }
 
-  private Link link() {
-    return new Link(
-        fields.one("bandwidth", Rule.orOff(Rule.between("1KiB/s", "1TiB/s")), 0L),
-        fields.one("delay", Rule.between("0s", "10s"), 0L),
-        fields.one("loss", Rule.count(0, 90), 0));
+  /** Where replicas run, and what happens to them. */
+  private record Setup(Placement placement, Link link, Fault fault) {
+    static List<Setup> all(List<Placement> placements, List<Link> links, List<Fault> faults) {
+      List<Setup> all = new ArrayList<>();
+      for (Placement placement : placements) {
+        for (Link link : links) {
+          faults.forEach(fault -> all.add(new Setup(placement, link, fault)));
+        }
+      }
+      return all;
+    }
+  }
+
+  /**
+   * Unless the user has placed the replicas, a fault brings processes, and a delay brings sockets.
+   */
+  private List<Placement> placements(ZoneKeys zones, List<Fault> faults, List<Link> links) {
+    List<Placement> given =
+        fields.many("placement", Rule.constant(Placement.class), List.of(zones.placement()));
+    if (fields.node("placement").filter(it -> !ProfileSource.isBuiltIn(it.place())).isPresent()) {
+      return given;
+    }
+    boolean oneProcess = given.contains(Placement.ONE_PROCESS);
+    if (!faults.equals(List.of(Fault.NONE)) && (oneProcess || given.contains(Placement.LOOPBACK))) {
+      return List.of(Placement.PROCESSES);
+    }
+    return oneProcess && links.stream().anyMatch(Link::emulated)
+        ? List.of(Placement.LOOPBACK)
+        : given;
+  }
+
+  private List<Link> links() {
+    List<Long> rates =
+        fields.many("bandwidth", Rule.orOff(Rule.between("1KiB/s", "1TiB/s")), List.of(0L));
+    List<Long> delays =
+        fields.many("delay", Rule.between("0s", "10s"), List.of(0L)).stream().sorted().toList();
+    List<Integer> losses = fields.many("loss", Rule.count(0, 90), List.of(0));
+    Axes.require(Axes.product(rates, delays, losses), 1, fields.place());
+    List<Link> links = new ArrayList<>();
+    for (long rate : rates) {
+      for (long delayNs : delays) {
+        losses.forEach(loss -> links.add(new Link(rate, delayNs, loss)));
+      }
+    }
+    return links;
   }
 
   private <T> T one(Supplier<T> replication) {

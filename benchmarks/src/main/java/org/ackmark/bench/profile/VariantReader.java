@@ -5,8 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.input.Fields;
-import org.ackmark.bench.input.Label;
-import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
@@ -47,10 +45,14 @@ record VariantReader(Mapping profile, Mapping overrides) {
    * Returns the listed variants, and the built-in ones among {@code wanted} that are not listed.
    */
   List<ProfileEntry> read(YamlNode node, List<String> wanted) {
-    knobs(profile, WalOptions.of(Variant.GROUP)); // checks settings that no variant reads
+    var _ =
+        new KnobValues(profile)
+            .on(WalOptions.of(Variant.GROUP)); // checks settings that no variant reads
     List<ProfileEntry> setups =
         node instanceof Scalar scalar && scalar.text().equals(ALL)
-            ? Variant.labels().stream().map(v -> setup(new Scalar(node.place(), v))).toList()
+            ? Variant.labels().stream()
+                .flatMap(v -> setups(new Scalar(node.place(), v)).stream())
+                .toList()
             : listed(node, wanted);
     List<Variant> variants =
         setups.stream().map(each -> each.log().options().orElseThrow().variant()).toList();
@@ -61,34 +63,39 @@ record VariantReader(Mapping profile, Mapping overrides) {
   private List<ProfileEntry> listed(YamlNode node, List<String> wanted) {
     Map<String, ProfileEntry> byLabel = new LinkedHashMap<>();
     for (YamlNode item : Fields.items("variants", node)) {
-      ProfileEntry setup = setup(item);
-      if (byLabel.put(setup.label(), setup) != null) {
-        throw new UsageException(
-            item.place(),
-            "variant '%s' is listed twice; give the second one its own 'label'"
-                .formatted(setup.label()));
+      for (ProfileEntry setup : setups(item)) {
+        if (byLabel.put(setup.label(), setup) != null) {
+          throw new UsageException(
+              item.place(),
+              "variant '%s' is listed twice; give the second one its own 'label'"
+                  .formatted(setup.label()));
+        }
       }
     }
     for (String name : wanted) {
       if (Variant.labelled(name).isPresent()
           && byLabel.values().stream().noneMatch(it -> it.isNamed(name))) {
-        byLabel.put(name, setup(new Scalar(node.place(), name)));
+        setups(new Scalar(node.place(), name)).forEach(it -> byLabel.put(it.label(), it));
       }
     }
     return List.copyOf(byLabel.values());
   }
 
-  private ProfileEntry setup(YamlNode item) {
+  private List<ProfileEntry> setups(YamlNode item) {
     Mapping entry =
         item instanceof Mapping mapping ? mapping : Fields.entry("variants", "variant", item);
     Fields fields = new Fields(entry, keys());
     Variant variant = fields.required("variant", Rule.constant(Variant.class));
     requireEffect(entry, List.of(variant), "variant '" + variant.label() + "'");
-    WalOptions ofProfile = knobs(profile, WalOptions.of(variant));
-    WalOptions options = knobs(overrides, knobs(entry, ofProfile));
+
     String label =
         fields.one("label", LABEL.demanding(l -> fits(l, variant), OWN_NAME), variant.label());
-    return new ProfileEntry(LogSpec.of(label, options), metric(entry));
+    return new KnobValues(profile.under(entry).under(overrides))
+        .on(WalOptions.of(variant)).stream()
+            .map(it ->
+                new ProfileEntry(
+                    LogSpec.of(label + it.suffix(), it.options()), metric(entry), label))
+            .toList();
   }
 
   private static boolean fits(String label, Variant variant) {
@@ -107,44 +114,13 @@ record VariantReader(Mapping profile, Mapping overrides) {
   /** Fails if a setting has no effect on any of the variants, which {@code noun} names. */
   private static void requireEffect(Mapping given, List<Variant> variants, String noun) {
     for (Knob knob : Knob.ALL) {
-      Fields section = section(given, knob.section());
+      Fields section = new KnobValues(given).section(knob.section());
       if (section.given().contains(knob.key()) && variants.stream().noneMatch(knob::readBy)) {
         throw new UsageException(
             section.placeOf(knob.key()),
             "'%s' has no effect on %s; it applies to %s"
                 .formatted(knob.dottedKey(), noun, knob.readerLabels()));
       }
-    }
-  }
-
-  /** Returns the options with the settings that the mapping contains. Ignores its other keys. */
-  private static WalOptions knobs(Mapping mapping, WalOptions options) {
-    Map<String, String> settings = new LinkedHashMap<>(options.settings());
-    for (Knob knob : Knob.ALL) {
-      Fields section = section(mapping, knob.section());
-      if (section.node(knob.key()).isPresent()) {
-        Object value = section.required(knob.key(), knob.rule());
-        settings.put(
-            knob.setting(),
-            value instanceof Enum<?> constant ? Label.of(constant) : value.toString());
-      }
-    }
-    requireLag(section(mapping, "async"), settings);
-    return WalOptions.of(settings);
-  }
-
-  private static Fields section(Mapping mapping, String name) {
-    return new Fields(mapping).section(name, Knob.keys(name));
-  }
-
-  private static void requireLag(Fields async, Map<String, String> settings) {
-    long intervalNs = Long.parseLong(settings.get("intervalNs"));
-    long lagNs = Long.parseLong(settings.get("lagNs"));
-    if (lagNs < intervalNs) {
-      throw new UsageException(
-          async.place(),
-          "'maxLag' (%s) must not be below 'interval' (%s)"
-              .formatted(Quantity.ofNs(lagNs), Quantity.ofNs(intervalNs)));
     }
   }
 }

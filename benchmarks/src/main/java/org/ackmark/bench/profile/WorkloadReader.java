@@ -108,12 +108,17 @@ record WorkloadReader(
   }
 
   private List<String> variants(Benchmark benchmark, Fields fields) {
-    List<String> here = variants.stream().map(ProfileEntry::label).toList();
+    List<String> here =
+        variants.stream().flatMap(it -> Stream.of(it.listedAs(), it.label())).distinct().toList();
     List<String> wanted = new ArrayList<>(fields.many("variants", label(here), here));
     guests.stream()
         .filter(it -> !benchmark.needsFiles() || !isWithoutFiles(it))
         .forEach(wanted::add);
-    List<String> run = here.stream().filter(wanted::contains).toList();
+    List<String> run =
+        variants.stream()
+            .filter(it -> wanted.contains(it.listedAs()) || wanted.contains(it.label()))
+            .map(ProfileEntry::label)
+            .toList();
     if (benchmark.needsFiles() && run.stream().anyMatch(this::isWithoutFiles)) {
       throw new UsageException(
           fields.place(),

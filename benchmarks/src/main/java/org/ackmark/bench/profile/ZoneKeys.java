@@ -2,6 +2,7 @@ package org.ackmark.bench.profile;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.replicas.spec.Layouts;
@@ -12,37 +13,63 @@ import org.ackmark.bench.replicas.spec.Zones;
 /**
  * The workload keys in a benchmark profile that assign replicas to availability zones. Immutable.
  *
- * @param leader the zone in which to place the leader; empty to try every zone
+ * @param networks the alternatives; empty without zones
+ * @param leaders the zones in which to place the leader. A network that has none of them tries each
+ *     of its own
  * @param outages whether to take additional measurements while one zone is down
  */
-record ZoneKeys(Optional<Zones> zones, Optional<String> leader, boolean outages) {
+record ZoneKeys(List<Zones> networks, List<String> leaders, boolean outages) {
   private static final Rule<Boolean> FAILURES =
       Rule.choice(List.of(false, true), zone -> zone ? "zone" : "none");
 
   static ZoneKeys read(Fields fields) {
-    Optional<Zones> zones = fields.node("zones").map(Zones::read);
-    if (zones.isEmpty()) {
+    List<Zones> networks =
+        fields.node("zones").stream()
+            .flatMap(node -> Fields.items("zones", node).stream())
+            .flatMap(item -> Zones.readAll(item).stream())
+            .distinct()
+            .toList();
+    if (networks.isEmpty()) {
       String why = "has no effect without 'zones', such as three-zones";
       fields.refuseIfGiven("leader", why);
       fields.refuseIfGiven("failures", why);
     }
-    return new ZoneKeys(
-        zones,
-        zones.map(known -> fields.one("leader", known::named, null)),
-        fields.one("failures", FAILURES, false));
+    List<String> leaders =
+        fields.many("leader", text -> Zones.named(networks, text), List.of()).stream()
+            .flatMap(List::stream)
+            .distinct()
+            .toList();
+    return new ZoneKeys(networks, leaders, fields.one("failures", FAILURES, false));
   }
 
   /** Returns where the replicas run unless the workload says it. */
   Placement placement() {
-    return zones.map(Zones::placement).orElse(Placement.ONE_PROCESS);
+    return networks.isEmpty() ? Placement.ONE_PROCESS : networks.getFirst().placement();
   }
 
-  /** Returns the replication in each layout that is to be measured; itself without zones. */
-  List<Replication> of(Replication plain) {
-    if (zones.isEmpty()) {
+  /**
+   * Returns the replication in each layout that is to be measured; itself without zones.
+   *
+   * @param sizes the N of all quorums. Networks of different sizes each get those that fit them
+   */
+  List<Replication> of(Replication plain, List<Integer> sizes) {
+    if (networks.isEmpty()) {
       return List.of(plain);
     }
-    Layouts layouts = new Layouts(zones.get(), plain.quorum().n(), plain.quorum().w(), leader);
-    return (outages ? layouts.all() : layouts.leaders()).stream().map(plain::in).toList();
+    int n = plain.quorum().n();
+    boolean fitsOne = networks.stream().anyMatch(it -> it.replicas() == n);
+    return networks.stream()
+        .filter(it -> !fitsOne || it.replicas() == n || !sizes.contains(it.replicas()))
+        .flatMap(
+            zones -> places(zones).map(leader -> new Layouts(zones, n, plain.quorum().w(), leader)))
+        .flatMap(layouts -> (outages ? layouts.all() : layouts.leaders()).stream())
+        .distinct()
+        .map(plain::in)
+        .toList();
+  }
+
+  private Stream<Optional<String>> places(Zones zones) {
+    List<String> own = leaders.stream().filter(zones.names()::contains).toList();
+    return own.isEmpty() ? Stream.of(Optional.empty()) : own.stream().map(Optional::of);
   }
 }

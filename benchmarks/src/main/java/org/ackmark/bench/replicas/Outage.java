@@ -7,6 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.process.Tasks;
 import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.quorum.net.NodeId;
+import org.ackmark.results.FaultPhase;
 
 /**
  * Injects a fault during a measurement by slowing down or killing the highest-numbered replica.
@@ -25,10 +26,18 @@ public final class Outage {
   private final long durationNs;
   private final FutureTask<Void> acting = Tasks.future(this::act);
   private final Thread thread;
+  private Listener listener; // set before the thread starts
   private volatile boolean ending;
   private volatile long startNs;
   private volatile OptionalLong faultAtNs = OptionalLong.empty();
   private volatile OptionalLong backAtNs = OptionalLong.empty();
+
+  /** Learns of the phases, between which the fault is being injected or ended. */
+  public interface Listener {
+    void began(FaultPhase phase);
+
+    void ended();
+  }
 
   /** Creates a fault that has not begun, for a measurement of this length. */
   Outage(RemoteNodes nodes, Fault fault, long durationNs) {
@@ -39,19 +48,25 @@ public final class Outage {
     this.thread = Thread.ofPlatform().daemon().name("ackmark-outage").unstarted(acting);
   }
 
-  public void begin() {
+  public void begin(Listener phases) {
+    listener = phases;
     startNs = System.nanoTime();
     thread.start();
   }
 
   private void act() throws IOException, InterruptedException {
-    if (sleptUntil(durationNs / 3)) {
-      setFault(true);
-      faultAtNs = OptionalLong.of(System.nanoTime() - startNs);
+    if (!sleptUntil(durationNs / 3)) {
+      return;
     }
-    if (fault != Fault.DOWN && sleptUntil(durationNs * 2 / 3)) {
+    listener.ended();
+    setFault(true);
+    faultAtNs = OptionalLong.of(System.nanoTime() - startNs);
+    listener.began(FaultPhase.DURING);
+    if (fault != Fault.DOWN && sleptUntil(faultAtNs.getAsLong() + durationNs / 3)) {
+      listener.ended();
       setFault(false);
       backAtNs = OptionalLong.of(System.nanoTime() - startNs);
+      listener.began(FaultPhase.AFTER);
     }
   }
 

@@ -98,7 +98,7 @@ record JvmReuse(MeasurementMethod method, Profile profile) {
    */
   String jvm(Point point) {
     return rehearses(point) && point.log().options().isPresent()
-        ? new LogFiles(point.log().on(Optional.empty())).folderName()
+        ? new LogFiles(point.log().on(Optional.empty())).kind()
         : WarmWorkers.key(point.log());
   }
 
@@ -127,7 +127,7 @@ record JvmReuse(MeasurementMethod method, Profile profile) {
 
   private static boolean leavesNodes(Point point) {
     return point.log().recycles() // or else the directories of the nodes are deleted
-        && !KillingFaults.hit(point);
+        && !ProfileDefaults.killsReplica(point);
   }
 
   private static List<Object> place(Point point) {

@@ -136,6 +136,7 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
   boolean paysWriteBack() {
     LogSpec log = point.log();
     return limits.sustains(point)
+        || (log.defersSyncs() && point.benchmark().writesLog())
         || (log.syncsOnlyOnRequest()
             && log.fileMethod().isPresent()
             && point.benchmark().writesLog()

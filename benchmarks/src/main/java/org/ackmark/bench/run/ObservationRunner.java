@@ -239,6 +239,9 @@ record ObservationRunner(
     JmhFork.Iterations iterations = new JmhFork.Iterations(warmUpNs, iterationNs, takers);
     TrialResult result = fork.run(subject.point(), assignment, rules(subject, warmUp), iterations);
     result = ObservationFactory.examined(result, files.log, files.folder, recording.results());
+    if (table == null && subject.point().hasFault()) {
+      result = result.failedIfFaultIsMissing();
+    }
     boolean sustains = profile.limits().sustains(subject.point());
     if (profile.showsResults() && !sustains) {
       result = result.markedIfShort(profile.limits().timeNs());
@@ -246,7 +249,12 @@ record ObservationRunner(
 
     if (result.failure() == null && !subject.isFollowUp()) {
       ScoreCorrection.apply(
-          resultFile, result, table != null || subject.log().syncsOnlyOnRequest() || sustains);
+          resultFile,
+          result,
+          table != null
+              || subject.log().syncsOnlyOnRequest()
+              || subject.log().defersSyncs()
+              || sustains);
       parts.done(resultFile, subject.fileName());
     }
     ClosedLoopBottleneck limit =

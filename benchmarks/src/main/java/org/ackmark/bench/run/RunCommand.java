@@ -3,8 +3,10 @@ package org.ackmark.bench.run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.ackmark.bench.analysis.ComparisonOptions;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.crash.simulated.PowerCuts;
@@ -41,8 +43,8 @@ import picocli.CommandLine.Spec;
       "",
       "Example: ackmark run tradeoffs",
       "         ackmark run quick --dir /mnt/disk/ackmark-data --variant group",
-      "         ackmark run standard --dry-run",
-      "         ackmark run quick -p group.maxDelay=200us",
+      "         ackmark run --variant sync,group --writers 1,4,16,64",
+      "         ackmark run --variant group -p group.maxDelay=0s,200us,1ms",
       "         ackmark run gate --against main",
       "         ackmark run gate --log-path lib --build 'make jar' --against main",
       "         ackmark run --resume results/runs/2026-05-04T10-00-00-gate",
@@ -52,10 +54,12 @@ import picocli.CommandLine.Spec;
 public class RunCommand extends RunOptions {
   public static final String NAME = "run";
   static final String DEFAULT_PROFILE = "quick";
+  static final String SWEEP_PROFILE = "sweep";
 
   private final String defaultProfile;
 
   @Spec private CommandSpec command;
+  private DiskRanking ranking; // null unless this is one of several runs
 
   /** The top-level command, which knows what {@code ackmark systems} has measured. */
   public interface LossList {
@@ -75,6 +79,9 @@ public class RunCommand extends RunOptions {
 
   @Override
   protected final ExitCode run() throws IOException, InterruptedException {
+    if (directory.all().size() > 1) {
+      return compareDisks();
+    }
     try (BuildTrees trees = new BuildTrees(terminal.err())) {
       RunCommand asked = resumes() ? resumed() : this;
       List<CrashResult> supplied = asked.suppliedCrashes();
@@ -83,6 +90,36 @@ public class RunCommand extends RunOptions {
         RunPlanner.requireSameCode(plan);
       }
       return carryOut(plan, supplied);
+    }
+  }
+
+  /** Checks all disks first, and then measures one after the other. */
+  private ExitCode compareDisks() throws IOException, InterruptedException {
+    typed().refuse("takes only one --dir", "--resume", "--against", "--handicap", "--build");
+    if (Set.copyOf(directory.all()).size() < directory.all().size()) {
+      throw new UsageException("--dir names the same directory twice");
+    }
+    try (BuildTrees trees = new BuildTrees(terminal.err())) {
+      List<RunCommand> runs = perDirectory(RunCommand.class);
+      List<RunPlan> plans = new ArrayList<>();
+      for (RunCommand each : runs) {
+        plans.add(each.plan(trees, dryRun));
+        if (dryRunVerdict(plans.getLast().session(), new CostAndLoss(plans.getLast(), verbose))
+            != ExitCode.OK) {
+          return ExitCode.REFUSED;
+        }
+      }
+      notes().println("This plan runs on %s disks, one after the other.".formatted(runs.size()));
+      DiskRanking all = new DiskRanking();
+      for (int i = 0; i < runs.size(); i++) {
+        runs.get(i).ranking = all;
+        ExitCode code = runs.get(i).carryOut(plans.get(i), suppliedCrashes());
+        if (code != ExitCode.OK || dryRun) {
+          return code;
+        }
+      }
+      all.show(terminal, json);
+      return ExitCode.OK;
     }
   }
 
@@ -163,10 +200,15 @@ public class RunCommand extends RunOptions {
         ofOthers && command.root().userObject() instanceof LossList known
             ? known.lossesOf(plan.foreign())
             : new Document();
-    print(
-        json
-            ? outcome.json()
-            : outcome.sections().document(verbose).apart(listed).render(terminal.style()));
+    if (ranking != null) {
+      ranking.add(directory.path(), results);
+    }
+    if (ranking == null || !json) {
+      print(
+          json
+              ? outcome.json()
+              : outcome.sections().document(verbose).apart(listed).render(terminal.style()));
+    }
     Path failed = results.resolve(PowerCuts.FAILED);
     if (Files.isDirectory(failed)) {
       notes()

@@ -37,12 +37,22 @@ abstract class RunOptions extends RecordingCommand {
       paramLabel = "PROFILE",
       description =
           "Profile to run: tradeoffs (the store on four logs and three quorum sizes), smoke, quick,"
-              + " gate, background (beside a checkpoint), peers (third-party logs), stores"
+              + " sweep, gate, background (beside a checkpoint), peers (third-party logs), stores"
               + " (third-party stores), quorum, quorum-peers (compared with Apache Ratis and etcd),"
               + " quorum-ratis, quorum-faults, quorum-hedging, quorum-zones, standard, full,"
               + " quorum-full, or a YAML file (default: quick; quorum for ackmark quorum run;"
-              + " quorum-ratis with --engine; background with --background).")
+              + " quorum-ratis with --engine; background with --background; quorum-faults with"
+              + " --fault but no --processes; sweep if an option lists several values).")
   String profile;
+
+  @Option(
+      names = "--threads",
+      paramLabel = "KIND",
+      split = ",",
+      description =
+          "How writers wait for acknowledgements: platform or virtual threads, callbacks, or an"
+              + " event-loop; repeatable.")
+  List<String> threads;
 
   @Option(
       names = "--against",
@@ -106,14 +116,38 @@ abstract class RunOptions extends RecordingCommand {
   String profileOr(String defaultProfile) {
     boolean beside =
         parameters.background.io().isPresent() && defaultProfile.equals(RunCommand.DEFAULT_PROFILE);
-    return profile == null
-        ? replication.profile().orElse(beside ? "background" : defaultProfile)
-        : profile;
+    if (profile != null) {
+      return profile;
+    }
+    return replication
+        .profile()
+        .orElseGet(() ->
+            beside
+                ? "background"
+                : defaultProfile.equals(RunCommand.DEFAULT_PROFILE) && sweeps()
+                    ? RunCommand.SWEEP_PROFILE
+                    : defaultProfile);
+  }
+
+  /** Compared builds can't share the JVM on which the profile for sweeps relies. */
+  private boolean sweeps() {
+    return against == null
+        && handicaps.isEmpty()
+        && overrides(RunCommand.DEFAULT_PROFILE).stream()
+            .anyMatch(it ->
+                it.texts().size() > 1
+                    && it.typed().contains(",")
+                    && !it.typed().startsWith("--ssh")
+                    && !it.key().matches(".*(variants|fault)"));
   }
 
   List<Change> overrides(String name) {
     List<Change> all = replication.changes(tuned, ProfileReader.comparesWithAlone(name));
     all.addAll(parameters.changes());
+    if (threads != null) {
+      String kinds = String.join(",", threads);
+      all.add(Change.ofWorkloads("--threads " + kinds, "threadKind", kinds));
+    }
     all.addAll(tuned.changes(changes.overrides));
     return all;
   }

@@ -8,6 +8,7 @@ import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.TypedCommand;
 import org.ackmark.results.answer.Answers;
 import org.ackmark.results.answer.BackgroundComparison;
 import org.ackmark.results.crash.CrashResult;
@@ -17,6 +18,7 @@ import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.report.RunSections;
+import org.ackmark.results.sweep.Sweep;
 import org.ackmark.results.tradeoff.LossEvidence;
 import org.ackmark.results.tradeoff.Tradeoffs;
 import org.ackmark.results.verdict.CountedSyncs;
@@ -35,6 +37,8 @@ record RunOutcome(
       List<CrashResult> crashes,
       List<ReplicaLoss> replicaLosses,
       List<Tradeoffs> tradeoffs,
+      Sweep sweep,
+      List<String> overriddenSettings,
       Answers answers,
       List<BackgroundComparison> background) {}
 
@@ -42,8 +46,17 @@ record RunOutcome(
     RunDirectory directory = RunDirectory.open(recorded.results().path());
     ReplicaLosses ofReplicas = ReplicaLosses.read(directory);
     LossEvidence evidence = new LossEvidence(losses, ofReplicas, directory.findings());
-    // The stored command hides the directory, which the suggested next command needs.
-    Run run = directory.run().withCommand(plan.session().command());
+    // The stored command hides paths and hosts, which the suggested next command needs.
+    TypedCommand typed =
+        new TypedCommand(directory.run().command())
+            .withValuesOf(
+                new TypedCommand(plan.session().command()),
+                "--dir",
+                "--ssh",
+                "--hosts",
+                "--log-path",
+                "--zones");
+    Run run = directory.run().withCommand(typed.words());
     RunSections sections =
         RunSections.of(run, recorded.observations(), evidence, recorded.results().path());
     return new RunOutcome(plan, recorded, losses, ofReplicas, sections);
@@ -60,6 +73,8 @@ record RunOutcome(
             losses.results(),
             ofReplicas.rows(),
             shown ? sections.tradeoffs() : null,
+            sections.sweep().orElse(null),
+            sections.overridden().isEmpty() ? null : sections.overridden(),
             shown ? sections.answers() : null,
             beside.isEmpty() ? null : beside));
   }

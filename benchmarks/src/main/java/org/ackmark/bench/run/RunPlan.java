@@ -108,7 +108,7 @@ record RunPlan(
       OptionalLong seed) {
     Profile read = // a comparison needs its blocks
         choice.arms().isEmpty()
-            ? KillingFaults.read(name, overrides, variants)
+            ? ProfileDefaults.read(name, overrides, variants)
             : ProfileReader.read(name, overrides, variants);
     Map<String, LogProvider> foreign = providers(variants, foreignLogs, read, choice.logs());
     List<String> named = new ArrayList<>(variants); // none for all

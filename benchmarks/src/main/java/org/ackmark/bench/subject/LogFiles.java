@@ -52,6 +52,16 @@ public record LogFiles(LogSpec log) {
 
   /** Returns the name of a directory that is shared by logs that can recycle each other's files. */
   public String folderName() {
+    // Another log would delete most of so large a stock.
+    return kind() + (hasLargeBacklog() && log.replication().isEmpty() ? "-backlog" : "");
+  }
+
+  private boolean hasLargeBacklog() {
+    return log.defersSyncs() && options().lagBytes() > CLEANED_BYTES;
+  }
+
+  /** Returns a name that logs share if their files are of one kind. */
+  public String kind() {
     // Direct writes would evict the pages that the other logs have left in the cache.
     String cache = log.fileMethod().filter(FileMethod::direct).isPresent() ? "-direct" : "";
     String kind = log.recycles() ? "recycled-" + options().segmentBytes() + cache : "fresh";
@@ -63,7 +73,9 @@ public record LogFiles(LogSpec log) {
    * Other projects' logs keep all their records, and replicas that never sync may.
    */
   public long cleanedBytes(long writtenBytes) {
-    if (log.options().isEmpty() || (log.syncsOnlyOnRequest() && log.replication().isPresent())) {
+    if (log.options().isEmpty()
+        || hasLargeBacklog()
+        || (log.syncsOnlyOnRequest() && log.replication().isPresent())) {
       return writtenBytes;
     }
     return Math.min(

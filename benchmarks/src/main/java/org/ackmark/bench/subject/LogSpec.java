@@ -14,6 +14,7 @@ import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
+import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.FileMethod;
@@ -131,6 +132,19 @@ public sealed interface LogSpec permits BuiltInLog, PluginLog, EngineLog {
   /** Returns whether a built-in log writes files, but syncs them only if its caller asks. */
   default boolean syncsOnlyOnRequest() {
     return fileMethod().isPresent() && !syncs();
+  }
+
+  /**
+   * Returns whether it syncs in the background, but may leave more unsynced than by default. A
+   * short window could then end before the disk has seen its writes.
+   */
+  default boolean defersSyncs() {
+    return level() != Level.SYNCED
+        && options()
+            .filter(it ->
+                it.variant().policy() == Variant.Policy.INTERVAL
+                    && it.lagBytes() > WalOptions.of(it.variant()).lagBytes())
+            .isPresent();
   }
 
   /** Returns whether the log has files. Only the variant {@code memory} has none. */

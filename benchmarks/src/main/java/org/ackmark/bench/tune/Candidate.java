@@ -70,9 +70,12 @@ record Candidate(LogSpec log, boolean inUse) {
     if (log.replication().isEmpty()) {
       return log.mayLose(crash.crashClass());
     }
-    return requirement.replicas().orElseThrow().of(log.replication().get()).keeps(log, crash)
-        ? LossBound.NOTHING
-        : LossBound.ANYTHING;
+    return requirement.replicas().orElseThrow().of(log.replication().get()).mayLose(log, crash);
+  }
+
+  /** Returns W and N of a replicated setting, as in {@code 2 of 3}. */
+  String quorum() {
+    return log.replication().orElseThrow().quorum().w() + " of " + log.replicas();
   }
 
   /** Returns whether both are the same setting, in use or not. */
@@ -97,7 +100,7 @@ record Candidate(LogSpec log, boolean inUse) {
 
   /** Returns the title without the value of one knob. */
   String titleWithout(SearchKnob knob) {
-    return title(key -> !key.endsWith("." + knob.key()));
+    return title(key -> !key.contains("." + knob.key()));
   }
 
   /** Returns the title without any knobs. */

@@ -2,6 +2,8 @@ package org.ackmark.bench.tune;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -9,9 +11,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
+import org.ackmark.bench.profile.Change;
+import org.ackmark.bench.profile.KnobValues;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.LossBound;
+import org.ackmark.results.summary.Groups;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
@@ -82,16 +87,35 @@ record Candidates(
    * @param writers largest number of records in flight
    * @param recovery recovery times; empty if they do not matter, or are not known
    * @param overwritesInPlace whether the file system is known not to copy on write
+   * @param fixed the settings that the user has given with {@code -p}
    */
   record Facts(
       double syncNs,
       String directRefused,
       int writers,
       Optional<Recovery> recovery,
-      boolean overwritesInPlace) {
+      boolean overwritesInPlace,
+      List<Change> fixed) {
+    Facts(
+        double syncNs,
+        String directRefused,
+        int writers,
+        Optional<Recovery> recovery,
+        boolean overwritesInPlace) {
+      this(syncNs, directRefused, writers, recovery, overwritesInPlace, List.of());
+    }
+
     /** Creates the facts for an unknown file system, where recovery times do not matter. */
     Facts(double syncNs, String directRefused, int writers) {
       this(syncNs, directRefused, writers, Optional.empty(), false);
+    }
+
+    boolean isFixed(String key) {
+      return fixed.stream().anyMatch(it -> it.key().endsWith("." + key));
+    }
+
+    Facts fixing(List<Change> settings) {
+      return new Facts(syncNs, directRefused, writers, recovery, overwritesInPlace, settings);
     }
   }
 
@@ -133,9 +157,10 @@ record Candidates(
     List<Candidate> all = new ArrayList<>(foreign.stream().map(Candidate::of).toList());
     all.addAll(
         requirement.replicas().isPresent()
-            ? replicated(requirement.replicas().get(), inUse)
+            ? replicated(requirement, inUse)
             : single(requirement, inUse));
-    for (Candidate candidate : all) {
+    for (Candidate candidate :
+        all.stream().flatMap(it -> withFixed(it, requirement, facts)).toList()) {
       String reason = objection(candidate, requirement, facts);
       if (reason != null) {
         ruledOut.add(RuledOut.untried(candidate, reason));
@@ -149,17 +174,63 @@ record Candidates(
     return new Candidates(tried, ruledOut, looser, space);
   }
 
+  private static Stream<Candidate> withFixed(
+      Candidate candidate, Requirement requirement, Facts facts) {
+    return candidate.isForeign() || candidate.inUse() || facts.fixed().isEmpty()
+        ? Stream.of(candidate)
+        : KnobValues.applied(facts.fixed(), candidate.options()).stream()
+            .map(it ->
+                candidate.promisedLoss(requirement).isNothing()
+                    ? it
+                    : within(requirement.maxLoss(), it, facts))
+            .map(it -> Candidate.of(it, false, candidate.log().replication()));
+  }
+
+  /** Limits that only follow the user's interval must not follow it beyond the allowed loss. */
+  private static WalOptions within(LossBound maxLoss, WalOptions options, Facts facts) {
+    if (options.variant().policy() != Variant.Policy.INTERVAL || maxLoss.isNothing()) {
+      return options;
+    }
+    return options.withInterval(
+        options.intervalNs(),
+        facts.isFixed("maxLag")
+            ? options.lagNs()
+            : Math.clamp(maxLoss.ns(), options.intervalNs(), options.lagNs()),
+        facts.isFixed("maxLagBytes")
+            ? options.lagBytes()
+            : Math.min(maxLoss.bytes(), options.lagBytes()));
+  }
+
+  /** Returns the candidates of a replicated log, by their quorum. */
+  Collection<Candidates> byQuorum() {
+    return Groups.by(tried, Candidate::quorum).values().stream()
+        .map(some -> new Candidates(some, ruledOut, looser, space))
+        .toList();
+  }
+
   /** Combines each level of acknowledgement with the variants that suit it. */
-  private static List<Candidate> replicated(ReplicaTerms terms, Optional<WalOptions> inUse) {
+  private static List<Candidate> replicated(Requirement requirement, Optional<WalOptions> inUse) {
+    ReplicaTerms terms = requirement.replicas().orElseThrow();
     List<Candidate> all = new ArrayList<>();
-    inUse.ifPresent(options ->
-        all.add(
-            Candidate.of(
-                options, true, Optional.of(terms.replication(options.variant().level())))));
+    inUse.ifPresent(options -> {
+      Level level =
+          terms.levels().contains(options.variant().level())
+              ? options.variant().level()
+              : Collections.max(terms.levels());
+      terms
+          .each()
+          .forEach(
+              each -> all.add(Candidate.of(options, true, Optional.of(each.replication(level)))));
+    });
     for (Replication replication : terms.replications()) {
       boolean synced = replication.quorum().level() == Level.SYNCED;
       for (Variant variant : synced ? SYNCED_COPIES : LOOSE_COPIES) {
-        all.add(Candidate.of(WalOptions.of(variant), false, Optional.of(replication)));
+        Candidate usual = Candidate.of(WalOptions.of(variant), false, Optional.of(replication));
+        all.add(
+            usual.promisedLoss(requirement).isNothing()
+                ? usual
+                : Candidate.of(
+                    fitted(variant, requirement.maxLoss()), false, Optional.of(replication)));
       }
     }
     return all;
@@ -201,7 +272,16 @@ record Candidates(
     }
     LossBound promised = candidate.promisedLoss(requirement);
     if (!promised.within(requirement.maxLoss())) {
-      return "may lose " + promised.inWords() + " when " + requirement.happens();
+      return "may lose "
+          + promised.inWords()
+          + " when "
+          + requirement.happens()
+          + (candidate.hasUnsyncedReplicas()
+                  && promised.isLimited()
+                  && promised.nsOrNull() == null
+                  && requirement.maxLoss().bytesOrNull() == null
+              ? "; a lagging replica can exceed any limit in time, so give --lose a size"
+              : "");
     }
     if (candidate.isForeign()) {
       return facts.recovery().isPresent() ? "recovery time is unknown" : null;

@@ -7,6 +7,7 @@ import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.objective.Requirement;
+import org.ackmark.bench.profile.KnobValues;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
@@ -50,16 +51,17 @@ record ChosenVariants(boolean all, List<Variant> variants) {
         new Candidates.Facts(0, facts.directRefused(), facts.writers(), facts.recovery(), false);
     for (Variant variant : variants) {
       if (tried.stream().noneMatch(it -> !it.isForeign() && it.options().variant() == variant)) {
-        Candidates with =
-            Candidates.of(requirement, untimed, Optional.of(WalOptions.of(variant)), List.of());
-        with.tried().stream()
-            .filter(Candidate::inUse)
-            .forEach(it -> tried.add(new Candidate(it.log(), false)));
-        with.ruledOut().stream()
-            .filter(it -> it.candidate().inUse())
-            .forEach(it ->
-                ruledOut.add(
-                    RuledOut.untried(new Candidate(it.candidate().log(), false), it.reason())));
+        for (WalOptions options : KnobValues.applied(facts.fixed(), WalOptions.of(variant))) {
+          Candidates with = Candidates.of(requirement, untimed, Optional.of(options), List.of());
+          with.tried().stream()
+              .filter(Candidate::inUse)
+              .forEach(it -> tried.add(new Candidate(it.log(), false)));
+          with.ruledOut().stream()
+              .filter(it -> it.candidate().inUse())
+              .forEach(it ->
+                  ruledOut.add(
+                      RuledOut.untried(new Candidate(it.candidate().log(), false), it.reason())));
+        }
       }
     }
     if (tried.isEmpty()) {

@@ -73,7 +73,9 @@ record CrashTests(Losses logs, List<StoreLoss> stores, Function<LogSpec, Measure
   /** Returns the evidence for a setting's losses. Too few crash states are no evidence. */
   String inWords(Candidate candidate, CrashKind crash) {
     if (candidate.hasUnsyncedReplicas()) {
-      return "promised by copies that are not synced";
+      return confirmation(candidate, crash)
+          .filter(_ -> ofStore(candidate).anyMatch(StoreLoss::bounded))
+          .orElse("promised by copies that are not synced");
     }
     return logs.under(loads.apply(candidate.log()))
         .of(candidate.log().name())

@@ -24,6 +24,7 @@ import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.MeasuredLoad;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.crash.StoreLoss;
+import org.ackmark.results.summary.Groups;
 import org.ackmark.results.verdict.CountedSyncs;
 
 /**
@@ -57,7 +58,13 @@ final class LossCheck {
     List<LogSpec> logs = candidates.stream().map(Candidate::log).toList();
     // A third-party log opens its files itself, so it can't be simulated.
     List<LogSpec> builtIn = logs.stream().filter(log -> log.provider().isEmpty()).toList();
-    known = plan.store() ? ofStores(logs, builtIn) : ofLogs(logs, builtIn, crash);
+    // Only the store's lab tests the limits of replicas, as it does for the table of a run.
+    boolean limitsOfReplicas =
+        candidates.stream()
+            .anyMatch(
+                it -> it.hasUnsyncedReplicas() && !it.promisedLoss(plan.requirement()).isNothing());
+    known =
+        plan.store() || limitsOfReplicas ? ofStores(logs, builtIn) : ofLogs(logs, builtIn, crash);
     Map<Candidate, String> broken = new HashMap<>();
     candidates.forEach(each -> known.broken(each).ifPresent(how -> broken.put(each, how)));
     Map<String, String> unsynced = CountedSyncs.violations(recording.observed());
@@ -68,7 +75,10 @@ final class LossCheck {
   private CrashTests ofLogs(List<LogSpec> logs, List<LogSpec> builtIn, CrashClass crash)
       throws IOException, InterruptedException {
 
-    List<LogSpec> unknown = untested(builtIn, crash);
+    List<LogSpec> unknown =
+        Groups.by(untested(builtIn, crash), LogSpec::name).values().stream()
+            .map(List::getFirst)
+            .toList();
     PowerCuts.simulate(unknown, StateBudget.ofElapsedTime(SIMULATED_NS), recording);
     Losses all = recorded(logs);
     CrashResult.write(recording.results(), all.results()); // so that the run can be read alone

@@ -125,8 +125,7 @@ final class RisingSearch {
   List<Finalist> among(List<Candidate> candidates, List<RuledOut> ruledOut)
       throws IOException, InterruptedException {
     long capacity = Math.max(1, trials.capacityPerSecond(candidates.getFirst()));
-    double idle = syncNs == 0 ? SLOWEST_PER_SECOND : 1e9 / syncNs / IDLE_SHARE;
-    double lowest = Math.min(idle, (double) capacity / IDLE_SHARE);
+    double lowest = lowest(capacity);
     List<Climber> left = new ArrayList<>();
     long affordable = Math.max(TimeBudget.FINALISTS, trialsLeft() / TRIALS_PER_SETTING);
     for (Candidate each : candidates) {
@@ -147,6 +146,21 @@ final class RisingSearch {
       round(left, Climber::step);
     }
     return left.stream().map(RisingSearch::finalist).toList();
+  }
+
+  /** Returns a rate that one setting probably holds, after a fixed number of trials. */
+  Finalist alone(Candidate candidate) throws IOException, InterruptedException {
+    long capacity = Math.max(1, trials.capacityPerSecond(candidate));
+    Climber climber = new Climber(candidate, lowest(capacity), (double) capacity);
+    while (climber.steps < TRIALS_PER_SETTING) {
+      climber.step();
+    }
+    return finalist(climber);
+  }
+
+  private double lowest(long capacity) {
+    double idle = syncNs == 0 ? SLOWEST_PER_SECOND : 1e9 / syncNs / IDLE_SHARE;
+    return Math.min(idle, (double) capacity / IDLE_SHARE);
   }
 
   /** The device's sync rate limits a log that syncs each commit. */

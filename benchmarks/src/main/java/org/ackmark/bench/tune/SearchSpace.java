@@ -10,6 +10,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.profile.KnobValues;
 import org.ackmark.results.Quantities;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;
@@ -39,6 +40,9 @@ record SearchSpace(Requirement requirement, Candidates.Facts facts, List<Candida
   private static final int MAX_DELAY_SYNCS = 100;
 
   private static final long MAX_LAG_NS = 1_000_000_000;
+
+  /** More would not fit into the disk space that was planned for the first settings. */
+  private static final long MAX_LAG_BYTES = 128L << 20;
 
   /**
    * Below this many commits per sync, fewer than 1 in 5,000 groups start with five waiting commits.
@@ -86,9 +90,31 @@ record SearchSpace(Requirement requirement, Candidates.Facts facts, List<Candida
     if (value == knob.value(candidate.options())) {
       return candidate;
     }
+    WalOptions options = knob.with(candidate.options(), value);
     Candidate changed =
-        Candidate.of(knob.with(candidate.options(), value), false, candidate.log().replication());
+        Candidate.of(
+            knob == SearchKnob.LAG ? withBytesOfLag(options) : options,
+            false,
+            candidate.log().replication());
     return starts.stream().filter(changed::isSame).findFirst().orElse(changed);
+  }
+
+  /** With the default limit in bytes, a longer lag would change little under load. */
+  private WalOptions withBytesOfLag(WalOptions options) {
+    WalOptions usual = WalOptions.of(options.variant());
+    long bytes =
+        options.lagNs() > usual.lagNs()
+            ? Math.min(MAX_LAG_BYTES, KnobValues.lagBytesFor(options.lagNs()))
+            : usual.lagBytes();
+    WalOptions wide = options.withInterval(options.intervalNs(), options.lagNs(), bytes);
+    return facts.isFixed("maxLagBytes")
+        ? options
+        : requirement.isPromisedBy(wide)
+            ? wide
+            : options.withInterval(
+                options.intervalNs(),
+                options.lagNs(),
+                Math.min(bytes, requirement.maxLoss().bytes()));
   }
 
   private List<Long> values(Candidate candidate, SearchKnob knob) {
@@ -146,6 +172,9 @@ record SearchSpace(Requirement requirement, Candidates.Facts facts, List<Candida
 
   /** Returns why a knob can't matter here; empty if it can. */
   Optional<String> objection(SearchKnob knob) {
+    if (facts.isFixed(knob.key())) {
+      return Optional.of("set with -p");
+    }
     int siblings = WalOptions.of(Variant.GROUP).groupSiblings();
     if (knob == SearchKnob.DELAY && facts.writers() < siblings) {
       return Optional.of(

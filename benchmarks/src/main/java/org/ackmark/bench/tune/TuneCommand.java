@@ -12,25 +12,22 @@ import org.ackmark.bench.command.CrashesOption;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Formerly;
-import org.ackmark.bench.command.HostOptions;
 import org.ackmark.bench.command.OpenLoadOptions;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.command.WorkloadOption;
-import org.ackmark.bench.command.ZoneOptions;
 import org.ackmark.bench.crash.KnownFlawsOption;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.load.LoadSubjects;
 import org.ackmark.bench.objective.CrashKind;
-import org.ackmark.bench.objective.ReplicaTerms;
-import org.ackmark.bench.objective.ReplicaTerms.Failures;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.bench.objective.ZoneTerms;
+import org.ackmark.bench.profile.Benchmark;
+import org.ackmark.bench.profile.Change;
+import org.ackmark.bench.profile.IdleChanges;
+import org.ackmark.bench.profile.KnobValues;
 import org.ackmark.bench.profile.TunedFile;
-import org.ackmark.bench.replicas.spec.Hosts;
-import org.ackmark.bench.replicas.spec.Placement;
-import org.ackmark.bench.replicas.spec.Zones;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.Logs;
@@ -78,12 +75,10 @@ import picocli.CommandLine.Option;
       "         ackmark tune --slo 'p99<500us' --lose 10ms",
       "         ackmark tune --slo 'p99<5ms' --rate 5k/s --quorum 3 --failures one",
       "         ackmark tune --slo 'p99<5ms' --rate 2k/s --zones three-zones",
-      "         ackmark tune --rate 5k/s --current 'variant=async lagNs=50000000'"
+      "         ackmark tune --rate 5k/s --current 'variant=async async.maxLag=50ms'"
     })
 public final class TuneCommand extends RecordingCommand {
   static final String NAME = "tune";
-
-  private static final String QUORUM = "--quorum";
 
   @Mixin private DoctorStrictness doctor;
   @Mixin private WorkloadOption workload;
@@ -142,8 +137,8 @@ public final class TuneCommand extends RecordingCommand {
       names = "--current",
       paramLabel = "SETTING",
       description =
-          "Also try your current setting, such as 'variant=async lagNs=50000000', with the names"
-              + " used in tuned.yaml.")
+          "Also try your current setting, such as 'variant=async async.maxLag=50ms', with the names"
+              + " of -p or of tuned.yaml.")
   private String current;
 
   @Option(
@@ -155,26 +150,14 @@ public final class TuneCommand extends RecordingCommand {
   private Long recoverWithin;
 
   @Option(
-      names = QUORUM,
-      paramLabel = "N|N/R/W",
+      names = "-p",
+      paramLabel = "KEY=VALUE",
       description =
-          "Replica count N, or N/R/W with read and write quorums, such as 3/2/2 or '2 of 3'"
-              + " (default: W is a majority), or several with commas. The tuner chooses one, and"
-              + " whether replicas must receive, write or sync a record before acknowledging it.")
-  @Formerly("--replicas")
-  private String replicas;
+          "Fix a setting of the log instead of searching it, such as group.maxDelay=200us;"
+              + " repeatable.")
+  private List<String> overrides = new ArrayList<>();
 
-  @Option(
-      names = "--failures",
-      paramLabel = "WHICH",
-      description =
-          "Replicas that fail at the same time: one, zone or all (default: all). With 'one',"
-              + " replicas may not need to sync. With 'zone', the objective must be met during the"
-              + " worst single-zone outage, and the failed zone may lose its unsynced records.")
-  private Failures failures;
-
-  @Mixin private HostOptions others = new HostOptions();
-  @Mixin private ZoneOptions zones = new ZoneOptions();
+  @Mixin private QuorumOptions replicas;
 
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
@@ -197,13 +180,14 @@ public final class TuneCommand extends RecordingCommand {
   }
 
   private TunePlan plan() {
-    Optional<Hosts> hosts = others.source().hosts();
-    Requirement requirement = requirement(hosts);
+    List<Change> fixed = Change.parse(overrides);
+    fixed.forEach(LoadSubjects::requireKnob);
+    Requirement requirement = requirement();
 
     List<LogProvider> own = ownLogs(requirement.replicas().isPresent());
     TunePlan plan =
         new TunePlan(
-            session(others.source(), doctor).withSecondDirectory(traffic.secondDirectory()),
+            session(replicas.source(), doctor).withSecondDirectory(traffic.secondDirectory()),
             requirement,
             budget,
             traffic.meanRecordBytes(),
@@ -217,8 +201,15 @@ public final class TuneCommand extends RecordingCommand {
             traffic.scenario(),
             traffic.store,
             crashes.results(),
-            flaws.read(typed(), own));
+            flaws.read(typed(), own),
+            fixed);
     plan.requirePossible();
+    new IdleChanges(
+            fixed,
+            plan.candidates().tried().stream().map(Candidate::log).toList(),
+            List.of(Benchmark.COMMIT))
+        .reasons()
+        .forEach(typed()::noEffect);
     for (RuledOut out : plan.candidates().ruledOut()) {
       Candidate asked = out.candidate();
       if (asked.isForeign() || asked.inUse() || !variants.isEmpty()) {
@@ -234,7 +225,9 @@ public final class TuneCommand extends RecordingCommand {
     if (replicated && !named.isEmpty()) {
       throw new UsageException(
           "--log does not support replication; remove "
-              + typed().first(QUORUM, "--ssh").orElse("the zones"));
+              + typed()
+                  .first("--quorum", "--ssh", "--processes", "--namespaces")
+                  .orElse("the zones"));
     }
     List<String> main = logs.added();
     return named.stream()
@@ -249,59 +242,13 @@ public final class TuneCommand extends RecordingCommand {
         .toList();
   }
 
-  private Optional<ReplicaTerms> replicas(Optional<Hosts> hosts) {
-    int machines = hosts.map(all -> 1 + all.hosts().size()).orElse(3);
-    Optional<ZoneTerms> zoned = zoneTerms();
-    String asked =
-        replicas != null
-            ? replicas
-            : zoned
-                .map(it -> Integer.toString(it.zones().replicas()))
-                .orElse(others.bySsh() ? Integer.toString(machines) : null);
-    if (asked == null) {
-      typed()
-          .refuse("requires a replicated log; add --quorum " + machines, "--failures", "--hosts");
-      return Optional.empty();
-    }
-    if (asked.contains(",") && zoned.isPresent()) {
-      throw new UsageException(
-          "--quorum %s: in zones, tune takes one quorum; ackmark load compares several"
-              .formatted(asked));
-    }
-    Failures together = failures == null ? Failures.ALL : failures;
-    Placement placement = hosts.isPresent() ? Placement.HOSTS : Placement.ONE_PROCESS;
-    ReplicaTerms terms =
-        OptionValues.read(QUORUM, asked, text -> ReplicaTerms.parse(text, together, placement));
-    int most = terms.each().mapToInt(ReplicaTerms::n).max().orElseThrow();
-    if (hosts.isPresent() && most > machines) {
-      throw new UsageException(
-          "%s is %s, but there are too few machines: %s lists %s, and this machine makes %s; did you mean %s %s?"
-              .formatted(QUORUM, most, others.name(), machines - 1, machines, QUORUM, machines));
-    }
-    try {
-      return Optional.of(zoned.map(terms::in).orElse(terms));
-    } catch (IllegalArgumentException e) {
-      throw new UsageException("%s %s has %s".formatted(QUORUM, asked, e.getMessage()), e);
-    }
-  }
-
-  private Optional<ZoneTerms> zoneTerms() {
-    Optional<Zones> known = zones.zones(others);
-    if (known.isEmpty() && (failures == Failures.ZONE || zones.leader().isPresent())) {
-      throw new UsageException(
-          "%s needs zones: add --zones three-zones, or give each of the --hosts a 'zone'"
-              .formatted(failures == Failures.ZONE ? "--failures zone" : "--leader"));
-    }
-    return known.map(all -> new ZoneTerms(all, zones.leader(all)));
-  }
-
-  private Requirement requirement(Optional<Hosts> hosts) {
+  private Requirement requirement() {
     return new Requirement(
         Optional.ofNullable(slo),
         OptionValues.optional(rate),
         lose,
         survive,
-        replicas(hosts),
+        replicas.terms(typed()),
         OptionValues.optional(recoverWithin));
   }
 
@@ -315,8 +262,16 @@ public final class TuneCommand extends RecordingCommand {
       }
       settings.put(word.substring(0, equals), word.substring(equals + 1));
     }
+    List<Change> dotted =
+        Change.parse(
+            settings.entrySet().stream()
+                .filter(it -> it.getKey().contains("."))
+                .map(Object::toString)
+                .toList());
+    dotted.forEach(LoadSubjects::requireKnob);
+    settings.keySet().removeIf(key -> key.contains("."));
     try {
-      return WalOptions.of(settings);
+      return KnobValues.exactly(dotted, WalOptions.of(settings));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("is invalid: " + e.getMessage(), e);
     }

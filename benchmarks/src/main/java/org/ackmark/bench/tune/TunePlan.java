@@ -12,6 +12,7 @@ import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
+import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.replicas.MeasuredRoutes;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.SessionOptions;
@@ -46,7 +47,8 @@ record TunePlan(
     Scenario scenario,
     boolean store,
     List<CrashResult> crashes,
-    Set<String> knownFlaws) {
+    Set<String> knownFlaws,
+    List<Change> fixed) {
   private static final int COLUMNS = 80;
   private static final int INDENT = 4;
 
@@ -68,6 +70,12 @@ record TunePlan(
       throw new UsageException(
           "with W = 1, one failed machine can take the only copy; try --quorum '2 of 3'");
     }
+    if (candidates().tried().isEmpty()) {
+      RuledOut last = candidates().ruledOut().getLast();
+      throw new UsageException(
+          "these options leave nothing to try; %s: %s"
+              .formatted(last.candidate().title(), last.reason()));
+    }
     if (!budget().fits()) {
       throw new UsageException(
           "--time %s is too short: tuning must search and then retest the two best settings %s times, which takes about %s here"
@@ -81,14 +89,20 @@ record TunePlan(
   /** Returns the settings to try on a device of which nothing is known. */
   Candidates candidates() {
     return chosen.among(
-        Candidates.of(requirement, new Candidates.Facts(0, null, writers), inUse, foreign));
+        Candidates.of(
+            requirement, new Candidates.Facts(0, null, writers).fixing(fixed), inUse, foreign));
   }
 
   /**
    * Returns the candidates once the routes to real hosts are known, which determine the worst zone.
    */
   Candidates candidates(Candidates.Facts facts, MeasuredRoutes routes) {
-    return chosen.among(Candidates.of(requirement.with(routes), facts, inUse, foreign));
+    return chosen.among(
+        Candidates.of(requirement.with(routes), facts.fixing(fixed), inUse, foreign));
+  }
+
+  boolean hasSeveralQuorums() {
+    return requirement.replicas().filter(it -> !it.alternatives().isEmpty()).isPresent();
   }
 
   TimeBudget budget() {
@@ -118,6 +132,7 @@ record TunePlan(
     if (requirement.replicas().isPresent()) {
       ReplicaTerms on = requirement.replicas().get();
       tree.put("placement", on.placement().label());
+      tree.putAll(on.link().parameters());
       if (on.zones().isPresent()) {
         tree.put(
             "layouts",
@@ -149,6 +164,9 @@ record TunePlan(
   /** Returns what the search will do, in a few lines. */
   List<String> summary() {
     List<String> lines = new ArrayList<>(Wrapping.lines("tune: " + requirement, COLUMNS, INDENT));
+    if (hasSeveralQuorums()) {
+      lines.add("first tests each quorum, and goes on with the safest that meets the objective");
+    }
     lines.add(
         "searches the settings of %s, verifies the best%s; at most %s"
             .formatted(

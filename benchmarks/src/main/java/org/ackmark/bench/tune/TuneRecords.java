@@ -1,8 +1,10 @@
 package org.ackmark.bench.tune;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.objective.Requirement;
@@ -14,6 +16,7 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.stats.Interval;
+import org.ackmark.results.tune.QuorumVerdict;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneResultBuilder;
 import org.ackmark.results.tune.TunedSetting;
@@ -43,6 +46,33 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
       case INCONCLUSIVE -> of(tuning, Outcome.INCONCLUSIVE, openAnswer(tuning.best()));
       case NOT_MET -> of(tuning, Outcome.NOT_MET, null);
     };
+  }
+
+  /** Returns the verdict of a quorum, which needs the same evidence as a recommendation. */
+  QuorumVerdict verdict(VerifiedSetting setting, SyncDoubts syncs) {
+    Verdict evidence = TuneEvidence.judged(setting, requirement(), losses, syncs);
+    boolean unproven = setting.outcome() == Outcome.MET && !evidence.passed();
+    String settle =
+        unproven
+            ? "The load tests passed, but " + evidence.sentence() + "."
+            : setting.outcome() == Outcome.INCONCLUSIVE ? openAnswer(setting) : null;
+    return new QuorumVerdict(
+        setting.candidate().quorum(),
+        unproven ? Outcome.INCONCLUSIVE : setting.outcome(),
+        verified(setting, Place.NEAREST),
+        settle);
+  }
+
+  /** Returns the verdicts of all quorums, also of those that had no setting to try. */
+  List<QuorumVerdict> verdicts(
+      List<VerifiedSetting> tried, List<RuledOut> untried, SyncDoubts syncs) {
+    Map<String, QuorumVerdict> all = new LinkedHashMap<>();
+    untried.forEach(out ->
+        all.put(
+            out.candidate().quorum(),
+            new QuorumVerdict(out.candidate().quorum(), Outcome.NOT_MET, ruledOut(out), null)));
+    tried.forEach(it -> all.put(it.candidate().quorum(), verdict(it, syncs)));
+    return List.copyOf(all.values());
   }
 
   /** Loads with and without a host can't be compared, so they neither confirm nor reject. */

@@ -114,7 +114,16 @@ final class TuneSession extends RateExperiment {
             losses.testThirdParty(finalists, crash);
             return trials.inTime(() -> losses.broken(finalists, crash));
           };
-      TuningResult tuning = new Tuner(candidates, trials, judge).tune();
+      SyncDoubts syncs = SyncDoubts.of(recording.results().findings());
+      QuorumSearch quorums = new QuorumSearch(candidates, trials, judge);
+      TuningResult tuning =
+          plan.hasSeveralQuorums()
+              ? quorums.tune(it ->
+                  progress.note(
+                      new TuneRecords(candidates.space(), budget, losses.known())
+                          .verdict(it, syncs)
+                          .clause()))
+              : new Tuner(candidates, trials, judge).tune();
       recording.throwIfStopped(); // Ctrl-C may have come together with the end of the budget
       // No busy machine excuses a broken log, and no other load makes up for it.
       String name = tuning.best().candidate().log().name();
@@ -137,12 +146,14 @@ final class TuneSession extends RateExperiment {
       TuneRecords records = new TuneRecords(candidates.space(), budget, losses.known());
       Optional<String> lost = HostUse.lostIn(observations());
       result =
-          (lost.isPresent()
-                  ? records.withoutHosts(tuning, lost.get())
-                  : records.of(tuning, SyncDoubts.of(recording.results().findings())))
+          (lost.isPresent() ? records.withoutHosts(tuning, lost.get()) : records.of(tuning, syncs))
               .plusNotes(zones)
               .plusNotes(background)
               .plusNotes(BottleneckNotes.of(tuning.best().blocks(), observations()));
+      if (plan.hasSeveralQuorums() && lost.isEmpty()) {
+        result =
+            result.withQuorums(records.verdicts(quorums.verdicts(), candidates.ruledOut(), syncs));
+      }
       return stored(recording);
     } finally {
       recording.console().overwrite("");

@@ -3,6 +3,7 @@ blocks: 1
 observation:
   time: 12s
   bytes: 512MiB # of each replica: not reached, the time is what counts
+powerCuts: 2s
 log:
   segmentBytes: 4MiB
 variants: [group]

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Files that are not profiles, and profiles with an invalid base. */
 class BadProfileTest {
   private static final String CHOICE =
-      "specify a YAML file, or one of smoke, quick, tradeoffs, background, quorum, quorum-peers,"
-          + " quorum-ratis, quorum-faults, quorum-hedging, quorum-zones, gate, standard, full,"
-          + " quorum-full";
+      "specify a YAML file, or one of smoke, quick, sweep, tradeoffs, background, quorum,"
+          + " quorum-peers, quorum-ratis, quorum-faults, quorum-hedging, quorum-zones, gate,"
+          + " standard, full, quorum-full";
 
   @TempDir Path directory;
 

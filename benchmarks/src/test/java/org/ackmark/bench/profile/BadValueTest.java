@@ -111,7 +111,7 @@ class BadValueTest {
             "2:21: 'segmentBytes' must be a multiple of 4KiB, but is '10000B'"),
         Refusals.of(
             "lag below the interval",
-            "extends: quick\nasync: {interval: 1s}\n",
+            "extends: quick\nasync: {interval: 1s, maxLag: 20ms}\n",
             "2:8: 'maxLag' (20ms) must not be below 'interval' (1s)"),
         Refusals.of(
             "record too large",

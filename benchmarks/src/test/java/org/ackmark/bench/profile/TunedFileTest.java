@@ -68,6 +68,7 @@ class TunedFileTest {
             List.of(best),
             null,
             null,
+            null,
             null));
     return TunedFile.in(run).isPresent();
   }

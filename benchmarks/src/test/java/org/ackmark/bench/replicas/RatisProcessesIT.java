@@ -20,6 +20,7 @@ import org.ackmark.quorum.check.RegisterChecker;
 import org.ackmark.quorum.check.Verdict;
 import org.ackmark.quorum.ratis.RatisReads;
 import org.ackmark.quorum.ratis.RatisSync;
+import org.ackmark.results.FaultPhase;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalCounters;
@@ -89,7 +90,14 @@ class RatisProcessesIT {
       Outage outage = replicas.outage(MEASURED_NS).orElseThrow();
       History history;
       try (RecordedClients.Working working = clients.workOn(store)) {
-        outage.begin();
+        outage.begin(
+            new Outage.Listener() {
+              @Override
+              public void began(FaultPhase phase) {}
+
+              @Override
+              public void ended() {}
+            });
         TimeUnit.NANOSECONDS.sleep(MEASURED_NS);
         for (int i = 0; i < 6_000 && working.begun() < 200; i++) { // clients may have failed
           TimeUnit.MILLISECONDS.sleep(10);

@@ -38,7 +38,7 @@ class JvmReuseTest {
     overrides.add("workloads.placement=processes");
     overrides.add("workloads.quorum=3/2/2");
     overrides.add("workloads.fault=" + fault);
-    Profile profile = KillingFaults.read("quorum", Change.parse(overrides), List.of());
+    Profile profile = ProfileDefaults.read("quorum", Change.parse(overrides), List.of());
     return profile.blocks() + " of " + profile.limits().timeNs() / 1_000_000 + " ms";
   }
 

@@ -48,6 +48,9 @@ final class SimulatedTrials implements SettingTrials {
   long elapsedNs = 4_000_000_000L; // the start of the JVM, and the doctor
   int stoppedLoads;
 
+  /** What each follower adds to the p99. */
+  long followerNs;
+
   private final Set<Integer> hiccups = new HashSet<>();
   private ToDoubleFunction<WalOptions> model; // null for the times that log() has set
   private ToDoubleFunction<WalOptions> median; // null for half of the p99
@@ -180,6 +183,7 @@ final class SimulatedTrials implements SettingTrials {
         model != null
             ? Math.round(model.applyAsDouble(options))
             : trueP99Ns.getOrDefault(variant, UNKNOWN_NS) + options.groupDelayNs();
+    ns += (candidate.log().replicas() - 1) * followerNs;
     boolean disturbed = false;
     if (stage == Stage.VERIFICATION) {
       disturbed = disturbs.test(verified.size());

@@ -48,7 +48,7 @@ class TuneCommandTest {
         "--rate 1k/s --current lagNs=1 | --current is invalid: variant is missing",
         "--rate 1k/s --failures one    | --failures requires a replicated log; add --quorum 3",
         "--rate 1k/s --quorum 3/2/4  | did you mean 3/1/3?",
-        "--rate 1k/s --quorum 99     | --quorum must be from 2 to 7, but is 99; did you mean 7?",
+        "--rate 1k/s --quorum 99     | --quorum must be from 1 to 7, but is 99; did you mean 7?",
         "--rate 1k/s --quorum 3/3/1 --failures one --dry-run | can take the only copy",
         "--rate 1k/s --known-flaws any | applies only to a third-party log",
         "--rate 1k/s --quorum some   | --quorum must be a number such as 3, or N/R/W",

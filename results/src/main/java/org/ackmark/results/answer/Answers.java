@@ -57,15 +57,12 @@ public record Answers(List<Answer> all, List<String> notes, String nextCommand) 
       if (tables.size() > 1 && !ofLogs.all.isEmpty()) {
         String load = main.get().load().loadWords();
         notes.add(
-            "These recommendations are for %s: %s.".formatted(load, work.anywhere().titled(", ")));
+            "These recommendations are for %s: %s."
+                .formatted(load, work.without(Replication.PLACEMENT).titled(", ")));
       }
     }
     List<Answer> all = new ArrayList<>(ofLogs.all);
-    all.addAll(
-        ZoneAnswers.of(
-            observations,
-            evidence.replicated(),
-            AnswerJudge.of(run.status(), evidence.findings())));
+    all.addAll(ZoneFailure.of(observations, evidence.replicated()));
     all.stream().flatMap(it -> it.doubt().stream()).distinct().forEach(notes::add);
     notes.addAll(ofLogs.notes);
     if (ofLogs.nextCommand != null) {
@@ -137,7 +134,10 @@ public record Answers(List<Answer> all, List<String> notes, String nextCommand) 
     }
     notesWithoutCommand().forEach(text::paragraph);
     if (nextCommand != null) {
-      text.paragraph(NEXT).line(" ".repeat(INDENT) + nextCommand);
+      text.paragraph(NEXT);
+      List<String> parts = List.of(nextCommand.split(" (?=--record-)", 2));
+      text.line(" ".repeat(INDENT) + parts.getFirst() + " \\")
+          .line(" ".repeat(2 * INDENT) + parts.getLast());
     }
     return text.isEmpty() ? text : text.space();
   }

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
+import org.ackmark.results.Zoning;
 import org.ackmark.results.stats.PairedRatio;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Phrases;
@@ -33,7 +34,9 @@ record Choice(Tradeoff taken, List<Tradeoff> equal, List<Tradeoff> tooNoisy) {
   private static final Comparator<Tradeoff> SAFEST_FIRST =
       Comparator.comparing(
               (Tradeoff row) -> Replication.of(row.point()).map(Replication::replicas).orElse(0))
-          .thenComparing(Tradeoff::loses, Survival.ORDER);
+          .thenComparing(Tradeoff::loses, Survival.ORDER)
+          .thenComparingLong(Tradeoff::groupDelayNs)
+          .thenComparingLong(row -> Zoning.of(row.point()).map(Zoning::roundTripNs).orElse(0L));
 
   /** How the throughput of one row compares with that of another. */
   private enum Speed {

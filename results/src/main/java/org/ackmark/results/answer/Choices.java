@@ -3,6 +3,7 @@ package org.ackmark.results.answer;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Run;
 import org.ackmark.results.Status;
+import org.ackmark.results.TypedCommand;
 import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.CoverageText;
 import org.ackmark.results.crash.MeasuredLoad;
@@ -24,6 +26,7 @@ import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.tradeoff.DropCheck;
 import org.ackmark.results.tradeoff.RowLoss;
+import org.ackmark.results.tradeoff.Survival;
 import org.ackmark.results.tradeoff.Sustained;
 import org.ackmark.results.tradeoff.Tradeoff;
 import org.ackmark.results.tradeoff.Tradeoffs;
@@ -73,6 +76,13 @@ record Choices(
     }
     List<Choice> choices = needs.stream().flatMap(need -> choice(need, main).stream()).toList();
     notes.addAll(Choice.ties(choices));
+    if (new TypedCommand(run.command()).sets("--variant")) {
+      choices.stream()
+          .map(Choice::taken)
+          .distinct()
+          .flatMap(it -> runnerUp(it).stream())
+          .forEach(notes::add);
+    }
     choices.stream()
         .flatMap(it -> beyondTest(it.taken()).stream())
         .findFirst()
@@ -92,12 +102,36 @@ record Choices(
                     .formatted(names)));
     String next =
         sustains && !choices.isEmpty()
-            ? TuneHint.command(run, choices.getFirst().taken()).orElse(null)
+            ? TuneHint.command(
+                    run,
+                    choices.getFirst().taken(),
+                    main.rows().stream().filter(this::counts).toList())
+                .orElse(null)
             : null;
     return new Answers(
         needs.stream().map(need -> answer(need, choices).withCondition(need.condition())).toList(),
         notes,
         next);
+  }
+
+  /** Whoever names two logs with the same guarantee asks how they compare. */
+  private Optional<String> runnerUp(Tradeoff taken) {
+    return main.rows().stream()
+        .filter(row ->
+            counts(row)
+                && row.point().params().equals(taken.point().params())
+                && Survival.ORDER.compare(row.loses(), taken.loses()) == 0)
+        .filter(row ->
+            !run.variantOf(row.point().variant()).equals(run.variantOf(taken.point().variant())))
+        .max(Comparator.comparing(Tradeoff::perSecond))
+        .filter(row -> !row.isReference()) // the recommendation has that ratio
+        .flatMap(row ->
+            taken
+                .ratioTo(row)
+                .filter(PairedRatio::above)
+                .map(ratio ->
+                    "With the same guarantee, %s has %s."
+                        .formatted(taken.title(), price(taken, ratio, row))));
   }
 
   private static MeasuredLoad load(Tradeoff row) {

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.Zoning;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.tradeoff.RowLoss;
 import org.ackmark.results.tradeoff.Survival;
@@ -75,7 +76,8 @@ record Need(String words, String condition, RowLoss power, boolean machine) {
   }
 
   boolean metBy(Tradeoff row) {
-    return row.loses().processCrash().nothing()
+    return Zoning.of(row.point()).map(Zoning::down).isEmpty()
+        && row.loses().processCrash().nothing()
         && cells(row).stream().noneMatch(cell -> cell.check() == RowLoss.Check.FLAWED)
         && (!machine || survivesMachine(row))
         && (power == null || RowLoss.ORDER.compare(row.loses().powerLoss(), power) <= 0);

@@ -1,34 +1,87 @@
 package org.ackmark.results.answer;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.ackmark.results.Breakdown;
+import org.ackmark.results.Point;
+import org.ackmark.results.Replication;
 import org.ackmark.results.Run;
+import org.ackmark.results.TypedCommand;
+import org.ackmark.results.Zoning;
+import org.ackmark.results.crash.MeasuredLoad;
+import org.ackmark.results.latency.Quantile;
 import org.ackmark.results.text.Shell;
 import org.ackmark.results.tradeoff.Tradeoff;
 
-/** Suggests a command of {@code tune} for the same disk, with an objective that a row can meet. */
+/**
+ * Suggests a command of {@code tune} for what a table measured, with an objective that its rows can
+ * meet.
+ */
 final class TuneHint {
   /** Arrivals on a schedule queue up, so they need room below the peak rate and above its p99. */
   private static final int HEADROOM = 4;
 
+  /** The options that are carried over as typed, each with a placeholder for its value. */
+  private static final List<String> OF_DISK = List.of("--dir DIR");
+
+  private static final List<String> OF_REPLICAS =
+      List.of("--ssh HOSTS", "--hosts FILE", "--processes N", "--namespaces N");
+
   private TuneHint() {}
 
-  /** Returns the command; empty unless the row has a p99 and survives a power loss. */
-  static Optional<String> command(Run run, Tradeoff row) {
-    if (row.p99Ns() == null || !row.loses().powerLoss().nothing()) {
+  /**
+   * Returns the command; empty unless the row has a p99 and survives a power loss.
+   *
+   * @param reliable the table's rows; those of the same log give the quorums
+   */
+  static Optional<String> command(Run run, Tradeoff row, List<Tradeoff> reliable) {
+    List<Tradeoff> rows =
+        reliable.stream()
+            .filter(it ->
+                it.point().variant().equals(row.point().variant())
+                    && it.p99Ns() != null
+                    && it.loses().powerLoss().nothing())
+            .toList();
+    if (!rows.contains(row)) {
       return Optional.empty();
     }
+    TypedCommand typed = new TypedCommand(run.command());
+    List<String> parts =
+        new ArrayList<>(List.of("ackmark tune", objective(rows), "--lose nothing"));
+    parts.addAll(work(row.point()));
+    if (MeasuredLoad.of(row.observations().getFirst()).thirdParty()) {
+      parts.remove("--store"); // tune can't put Ackmark's store on it
+      parts.addAll(carried(typed, List.of("--log-path PATH")));
+      parts.add("--log " + Shell.word(row.point().variant()));
+    }
+    if (rows.stream().anyMatch(it -> Replication.of(it.point()).isPresent())) {
+      parts.addAll(replicas(typed, rows));
+    }
+    parts.addAll(carried(typed, OF_DISK));
+    return Optional.of(String.join(" ", parts));
+  }
+
+  private static String objective(List<Tradeoff> rows) {
+    long p99Ns = rows.stream().mapToLong(Tradeoff::p99Ns).max().orElseThrow();
+    double perSecond = rows.stream().mapToDouble(Tradeoff::perSecond).min().orElseThrow();
     long p99Ms =
-        roundNumbers().filter(it -> it * 1e6 >= HEADROOM * row.p99Ns()).findFirst().orElseThrow();
-    long rate = roundNumbers().takeWhile(it -> HEADROOM * it <= row.perSecond()).max().orElse(1);
-    return Optional.of(
-        "ackmark tune --slo 'p99<%sms' --rate %s/s --lose nothing%s"
-            .formatted(
-                p99Ms,
-                rate < 1000 ? Long.toString(rate) : rate / 1000 + "k",
-                directory(run.command()).map(" --dir "::concat).orElse("")));
+        roundNumbers().filter(it -> it * 1e6 >= HEADROOM * p99Ns).findFirst().orElseThrow();
+    long rate = roundNumbers().takeWhile(it -> HEADROOM * it <= perSecond).max().orElse(1);
+    return "--slo 'p99<%sms' --rate %s/s%s"
+        .formatted(
+            p99Ms, rate < 1000 ? Long.toString(rate) : rate / 1000 + "k", time(rate, rows.size()));
+  }
+
+  /**
+   * At a low rate, the commits for a p99 in each of ten load tests don't fit into the default time.
+   */
+  private static String time(long perSecond, int quorums) {
+    long minutes = 5L * (quorums + 2) * Quantile.P99.minCount() * 3 / 2 / perSecond / 60;
+    return minutes < 2 ? "" : " --time " + (5 + minutes) + "m";
   }
 
   private static LongStream roundNumbers() {
@@ -37,14 +90,65 @@ final class TuneHint {
         .flatMap(it -> LongStream.of(it, 2 * it, 5 * it));
   }
 
-  /** A stored run has a placeholder in angle brackets instead of an absolute path. */
-  private static Optional<String> directory(List<String> command) {
-    return command.stream()
-        .flatMap(
-            word -> word.startsWith("--dir=") ? Stream.of(word.split("=", 2)) : Stream.of(word))
-        .dropWhile(word -> !word.equals("--dir"))
-        .skip(1)
-        .findFirst()
-        .map(path -> path.contains("<") ? "DIR" : Shell.word(path));
+  private static List<String> work(Point point) {
+    int bytes = point.recordBytes();
+    String size =
+        point
+            .params()
+            .value(Breakdown.SIZES)
+            .map(mix -> "--record-sizes " + Shell.word(mix.toString()))
+            .orElse("--record-bytes " + (bytes % 1024 == 0 ? bytes / 1024 + "KiB" : bytes + "B"));
+    return point.benchmark().startsWith("store") ? List.of("--store", size) : List.of(size);
+  }
+
+  /** In zones, {@code tune} takes one quorum and one network. */
+  private static List<String> replicas(TypedCommand typed, List<Tradeoff> rows) {
+    Point last = rows.getLast().point();
+    boolean zoned = Zoning.of(last).isPresent();
+    Stream<Point> points = zoned ? Stream.of(last) : rows.stream().map(Tradeoff::point);
+    List<String> parts =
+        new ArrayList<>(
+            List.of(
+                "--quorum "
+                    + points.map(TuneHint::quorum).distinct().collect(Collectors.joining(","))));
+    parts.addAll(carried(typed, OF_REPLICAS));
+    List<String> zones = carried(typed, List.of("--zones ZONES"));
+    parts.addAll(
+        zones.size() > 1 || zones.toString().contains(",") ? List.of("--zones ZONES") : zones);
+    last.params()
+        .value(Replication.DELAY)
+        .ifPresent(ns -> parts.add("--delay " + Math.ceilDiv((Long) ns, 1000) + "us"));
+    last.params()
+        .value(Replication.BANDWIDTH)
+        .ifPresent(rate -> parts.add("--bandwidth " + rate + "B/s"));
+    return parts;
+  }
+
+  private static String quorum(Point point) {
+    return Replication.of(point)
+        .map(on ->
+            on.writeQuorum() == on.replicas() / 2 + 1
+                ? Integer.toString(on.replicas())
+                : on.replicas() + "/" + on.readQuorum() + "/" + on.writeQuorum())
+        .orElse("1");
+  }
+
+  /**
+   * A stored run has a word in angle brackets instead of an absolute path or a host. It becomes a
+   * variable, so that a pasted command fails instead of tuning another disk.
+   */
+  private static List<String> carried(TypedCommand typed, List<String> usages) {
+    List<String> parts = new ArrayList<>();
+    for (String usage : usages) {
+      String option = usage.substring(0, usage.indexOf(' '));
+      typed
+          .values(option)
+          .forEach(value ->
+              parts.add(
+                  value.contains("<")
+                      ? usage.replace(" ", " \"$") + "\""
+                      : option + " " + Shell.word(value)));
+    }
+    return parts;
   }
 }

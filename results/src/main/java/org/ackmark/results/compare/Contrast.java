@@ -18,6 +18,8 @@ import org.ackmark.results.jmh.JmhSettings;
  * @param run the run whose profile declares the primary metrics
  */
 record Contrast(Run run, Coverage one, Coverage other) {
+  private static final List<Metric> OF_LOGS = Metric.ofLogs();
+
   interface Estimator {
     LogEffect effect(Point point, Metric metric);
   }
@@ -58,7 +60,7 @@ record Contrast(Run run, Coverage one, Coverage other) {
   /** Estimates the primary metrics, or else the secondary metrics that both sides have. */
   List<LogEffect> effects(boolean primaries, Estimator estimator) {
     List<LogEffect> effects = new ArrayList<>();
-    List<Metric> shown = JmhRun.isProfile(run.profile()) ? List.of() : Metric.ofLogs();
+    List<Metric> shown = JmhRun.isProfile(run.profile()) ? List.of() : OF_LOGS;
     for (Point point : points()) {
       Metric primary = run.primaryMetric(point);
       if (primaries) {

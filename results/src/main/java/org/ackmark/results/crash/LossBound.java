@@ -65,6 +65,14 @@ public record LossBound(long commits, long ns, long bytes) {
     return crash.coveredBy(guarantee) ? NOTHING : window;
   }
 
+  /**
+   * Returns what holds if W of N replicas acknowledge, each within this bound. A replica that
+   * catches up writes old records, so the limit in time holds only if none can lag.
+   */
+  public LossBound onReplicas(int n, int w) {
+    return w < n ? new LossBound(commits, UNLIMITED, bytes) : this;
+  }
+
   private static long limit(Long stored) {
     return stored == null ? UNLIMITED : stored;
   }

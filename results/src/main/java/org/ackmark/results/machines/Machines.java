@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.ackmark.results.Quantities;
 import org.ackmark.results.summary.Groups;
 
 /**
@@ -16,6 +17,8 @@ import org.ackmark.results.summary.Groups;
  *     commit results come last
  */
 public record Machines(List<Group> groups) {
+  private static final String OF_FASTEST = " of fastest";
+
   /**
    * Disks that can be ranked against each other.
    *
@@ -78,6 +81,27 @@ public record Machines(List<Group> groups) {
     return groups.stream().flatMap(group -> group.disks.stream()).toList();
   }
 
+  /** Returns which disk is the fastest, without a full stop. There must be a disk. */
+  public String sentence() {
+    Group group = groups.getFirst();
+    String disks = Quantities.count(group.disks().size(), "disk");
+    if (group.disks().size() == 1) {
+      return disks().size() == 1
+          ? "A ranking needs at least two disks"
+          : "No two disks were measured in the same way";
+    }
+    RankedDisk second = group.disks().get(1);
+    String gap =
+        second.verdict().endsWith(OF_FASTEST)
+            ? "; %s has %s of its durable throughput"
+                .formatted(second.disk().host(), second.verdict().replace(OF_FASTEST, ""))
+            : "";
+    return group
+        .leader()
+        .map(first -> first.disk().host() + " is the fastest of " + disks + gap)
+        .orElse("None of " + disks + " is faster than all others");
+  }
+
   private static Comparator<MeasuredDisk> order() {
     return Comparator.comparing((MeasuredDisk disk) -> !keepsData(disk))
         .thenComparing(fastestFirst(MeasuredDisk::manyWriters))
@@ -114,7 +138,7 @@ public record Machines(List<Group> groups) {
     }
     long percent = Math.round(100 * own.commitsPerSecond() / best.commitsPerSecond());
     return best.contender().leadsUnpaired(own.contender())
-        ? (percent == 0 ? "<1" : percent) + " % of fastest"
+        ? (percent == 0 ? "<1" : percent) + " %" + OF_FASTEST
         : "not told apart";
   }
 

@@ -23,6 +23,6 @@ public final class MachinesTable {
       text.space();
     }
     DiskLegend.reading(machines).forEach(text::faint);
-    return text;
+    return machines.disks().size() > 1 ? text.space().strong(machines.sentence() + ".") : text;
   }
 }

@@ -11,10 +11,12 @@ import org.ackmark.results.report.chart.Chart;
 import org.ackmark.results.report.chart.Charts;
 import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.sweep.Sweep;
 import org.ackmark.results.table.WorkingVariants;
 import org.ackmark.results.text.Wrapping;
 import org.ackmark.results.tradeoff.Tradeoff;
 import org.ackmark.results.tradeoff.Tradeoffs;
+import org.ackmark.results.tune.TuneWords;
 
 /**
  * Renders the opening of the HTML report: the benchmark run's recommendations or its main finding.
@@ -23,14 +25,29 @@ final class AnswerSection {
   private AnswerSection() {}
 
   /** The {@code lead} picture follows warnings and objectives, and precedes the advice. */
-  static Element of(RunView run, Answers answers, Optional<Element> lead) {
+  static Element of(
+      RunView run, RunSections content, Optional<Sweep> sweep, Optional<Element> lead) {
+    Answers answers = content.answers();
     Element opening = Element.of("div", "opening");
     if (!run.run().claimsFigures()) {
       return opening.add(HtmlText.of(WorkingVariants.document(run.observations())));
     }
     new RunNotes(run).alarms().forEach(said -> opening.add(Html.text("p", "alarm", said)));
+    run.tuned()
+        .ifPresent(it ->
+            new TuneWords(it)
+                .quorums()
+                .forEach(said -> opening.add(Html.text("p", Wrapping.unbroken(said)))));
     objectives(run).forEach(said -> opening.add(Html.text("p", "found", Wrapping.unbroken(said))));
-    if (answers.all().isEmpty() && answers.notes().isEmpty() && run.tuned().isEmpty()) {
+    content
+        .overridden()
+        .forEach(said -> opening.add(Html.text("p", "alarm", Wrapping.unbroken(said))));
+    if (sweep.isPresent()) { // its first sentence is the heading
+      opening.add(ChartSection.untitled(Charts.SWEEP, run));
+      sweep.get().sentences().stream()
+          .skip(1)
+          .forEach(said -> opening.add(Html.text("p", Wrapping.unbroken(said))));
+    } else if (answers.all().isEmpty() && answers.notes().isEmpty() && run.tuned().isEmpty()) {
       finding(run, lead)
           .ifPresent(found -> opening.add(Html.text("p", "found", Wrapping.unbroken(found))));
     }
@@ -64,7 +81,7 @@ final class AnswerSection {
 
   private static Optional<Element> javaLines(RunView run, Tradeoff row) {
     return JavaLines.of(
-            run.variantOf(row.point().variant()),
+            run.run().variantOf(row.point().variant()),
             row.observations().getFirst().knobs(),
             Replication.of(row.point()))
         .map(lines -> Html.folded("Open " + row.title() + " in Java", Html.text("pre", lines)));

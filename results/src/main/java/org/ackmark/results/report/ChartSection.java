@@ -37,10 +37,22 @@ final class ChartSection<P> {
     return Optional.of(runs.size() == 1 ? section.single(runs.getFirst()) : section.pair(runs));
   }
 
+  /**
+   * Returns the section of a run that has data for the chart, for a page whose heading is its
+   * message.
+   */
+  static <P> Element untitled(Chart<P> chart, RunView run) {
+    return new ChartSection<>(chart, List.of(run))
+        .filled(Element.of("div").with("id", chart.id), run);
+  }
+
   private Element single(RunView run) {
+    return filled(Html.section(chart.id, chart.heading, chart.message(ofAllRuns)), run);
+  }
+
+  private Element filled(Element section, RunView run) {
     List<P> all = chart.panels(run);
     List<P> panels = chart.shown(all);
-    Element section = Html.section(chart.id, chart.heading, chart.message(panels));
     if (chart.drawable(panels)) {
       String caption = (chart.reading + " " + chart.remark(panels, all)).strip();
       section.add(figure(panels, chart.id, BROAD, Html.text("figcaption", caption)));

@@ -26,24 +26,10 @@ public final class MachinesPage {
     int disks = machines.disks().size();
     String heading = "What a durable commit costs on " + Quantities.count(disks, "disk");
     Element section =
-        Html.section("disks", "Ranked separately for each measurement method", message(machines));
+        Html.section("disks", "Ranked separately for each measurement method", machines.sentence());
     section.add(HtmlText.of(MachinesTable.document(machines)));
     return new PageFrame("Ackmark: " + Quantities.count(disks, "disk"), toolVersion)
         .render(PageFrame.header(heading), List.of(section), footer(machines));
-  }
-
-  private static String message(Machines machines) {
-    Machines.Group group = machines.groups().getFirst();
-    String disks = Quantities.count(group.disks().size(), "disk");
-    if (group.disks().size() == 1) {
-      return machines.disks().size() == 1
-          ? "A ranking needs at least two disks"
-          : "No two disks were measured in the same way";
-    }
-    return group
-        .leader()
-        .map(first -> first.disk().host() + " is the fastest of " + disks)
-        .orElse("None of " + disks + " is faster than all others");
   }
 
   private static Element footer(Machines machines) {

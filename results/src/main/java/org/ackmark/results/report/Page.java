@@ -24,6 +24,7 @@ import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.report.view.Words;
+import org.ackmark.results.sweep.Sweep;
 import org.ackmark.results.table.ResultTable;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.text.Wrapping;
@@ -41,6 +42,9 @@ public final class Page {
   /** The sections of each run, kept because making them reads every histogram. */
   private final List<RunSections> contents;
 
+  /** The sweep of a single run, whose chart precedes all else. */
+  private final Optional<Sweep> sweep;
+
   /** The rows of each run's picture, in the order of the runs. */
   private final List<Optional<Tradeoffs>> pictured = new ArrayList<>();
 
@@ -55,12 +59,17 @@ public final class Page {
     this.runs = List.copyOf(runs);
     this.file = file;
     this.contents = runs.stream().map(RunSections::of).toList();
+    this.sweep = runs.size() == 1 ? contents.getFirst().sweep() : Optional.empty();
     for (int i = 0; i < runs.size(); i++) {
-      boolean suits = TradeoffPicture.suits(runs.get(i));
+      boolean suits =
+          TradeoffPicture.suits(runs.get(i))
+              && (sweep.isEmpty()
+                  || contents.get(i).answers().advised().stream().distinct().count() > 1);
       pictured.add(suits ? Tradeoffs.main(contents.get(i).tradeoffs()) : Optional.empty());
     }
     Optional<RunView> single =
-        Optional.of(runs.getFirst()).filter(run -> runs.size() == 1 && run.run().claimsFigures());
+        Optional.of(runs.getFirst())
+            .filter(run -> runs.size() == 1 && run.run().claimsFigures() && sweep.isEmpty());
     this.stores = single.filter(_ -> pictured.getFirst().isEmpty()).flatMap(Page::stores);
     this.lead =
         single.filter(_ -> pictured.getFirst().isEmpty() && stores.isEmpty()).flatMap(Charts::lead);
@@ -77,17 +86,21 @@ public final class Page {
 
   private Element header() {
     List<Answers> answers = contents.stream().map(RunSections::answers).toList();
-    Optional<String> headline = pictured.getFirst().flatMap(_ -> answers.getFirst().headline());
+    Optional<String> headline =
+        sweep
+            .map(it -> it.sentences().getFirst())
+            .or(() -> pictured.getFirst().flatMap(_ -> answers.getFirst().headline()));
     String heading =
         runs.size() == 1
             ? headline.orElse("What an acknowledged write costs here")
             : "Two runs side by side";
     return PageFrame.header(Wrapping.unbroken(heading))
         .also("run")
-        .add(Html.beside(runs, false, (run, i) -> opening(run, pictured.get(i), answers.get(i))));
+        .add(Html.beside(runs, false, (run, i) -> opening(run, pictured.get(i), contents.get(i))));
   }
 
-  private List<Element> opening(RunView run, Optional<Tradeoffs> rows, Answers answers) {
+  private List<Element> opening(RunView run, Optional<Tradeoffs> rows, RunSections content) {
+    Answers answers = content.answers();
     List<Tradeoffs> ofAllRuns = pictured.stream().flatMap(Optional::stream).toList();
     Optional<Element> picture =
         rows.map(it -> new TradeoffPicture(it, ofAllRuns, answers.merged()).figure())
@@ -96,7 +109,7 @@ public final class Page {
     Element subtitle =
         Html.text("p", "subtitle", run.run().id() + ": ")
             .add(Html.link("#" + TrustSection.ID, new RunNotes(run).word()));
-    return List.of(subtitle, AnswerSection.of(run, answers, picture));
+    return List.of(subtitle, AnswerSection.of(run, content, sweep, picture));
   }
 
   /** Only what puts the figures in doubt is not folded away. */
@@ -131,7 +144,7 @@ public final class Page {
       }
     }
     for (Chart<?> chart : Charts.of(runs)) {
-      if (!lead.equals(Optional.of(chart))) {
+      if (!lead.equals(Optional.of(chart)) && !(sweep.isPresent() && chart.equals(Charts.SWEEP))) {
         ChartSection.of(chart, runs).ifPresent(it -> chapters.add(Html.chapter(chart.heading, it)));
       }
     }

@@ -2,6 +2,7 @@ package org.ackmark.results.report;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.Fault;
 import org.ackmark.results.Labelled;
@@ -10,11 +11,14 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Run;
 import org.ackmark.results.answer.Answers;
 import org.ackmark.results.answer.BackgroundComparison;
+import org.ackmark.results.answer.LoadCurve;
+import org.ackmark.results.answer.OverriddenSettings;
 import org.ackmark.results.answer.SizeLatencies;
 import org.ackmark.results.answer.StoreComparison;
 import org.ackmark.results.answer.StoreRace;
 import org.ackmark.results.answer.ThirdPartyComparison;
 import org.ackmark.results.report.view.RunView;
+import org.ackmark.results.sweep.Sweep;
 import org.ackmark.results.table.LoadTable;
 import org.ackmark.results.table.OpenLoadTable;
 import org.ackmark.results.table.ResultTable;
@@ -40,6 +44,7 @@ public record RunSections(
     ENGINES("Third-party replicated stores"),
     SIZES("Commit time by record size"),
     BACKGROUND(null),
+    FINDINGS(null),
     ANSWERS(null);
 
     /** Its title on a page; null if the page draws it instead. */
@@ -74,6 +79,28 @@ public record RunSections(
     return BackgroundComparison.in(observations, evidence.findings());
   }
 
+  /** Returns the rows along what the user varied; empty if that is only the log. */
+  public Optional<Sweep> sweep() {
+    return Sweep.of(run, tradeoffs);
+  }
+
+  /** Returns a sentence for each limit that overrides a setting of the user. */
+  public List<String> overridden() {
+    return run.profileName().equals("tune")
+        ? List.of()
+        : OverriddenSettings.of(observations, run::variantOf);
+  }
+
+  private Document findings() {
+    Document text = new Document(4);
+    sweep().ifPresent(it -> it.sentences().forEach(text::strong));
+    LoadCurve.comparison(LoadCurve.of(observations))
+        .filter(_ -> run.command().indexOf("run") != 0)
+        .ifPresent(text::strong);
+    overridden().forEach(text::warning);
+    return text.isEmpty() ? text : text.space();
+  }
+
   /** Returns all sections. */
   public Document document(boolean verbose) {
     if (!run.claimsFigures()) {
@@ -95,6 +122,7 @@ public record RunSections(
       case ENGINES -> StoreComparison.of(observations).document();
       case SIZES -> SizeLatencies.document(SizeLatencies.in(observations));
       case BACKGROUND -> BackgroundComparison.document(background());
+      case FINDINGS -> findings();
       case ANSWERS -> answers.document(verbose);
     };
   }
@@ -105,13 +133,16 @@ public record RunSections(
           ? OpenLoadTable.document(observations)
           : LoadTable.of(run, observations);
     }
-    return verbose || !isRace() ? new ResultTable(tradeoffs, !verbose).document() : new Document();
+    return verbose || !isRace()
+        ? new ResultTable(tradeoffs, sweep(), !verbose).document()
+        : new Document();
   }
 
   /** Returns a section as a page shows it. */
   Document chapter(Topic topic) {
     return topic == Topic.TABLES
-        ? new ResultTable(tradeoffs.stream().filter(RunSections::showsCapacity).toList(), false)
+        ? new ResultTable(
+                tradeoffs.stream().filter(RunSections::showsCapacity).toList(), sweep(), false)
             .figures()
         : section(topic, true);
   }

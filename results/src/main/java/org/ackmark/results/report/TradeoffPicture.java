@@ -232,6 +232,7 @@ final class TradeoffPicture {
             .formatted(operation, bounded ? ", limits in time/" + operation + "s" : ""),
         names.replicated()
             ? "A crash or power loss hits all replicas. A failed machine stays down or reboots."
-            : "");
+            : "",
+        TableKey.failureEffects(table.rows()));
   }
 }

@@ -4,6 +4,8 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ackmark.results.Quantities;
@@ -58,7 +60,23 @@ public record PairedRatio(double estimate, Double low, Double high, int blocks, 
 
   /** Returns the estimate with two digits, such as {@code 0.31×}. */
   public String times() {
-    return digits(estimate, RoundingMode.HALF_UP) + "×";
+    return factor() + "×";
+  }
+
+  /** Returns the estimate with two digits, and no sign. */
+  public String factor() {
+    return digits(estimate, RoundingMode.HALF_UP);
+  }
+
+  /** Returns the lowest and the highest of some estimates, such as {@code 0.9× to 1.1×}. */
+  public static String span(List<PairedRatio> ratios) {
+    List<String> sorted =
+        ratios.stream()
+            .sorted(Comparator.comparingDouble(PairedRatio::estimate))
+            .map(PairedRatio::times)
+            .distinct()
+            .toList();
+    return sorted.getFirst() + (sorted.size() > 1 ? " to " + sorted.getLast() : "");
   }
 
   /** Returns the interval, rounded outwards, such as {@code 16-21}; empty if there is none. */

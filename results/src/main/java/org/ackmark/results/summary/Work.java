@@ -6,6 +6,7 @@ import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
+import org.ackmark.results.Zoning;
 import org.ackmark.results.text.Phrases;
 
 /**
@@ -29,7 +30,11 @@ public record Work(String benchmark, int recordBytes, Parameters params) {
   /** Returns this work without the placement of replicas and the links between them. */
   public Work anywhere() {
     return without(
-        Replication.PLACEMENT, "emulatedDelayNs", "emulatedLossPercent", "linkBytesPerSecond");
+        Replication.PLACEMENT,
+        Replication.DELAY,
+        Replication.MESSAGE_LOSS,
+        Replication.BANDWIDTH,
+        Zoning.ZONES);
   }
 
   /** Returns the same work without these parameters. */

@@ -34,7 +34,8 @@ public record LoadTable(List<Observation> trials) {
             .filter(it -> rate(it) > 0 && BackgroundPlace.of(it.point()).label().equals(place))
             .toList();
     Document text = new Document();
-    Groups.by(trials, it -> it.point().variantWithQuorum())
+    List<Point> points = trials.stream().map(Observation::point).toList();
+    Groups.by(trials, it -> it.point().variantAmong(points))
         .forEach((name, all) -> {
           LoadTable table = new LoadTable(all);
           text.space()

@@ -3,13 +3,19 @@ package org.ackmark.results.table;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Replication;
 import org.ackmark.results.summary.DiskSpread;
 import org.ackmark.results.summary.Groups;
+import org.ackmark.results.summary.Work;
+import org.ackmark.results.sweep.Sweep;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.text.Footnotes;
+import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Tone;
 import org.ackmark.results.tradeoff.LossEvidence;
@@ -22,10 +28,15 @@ import org.ackmark.results.tradeoff.Tradeoffs;
  * ratio and what it can lose. Rows without valid results are listed below it, with the reason.
  * Immutable.
  *
+ * @param sweep if present, one table along its axis replaces those whose rows it has
  * @param isBrief whether further metrics, bottlenecks and the legend are left out
  */
-public record ResultTable(List<Tradeoffs> tradeoffs, boolean isBrief) {
+public record ResultTable(List<Tradeoffs> tradeoffs, Optional<Sweep> sweep, boolean isBrief) {
   private static final int TERM_WIDTH = 13;
+
+  public ResultTable(List<Tradeoffs> tradeoffs, boolean isBrief) {
+    this(tradeoffs, Optional.empty(), isBrief);
+  }
 
   /** Returns the whole table of observations that have no crash tests and no histograms. */
   public static ResultTable of(List<Observation> observations) {
@@ -42,7 +53,8 @@ public record ResultTable(List<Tradeoffs> tradeoffs, boolean isBrief) {
     if (tradeoffs.isEmpty()) {
       return text.paragraph("No observations.");
     }
-    sections().forEach(section -> text.space().fitted(section::document));
+    sections(work -> work.without(Replication.PLACEMENT))
+        .forEach(section -> text.space().fitted(section::document));
     if (!isBrief) {
       List<Tradeoff> rows = tradeoffs.stream().flatMap(it -> it.rows().stream()).toList();
       DiskSpread.of(rows.stream().flatMap(row -> row.observations().stream()).toList())
@@ -56,13 +68,30 @@ public record ResultTable(List<Tradeoffs> tradeoffs, boolean isBrief) {
   /** Returns all columns, without the hosts and notes for which a page has other sections. */
   public Document figures() {
     Document text = new Document();
-    sections().forEach(section -> text.add(section.figures()));
+    sections(work -> work).forEach(section -> text.add(section.figures()));
     return text;
   }
 
-  private Stream<Section> sections() {
-    return Groups.by(tradeoffs, Tradeoffs::work).values().stream()
-        .map(loads -> new Section(loads, isBrief));
+  private Stream<Section> sections(UnaryOperator<Work> titled) {
+    List<Tradeoffs> others =
+        tradeoffs.stream().filter(it -> sweep.isEmpty() || !Sweep.takes(it)).toList();
+    return Stream.concat(
+        sweep
+            .map(SweepLayout::new)
+            .map(it -> new Section(it.title(), it.rows(), it, isBrief))
+            .stream(),
+        Groups.by(others, Tradeoffs::work).values().stream()
+            .map(loads -> section(titled.apply(loads.getFirst().work()), loads)));
+  }
+
+  private Section section(Work work, List<Tradeoffs> loads) {
+    List<Tradeoff> rows = loads.stream().flatMap(load -> load.rows().stream()).toList();
+    String title =
+        Phrases.joined(
+            " · ",
+            work.titled(" · "),
+            loads.size() == 1 ? loads.getFirst().load().loadWords() : "");
+    return new Section(title, rows, new LoadLayout(rows), isBrief);
   }
 
   /** Returns the meaning of each term that a table of these rows shows. */
@@ -77,8 +106,7 @@ public record ResultTable(List<Tradeoffs> tradeoffs, boolean isBrief) {
         "mode",
         "The protocol, and the level at which a replica acknowledges: received (in memory), written"
             + " (to the page cache) or synced. Without a level, that of the unreplicated log.");
-    terms.put(
-        "ratio", "The rate divided by that of the first row under the same load, block by block.");
+    terms.put("ratio", "The rate divided by that of the row with 1×, block by block.");
     terms.put(
         "95% CI",
         "The longer side of the rate's confidence interval. It covers the noise between the blocks"

@@ -4,12 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.ackmark.results.FaultPhase;
 import org.ackmark.results.HostUse;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 import org.ackmark.results.summary.Summary;
-import org.ackmark.results.summary.Work;
 import org.ackmark.results.summary.WriteAmplification;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
@@ -18,35 +17,31 @@ import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.Room;
 import org.ackmark.results.tradeoff.RowLoss;
 import org.ackmark.results.tradeoff.Tradeoff;
-import org.ackmark.results.tradeoff.Tradeoffs;
 
-/** The result table of one work, with a part for each load. Not thread-safe. */
+/** One result table with its notes. Not thread-safe. */
 final class Section {
-
-  private final List<Tradeoffs> loads;
+  private final String title;
+  private final List<Tradeoff> all;
   private final List<Tradeoff> rows;
+  private final RowLayout layout;
   private final TradeoffColumns columns;
   private final Footnotes footnotes = new Footnotes();
   private final boolean brief;
 
-  Section(List<Tradeoffs> loads, boolean brief) {
-    this.loads = loads;
-    this.rows = all().filter(row -> row.summary().measured()).toList();
-    this.columns = new TradeoffColumns(rows, footnotes);
-
+  Section(String title, List<Tradeoff> all, RowLayout layout, boolean brief) {
+    this.title = title;
+    this.all = all;
+    this.rows = all.stream().filter(row -> row.summary().measured()).toList();
+    this.layout = layout;
+    this.columns = new TradeoffColumns(rows, footnotes, layout);
     this.brief = brief;
   }
 
-  private Stream<Tradeoff> all() {
-    return loads.stream().flatMap(load -> load.rows().stream());
-  }
-
   Document document(Room room) {
-    Work placeless = loads.getFirst().work().without(Replication.PLACEMENT);
-    Document text = new Document().heading(title(placeless));
+    Document text = new Document().heading(heading());
     if (!rows.isEmpty()) {
       Columns<Tradeoff> main =
-          columns.main().leastNeeded(columns.leastNeeded().toArray(String[]::new));
+          columns.main().leastNeeded(layout.leastNeeded().toArray(String[]::new));
       List<String> dropped = new ArrayList<>(arranged(main).beyond(room));
       Columns<Tradeoff> shown = main.without(dropped);
       // The dropped metrics follow with --verbose.
@@ -59,26 +54,30 @@ final class Section {
       addHosts(text);
     }
     List<Summary> summaries =
-        all()
+        all.stream()
+            .filter(row -> row.healthy() != null || !isPhase(row))
             .flatMap(row -> Stream.of(row.summary(), row.lone()))
             .filter(Objects::nonNull)
+            .distinct()
             .toList();
     return text.apart(brief ? TableNotes.brief(summaries) : TableNotes.full(summaries));
   }
 
+  /** The time before a fault has no windows, and so no notes, of its own. */
+  private static boolean isPhase(Tradeoff row) {
+    return row.observations().stream().anyMatch(FaultPhase.DURING::isIn);
+  }
+
   /** Returns the tables for a page, where status and bottleneck are columns instead of notes. */
   Document figures() {
-    TradeoffColumns ofAll = new TradeoffColumns(all().toList(), footnotes);
+    TradeoffColumns ofAll = new TradeoffColumns(all, footnotes, layout);
     Columns<Tradeoff> main = arranged(ofAll.main());
-    if (all().anyMatch(row -> row.status() != Status.OK)) {
+    if (all.stream().anyMatch(row -> row.status() != Status.OK)) {
       main.text("status", row -> row.status().label());
     }
     Columns<Tradeoff> further =
         ofAll.details(lacking(main)).text("bottleneck", row -> bottleneck(row.summary()));
-    return new Document()
-        .heading(title(loads.getFirst().work()))
-        .add(explained(main))
-        .table(arranged(further));
+    return new Document().heading(heading()).add(explained(main)).table(arranged(further));
   }
 
   private static String bottleneck(Summary row) {
@@ -88,16 +87,12 @@ final class Section {
         WriteAmplification.excessive(row).map(found -> "writes " + found.factor()).orElse(""));
   }
 
-  private String title(Work work) {
+  private String heading() {
     String blocks =
         rows.isEmpty()
             ? "no valid block"
             : TableKey.isPut(rows.getFirst()) ? "" : TableKey.used(rows, "block");
-    return Phrases.joined(
-        " · ",
-        work.titled(" · "),
-        loads.size() == 1 ? loads.getFirst().load().loadWords() : "",
-        blocks);
+    return Phrases.joined(" · ", title, blocks);
   }
 
   private Columns<Tradeoff> arranged(Columns<Tradeoff> table) {
@@ -105,15 +100,13 @@ final class Section {
         row.loses().broken()
             ? "x"
             : row.fall() != null && row.status() == Status.OK ? "v" : row.status().sign());
-    return loads.size() > 1
-        ? table.grouped(row -> row.point().loadWords())
-        : table.grouped(Tradeoff::quorum, _ -> "");
+    return layout.grouped(table);
   }
 
   /** Returns a table with what a reader must know to read the cells rightly. */
   private Document explained(Columns<Tradeoff> table) {
     Document text = new Document(2).table(table);
-    TableKey.lines(rows, table.heads()).forEach(text::faint);
+    TableKey.lines(rows, table.heads(), layout).forEach(text::faint);
     rows.stream()
         .map(row -> row.loses().powerLoss())
         .filter(RowLoss::confirmsBothLimits)
@@ -124,12 +117,15 @@ final class Section {
                     .formatted(
                         loss.label(),
                         Quantities.exactTime(loss.maxNs()),
-                        Quantities.count(loss.maxCommits(), loads.getFirst().operation()))));
+                        Quantities.count(
+                            loss.maxCommits(),
+                            TableKey.isPut(rows.getFirst()) ? "put" : "commit"))));
     if (rows.stream().anyMatch(row -> row.loses().broken())) {
       text.faint("x struck out: the log loses more than it promises.");
     }
     text.add(footnotes.of(table));
     MachineNotes.of(rows, !brief).forEach(text::faint);
+    FaultNotes.of(rows).forEach(text::faint);
     return text;
   }
 

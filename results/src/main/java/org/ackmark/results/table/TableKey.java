@@ -6,12 +6,14 @@ import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.summary.Summary;
+import org.ackmark.results.text.Phrases;
 import org.ackmark.results.tradeoff.Tradeoff;
 
 /** Explains the store's table to a reader who has not seen the manual. Pure. */
@@ -41,11 +43,40 @@ public final class TableKey {
     return meanings.isEmpty() ? Optional.empty() : Optional.of("log: " + meanings + ".");
   }
 
-  /** Returns a line for each of these columns that needs one; none unless the rows are puts. */
-  static List<String> lines(List<Tradeoff> rows, List<String> heads) {
-    if (rows.stream().noneMatch(TableKey::isPut)) {
-      return List.of();
+  /** Returns a line for each of these columns that needs one. */
+  static List<String> lines(List<Tradeoff> rows, List<String> heads, RowLayout layout) {
+    boolean puts = rows.stream().anyMatch(TableKey::isPut);
+    List<String> lines = new ArrayList<>(puts ? ofStore(rows) : List.of());
+    layout.ratioKey().filter(_ -> heads.contains("ratio")).ifPresent(lines::add);
+    if (puts && heads.contains("power loss")) {
+      lines.add("puts lost: the most acknowledged puts lost if all replicas fail at once.");
     }
+    if (heads.contains("machines may fail")) {
+      lines.add(
+          Phrases.joined(
+              " ",
+              "machines may fail: how many can die or reboot at once without harm.",
+              failureEffects(rows)));
+    }
+    return lines;
+  }
+
+  /** Explains the cells of the rows in which no machine may fail; empty if there are none. */
+  public static String failureEffects(List<Tradeoff> rows) {
+    return rows.stream()
+        .map(row -> row.loses().mayFail().ifOneFails())
+        .filter(Objects::nonNull)
+        .distinct()
+        .sorted()
+        .map(effect ->
+            switch (effect) {
+              case LOSS -> "0 (loss): one failure can lose acknowledged writes.";
+              case STOP -> "0 (stop): one failure stops all writes, but loses none.";
+            })
+        .collect(Collectors.joining(" "));
+  }
+
+  private static List<String> ofStore(List<Tradeoff> rows) {
     List<String> lines = new ArrayList<>(logs(rows).stream().toList());
     rows.stream()
         .filter(row -> Replication.of(row.point()).isPresent())
@@ -59,15 +90,6 @@ public final class TableKey {
             ? "valid measurement"
             : "measurement";
     lines.add("puts/s: the median of %s of %s.".formatted(used(rows, noun), window(rows)));
-    if (heads.contains("ratio")) {
-      lines.add("ratio: throughput relative to the first row, compared round by round.");
-    }
-    if (heads.contains("power loss")) {
-      lines.add("puts lost: the most acknowledged puts lost if all replicas fail at once.");
-    }
-    if (heads.contains("machines may fail")) {
-      lines.add("machines may fail: how many can die or reboot at once without losing a put.");
-    }
     return lines;
   }
 

@@ -1,18 +1,14 @@
 package org.ackmark.results.table;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
-import org.ackmark.results.Zoning;
 import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Footnotes;
 import org.ackmark.results.tradeoff.RowLoss;
-import org.ackmark.results.tradeoff.RowNames;
 import org.ackmark.results.tradeoff.Tradeoff;
 
 /**
@@ -22,12 +18,26 @@ import org.ackmark.results.tradeoff.Tradeoff;
  * @param rows the rows of one work
  * @param footnotes receives what qualifies a cell
  */
-public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
+public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes, RowLayout layout) {
   private static final String STRUCK_OUT = "-";
+
+  /** Creates the columns of a table that compares logs under each load. */
+  public TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
+    this(rows, footnotes, new LoadLayout(rows));
+  }
 
   /** Returns the names, the rate with its ratio, the latencies and the losses. */
   public Columns<Tradeoff> main() {
-    Columns<Tradeoff> columns = names();
+    Columns<Tradeoff> columns = layout.names(rows);
+    if (any(row -> row.healthy() != null)) {
+      columns.number(
+          "before",
+          "fault",
+          row ->
+              row.healthy() == null || row.loses().broken()
+                  ? STRUCK_OUT
+                  : Quantities.rate(row.healthyPerSecond()));
+    }
     metrics().stream().filter(it -> it.name().endsWith("/s")).forEach(it -> add(columns, it));
     if (any(row -> row.interval() != null && row.arm() == null)) {
       columns.number(
@@ -39,11 +49,10 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
                   : row.interval().plusMinus());
     }
     addNamed(columns, "recovery", "snapshot");
-    if (any(row -> row.ratio() != null)) {
-      columns.number(
-          "ratio",
-          row -> row.ratio() != null ? row.ratio().times() : row.isReference() ? "1×" : STRUCK_OUT);
+    if (any(row -> row.ratio() != null || row.hasStopped())) {
+      columns.number("ratio", TradeoffColumns::ratio);
     }
+    layout.addComparisons(columns);
 
     if (any(row -> row.lone() != null)) {
       addNamed(columns, "p99");
@@ -52,32 +61,23 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
           "p50",
           row -> row.loses().broken() ? STRUCK_OUT : Quantities.time(row.loneP50Ns()));
     } else {
-      addNamed(columns, "p50", "predicted p50", "p99", "p99.9", "syncs/commit", "requests/op");
+      addNamed(columns, layout.metrics().toArray(String[]::new));
     }
     return showsLosses()
         ? losses(columns)
         : columns.text("guarantee", row -> row.point().guarantee().label());
   }
 
-  /**
-   * Returns the columns of {@link #main} that a narrow terminal may drop, least important first.
-   */
-  List<String> leastNeeded() {
-    return List.of(
-        "syncs/commit",
-        "p99.9",
-        "predicted p50",
-        "p50",
-        "guarantee",
-        "95% CI",
-        "ratio",
-        "1-writer p50",
-        "requests/op");
+  private static String ratio(Tradeoff row) {
+    if (row.hasStopped()) {
+      return "stops";
+    }
+    return row.ratio() != null ? row.ratio().times() : row.isReference() ? "1×" : STRUCK_OUT;
   }
 
   /** Returns the names with these metrics. */
   public Columns<Tradeoff> details(List<MetricColumn> metrics) {
-    Columns<Tradeoff> columns = names();
+    Columns<Tradeoff> columns = layout.names(rows);
     metrics.forEach(metric -> add(columns, metric));
     return columns;
   }
@@ -91,25 +91,6 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes) {
   public boolean showsLosses() {
     return any(row ->
         row.loses().broken() || row.loses().all().stream().anyMatch(loss -> loss.crashes() > 0));
-  }
-
-  private Columns<Tradeoff> names() {
-    RowNames names = new RowNames(rows.stream().map(Tradeoff::point).toList());
-    Columns<Tradeoff> columns = Columns.of(rows).text("log", row -> row.point().variant());
-    if (names.replicated()) {
-      columns.text("quorum", Tradeoff::quorum);
-    }
-    optional(columns, "mode", row -> names.mode(Zoning.anywhere(row.point())));
-    optional(columns, "leader", row -> Zoning.of(row.point()).map(Zoning::leader).orElse(""));
-    optional(columns, "without", row -> Zoning.of(row.point()).map(Zoning::down).orElse(""));
-    optional(columns, "arm", row -> Objects.toString(row.arm(), ""));
-    return columns;
-  }
-
-  private void optional(Columns<Tradeoff> columns, String head, Function<Tradeoff, String> cell) {
-    if (any(row -> !cell.apply(row).isEmpty())) {
-      columns.text(head, cell);
-    }
   }
 
   private Columns<Tradeoff> losses(Columns<Tradeoff> columns) {

@@ -21,4 +21,15 @@ public final class Phrases {
         ? String.join(separator, all)
         : String.join(separator, all.subList(0, max)) + " and " + (all.size() - max) + " more";
   }
+
+  /** Joins parts as in {@code a, b and c}, with the given conjunction. */
+  public static String listed(String conjunction, List<String> parts) {
+    return parts.size() < 2
+        ? String.join("", parts)
+        : String.join(", ", parts.subList(0, parts.size() - 1))
+            + " "
+            + conjunction
+            + " "
+            + parts.getLast();
+  }
 }

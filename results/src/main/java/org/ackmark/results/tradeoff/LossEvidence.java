@@ -63,7 +63,12 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
       return new MayFail(0, away);
     }
     if (machines == 0) {
-      return new MayFail(0, ALL);
+      boolean needsAll =
+          Replication.of(point)
+              .filter(on -> on.replicas() > 1 && on.writeQuorum() == on.replicas())
+              .isPresent();
+      MayFail.Effect ofStop = away.check() == Check.CONFIRMED ? MayFail.Effect.STOP : null;
+      return new MayFail(0, ALL, needsAll ? ofStop : MayFail.Effect.LOSS);
     }
     if (synced && !power.nothing()) { // the count relies on syncs that do not hold
       return new MayFail(0, power);
@@ -91,7 +96,9 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
   private static RowLoss bounded(Point point, LossBound limit) {
     boolean oneSize = point.recordBytes() > 0 && point.params().value(Breakdown.SIZES).isEmpty();
     boolean mayLag =
-        Replication.of(point).filter(on -> on.writeQuorum() < on.replicas()).isPresent();
+        Replication.of(point)
+            .filter(on -> !limit.onReplicas(on.replicas(), on.writeQuorum()).equals(limit))
+            .isPresent();
     return claim(Extent.BOUNDED, mayLag ? TIME_OF_EACH : null)
         .withMaxNs(limit.nsOrNull())
         .withMaxCommits(

@@ -2,7 +2,6 @@ package org.ackmark.results.tradeoff;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Comparator;
-import java.util.Objects;
 import org.ackmark.results.Labelled;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.Coverage;
@@ -74,8 +73,16 @@ public record RowLoss(
               ? Phrases.joined(
                   "/",
                   maxNs == null ? null : Quantities.exactTime(maxNs),
-                  Objects.toString(maxCommits, null))
+                  maxCommits == null ? null : roundedUp(maxCommits))
               : extent.label();
     };
+  }
+
+  private static String roundedUp(long count) {
+    return count < 100_000
+        ? Long.toString(count)
+        : count < 10_000_000
+            ? Math.ceilDiv(count, 1_000) + "k"
+            : Math.ceilDiv(count, 1_000_000) + "M";
   }
 }

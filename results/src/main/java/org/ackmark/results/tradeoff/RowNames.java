@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
+import org.ackmark.results.Zoning;
 import org.ackmark.results.text.Phrases;
 
 /** Names the rows of one table by the settings in which they differ. Immutable. */
@@ -44,7 +45,8 @@ public record RowNames(List<Point> points) {
     boolean usualReads = on.readQuorum() + on.writeQuorum() == on.replicas() + 1;
     return Phrases.joined(
         " ",
-        Replication.protocolOf(point).replaceFirst("^(log|ratis|etcd)\\b,? ?", ""),
+        Replication.protocolOf(point).replaceFirst("^(log|ratis|etcd)\\b,? ?", "")
+            + Zoning.networkAmong(point, points),
         engine || usualReads ? "" : "R=" + on.readQuorum(),
         engine || hasOwnLevel(point) ? "" : on.level().toLowerCase(Locale.ROOT));
   }

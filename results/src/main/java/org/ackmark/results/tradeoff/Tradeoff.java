@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.ackmark.results.Cost;
+import org.ackmark.results.Fault;
+import org.ackmark.results.FaultPhase;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
@@ -32,6 +34,8 @@ import org.ackmark.results.summary.Throughput;
  * @param dropCheck null unless that run is valid, and its blocks show its rate
  * @param tiebreak its rates in the rounds of the {@link Tiebreak}
  * @param fall null if its rate lasted; otherwise the summary has the lower rate
+ * @param healthy the same windows before their fault, if this row shows the time during it; else
+ *     null
  */
 @RecordBuilder
 public record Tradeoff(
@@ -47,7 +51,8 @@ public record Tradeoff(
     @JsonIgnore DropCheck dropCheck,
     @JsonIgnore SortedMap<Integer, Double> tiebreak,
     @JsonIgnore MachineSpeed machine,
-    Fall fall)
+    Fall fall,
+    @JsonIgnore Tradeoff healthy)
     implements TradeoffBuilder.With {
 
   private static final int MIN_BLOCKS_FOR_INTERVAL = 3;
@@ -85,6 +90,9 @@ public record Tradeoff(
             .machine(machine)
             .fall(early.orElse(null))
             .build();
+    if (Summary.used(all).stream().anyMatch(FaultPhase.DURING::isIn)) {
+      return row.in(FaultPhase.DURING).withHealthy(row.in(FaultPhase.BEFORE));
+    }
     if (!row.hasSustainedRun() || writeRates(lasting).isEmpty()) {
       return row;
     }
@@ -99,6 +107,38 @@ public record Tradeoff(
         .fall()
         .map(it -> checked.withFall(it).sustaining(it.toPerSecond()))
         .orElse(checked);
+  }
+
+  private Tradeoff in(FaultPhase phase) {
+    List<Observation> parts =
+        observations.stream()
+            .filter(it -> phase.isIn(it) || Throughput.of(it) == null)
+            .map(phase::of)
+            .toList();
+    return withObservations(parts).withSummary(Summary.of(parts).getFirst());
+  }
+
+  /** Returns its rate before its fault; null without one. */
+  @JsonProperty
+  public Double healthyPerSecond() {
+    return healthy == null ? null : healthy.perSecond();
+  }
+
+  /** Returns whether it has a fault, but its values include the time without that fault. */
+  public boolean mixesFault() {
+    return Fault.of(point()).isPresent()
+        && summary.measured()
+        && observations.stream().noneMatch(FaultPhase.DURING::isIn);
+  }
+
+  /** Returns whether nothing was acknowledged during its fault. */
+  public boolean hasStopped() {
+    return healthy != null && perSecond() == 0;
+  }
+
+  /** Returns how long its commits wait for others; 0 if they don't, or the log decides. */
+  public long groupDelayNs() {
+    return observations.getFirst().knobs().values().get("groupDelayNs") instanceof Long ns ? ns : 0;
   }
 
   /** Compares a valid sustained run of this row with its blocks. */
@@ -141,6 +181,7 @@ public record Tradeoff(
   static SortedMap<Integer, Double> writeRates(List<Observation> all) {
     return Throughput.byBlock(
         all.stream()
+            .filter(it -> Fault.of(it.point()).isEmpty())
             .filter(it -> it.arm() == null && Tradeoffs.WRITES.contains(it.point().benchmark()))
             .toList());
   }

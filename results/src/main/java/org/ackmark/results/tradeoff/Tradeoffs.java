@@ -27,9 +27,12 @@ import org.ackmark.results.summary.Work;
  *
  * @param reference the name of the row to which the ratios refer; null if there are no ratios
  * @param rows by their number of replicas, then the safest first; not empty
+ * @param lone the rows with one writer that have become a column of the others
  */
-public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> rows) {
+public record Tradeoffs(
+    @JsonIgnore Work work, String reference, List<Tradeoff> rows, @JsonIgnore List<Tradeoff> lone) {
   private static final String PUTS = "store-put";
+  private static final double USUAL_RECORD_BYTES = 1024;
   static final List<String> WRITES = List.of("commit", PUTS);
 
   /** The logs against which the others are priced; the last one that a table has is taken. */
@@ -39,7 +42,7 @@ public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> 
       Comparator.comparingInt(Point::writers).thenComparing(Point::threadKind);
 
   /** Speed is no key, so that two runs of a profile have their rows in the same order. */
-  private static final Comparator<Tradeoff> ORDER =
+  public static final Comparator<Tradeoff> ORDER =
       Comparator.comparing(
               (Tradeoff row) -> Replication.of(row.point()).map(Replication::replicas).orElse(0))
           .thenComparing(row -> Replication.of(row.point()).map(Replication::writeQuorum).orElse(0))
@@ -47,6 +50,7 @@ public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> 
           .thenComparing(Tradeoff::loses, Survival.ORDER)
           .thenComparingInt(row -> -BASELINES.indexOf(row.point().variant()))
           .thenComparing(row -> Zoning.of(row.point()).map(Zoning::down).orElse(""))
+          .thenComparingLong(Tradeoff::groupDelayNs)
           .thenComparing(Tradeoff::name)
           .thenComparing(row -> Objects.toString(row.arm(), ""));
 
@@ -79,18 +83,26 @@ public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> 
             Comparator.comparingInt((Tradeoffs it) -> it.rows.size())
                 .thenComparing(Tradeoffs::load, BY_LOAD)
                 .thenComparingInt(it -> -it.work.params().values().size())
+                .thenComparingDouble(
+                    it -> -Math.abs(Math.log(it.work.recordBytes() / USUAL_RECORD_BYTES)))
+                .thenComparingLong(it ->
+                    it.work.params().values().get(Replication.DELAY) instanceof Long ns ? -ns : 0)
                 .thenComparing(it -> it.work.titled(" "), Comparator.reverseOrder()));
   }
 
-  /** Builds, faults, zones and background I/O have comparisons of their own. */
+  /** Builds, faults and background I/O have comparisons of their own. */
   private boolean comparesWrites() {
     return WRITES.contains(work.benchmark())
         && rows.stream()
             .allMatch(row ->
                 row.arm() == null
                     && Fault.of(row.point()).isEmpty()
-                    && Zoning.of(row.point()).isEmpty()
                     && BackgroundPlace.of(row.point()) == BackgroundPlace.ALONE);
+  }
+
+  /** Returns its rows, with the single writers as rows of their own. */
+  public List<Tradeoff> unfolded() {
+    return Stream.concat(lone.stream(), rows.stream().map(row -> row.withLone(null))).toList();
   }
 
   /** Returns a point with the writers that all rows have. */
@@ -171,7 +183,7 @@ public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> 
             .filter(row -> row.perSecond() != null && row.arm() == null && !row.loses().broken())
             .toList();
     if (priced.size() < 2) {
-      return new Tradeoffs(work, null, rows);
+      return new Tradeoffs(work, null, rows, lone);
     }
     Tradeoff base = priced.getFirst();
     return new Tradeoffs(
@@ -184,6 +196,7 @@ public record Tradeoffs(@JsonIgnore Work work, String reference, List<Tradeoff> 
                     : row.equals(base)
                         ? row.withIsReference(true)
                         : row.withRatio(row.ratioTo(base).orElse(null)))
-            .toList());
+            .toList(),
+        lone);
   }
 }

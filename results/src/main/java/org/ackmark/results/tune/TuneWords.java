@@ -3,8 +3,10 @@ package org.ackmark.results.tune;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.ackmark.results.Objective;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.tune.TunedSetting.Time;
@@ -38,6 +40,37 @@ public record TuneWords(TuneResult result) {
           "Inconclusive: the tests did not show that a setting meets %s. The best unverified setting is %s: %s."
               .formatted(asked(), best.setting(), measurements(best));
     };
+  }
+
+  /** Returns a sentence for each of several quorums, and one on how far it was tuned. */
+  public List<String> quorums() {
+    if (result.quorums() == null) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>();
+    result
+        .quorums()
+        .forEach(it ->
+            lines.add(
+                "%s with %s: %s."
+                    .formatted(
+                        it.clause(),
+                        it.setting().setting().replaceFirst(" on \\d/.*", ""),
+                        reason(it.setting()))));
+    result.quorums().stream()
+        .map(QuorumVerdict::settle)
+        .filter(Objects::nonNull)
+        .distinct()
+        .filter(it -> !it.equals(result.settle()))
+        .forEach(lines::add);
+    if (result.quorums().stream()
+        .anyMatch(it ->
+            it.outcome() != Objective.Outcome.MET
+                && it.setting().blocks() > 0
+                && !it.setting().setting().equals(result.best().setting()))) {
+      lines.add("Other settings may do better; to search those of a quorum, tune it by itself.");
+    }
+    return lines;
   }
 
   public String headline() {

@@ -152,18 +152,38 @@ class ChoicesTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      quoteCharacter = '"',
+      quoteCharacter = '`',
       value = {
-        "run | nothing",
-        "--dir,my disk | nothing --dir 'my disk'",
-        "--dir=<target> | nothing --dir DIR"
+        "run | 1KiB",
+        "--dir,my disk | 1KiB --dir 'my disk'",
+        "--dir=<target> | 1KiB --dir \"$DIR\""
       })
   void shouldSuggestAnObjectiveThatThisDiskCanMeet(String command, String end) {
     Tradeoff row =
         new StoreRun().add("group", 1, 1, 9_000).tradeoffs().getFirst().rows().getFirst();
 
     assertEquals(
-        Optional.of("ackmark tune --slo 'p99<20ms' --rate 2k/s --lose " + end),
-        TuneHint.command(Samples.run().withCommand(List.of(command.split(","))), row));
+        Optional.of(
+            "ackmark tune --slo 'p99<20ms' --rate 2k/s --lose nothing --store --record-bytes "
+                + end),
+        TuneHint.command(
+            Samples.run().withCommand(List.of(command.split(","))), row, List.of(row)));
+  }
+
+  @Test
+  void shouldSuggestTheQuorumsAndHostsWithAnObjectiveThatTheSlowestCanMeet() {
+    List<Tradeoff> rows =
+        new StoreRun()
+            .add("group", 1, 1, 90_000)
+            .add("group", 3, 3, 9_000)
+            .tradeoffs()
+            .getFirst()
+            .rows();
+    assertEquals(
+        Optional.of(
+            "ackmark tune --slo 'p99<20ms' --rate 2k/s --lose nothing --store --record-bytes 1KiB"
+                + " --quorum 1,3/1/3 --ssh \"$HOSTS\""),
+        TuneHint.command(
+            Samples.run().withCommand(List.of("--ssh", "<host>")), rows.getFirst(), rows));
   }
 }

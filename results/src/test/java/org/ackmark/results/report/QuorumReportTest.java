@@ -119,7 +119,8 @@ class QuorumReportTest {
     Element tables = section(run.written(), "tables");
 
     says(tables, "256 B · 64 in flight");
-    says(tables, "placement processes");
+    says(tables, "one-process");
+    says(tables, "processes");
   }
 
   @Test

@@ -24,7 +24,16 @@ import org.w3c.dom.Element;
 
 class ReportTest {
   private static final Set<String> CHARTS =
-      Set.of("load", "percentiles", "effects", "stalls", "throughput", "surface", "costs", "drift");
+      Set.of(
+          "load",
+          "percentiles",
+          "effects",
+          "stalls",
+          "throughput",
+          "costs",
+          "drift",
+          "sweep",
+          "loads");
 
   private static final Pattern TIME = Pattern.compile("[\\d.,]+ (ns|µs|ms)");
 

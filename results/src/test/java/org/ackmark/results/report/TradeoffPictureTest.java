@@ -102,7 +102,7 @@ class TradeoffPictureTest {
                     .ok()));
     RunView view = RunReader.read(run.written(RunStatus.COMPLETE, null));
     String html =
-        AnswerSection.of(view, RunSections.of(view).answers(), Optional.empty()).toString();
+        AnswerSection.of(view, RunSections.of(view), Optional.empty(), Optional.empty()).toString();
     assertTrue(html.contains("Variant.GROUP") && !html.contains("Variant.SYNC"), html);
   }
 }

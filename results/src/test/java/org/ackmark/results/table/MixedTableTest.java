@@ -39,10 +39,10 @@ class MixedTableTest {
   void shouldGiveEachRowItsQuorumAndItsOwnLossInAnyOrderOfMeasuring() {
     for (int seed = 0; seed < 8; seed++) {
       String text = StoreRun.ofTwelveRows(seed).text();
-      assertRow(text, "sync none \\S+ ±\\d+% 1× 3.00 ms 150 µs none none 0");
+      assertRow(text, "sync none \\S+ ±\\d+% 1× 3.00 ms 150 µs none none 0 .loss.");
       assertRow(text, "group 2 of 3 \\S+ ±\\d+% \\S+× 3.00 ms 450 µs none none 1");
-      assertRow(text, "async none .* none 20 ms/4096 0");
-      assertRow(text, "mmap 3 of 5 .* 750 µs none unbounded 0");
+      assertRow(text, "async none .* none 20 ms/4096 0 .loss.");
+      assertRow(text, "mmap 3 of 5 .* 750 µs none unbounded 0 .loss.");
       assertRow(text, "group 3 of 5 .* none none 2");
       assertTrue(text.lines().count() <= 40, text);
       assertTrue(text.lines().allMatch(line -> line.length() <= 80), text);
@@ -67,7 +67,7 @@ class MixedTableTest {
             .add("async", 1, 1, 900_000)
             .add("async", 3, 2, LongStream.range(0, 6).map(i -> 1_500_000 + i).toArray())
             .text();
-    assertRow(text, "async 2 of 3 1.50M ±1% 14000× .* 450 µs none 20 ms/4096.? 0");
+    assertRow(text, "async 2 of 3 1.50M ±1% 14000× .* 450 µs none 20 ms/4096.? 0 .loss.");
   }
 
   @Test

@@ -97,7 +97,7 @@ class LossEvidenceTest {
     IntFunction<RowLoss> lost = w -> tested(w, 30, null).of(written("log", w).ok()).machineLoss();
 
     assertEquals("unbounded", lost.apply(1).label());
-    assertEquals("0", tested(2, 30, null).of(written("log", 2).ok()).mayFail().label());
+    assertEquals("0 (loss)", tested(2, 30, null).of(written("log", 2).ok()).mayFail().label());
     assertEquals(LossEvidence.STOPS, lost.apply(3).caveat());
   }
 
@@ -181,7 +181,7 @@ class LossEvidenceTest {
   @Test
   void shouldNotCountAMachineWhoseFailureLosesPutsOrStopsTheLog() {
     assertEquals(
-        List.of("0", "0", "1", "0", "1", "2", "0", "1"),
+        List.of("0 (loss)", "0 (loss)", "1", "0 (stop)", "1", "2", "0 (loss)", "1"),
         List.of(
             mayFail("group", 1, 1, null),
             mayFail("group", 3, 1, null),

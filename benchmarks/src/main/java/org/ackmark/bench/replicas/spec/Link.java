@@ -42,7 +42,7 @@ public record Link(long bandwidthBytesPerSecond, long delayNs, int lossPercent, 
   }
 
   /** Returns the changes under the names that results use. */
-  Map<String, Object> parameters() {
+  public Map<String, Object> parameters() {
     Map<String, Object> parameters = new LinkedHashMap<>();
     if (bandwidthBytesPerSecond > 0) {
       parameters.put("linkBytesPerSecond", bandwidthBytesPerSecond);

@@ -194,6 +194,11 @@ public record Replication(
     return Optional.ofNullable(link.layout()).map(layout -> layout.zoning(quorum.w()));
   }
 
+  /** Returns whether its fault kills a replica that each write needs. */
+  public boolean losesQuorum() {
+    return (fault == Fault.DOWN || fault == Fault.BACK) && quorum.w() == quorum.n();
+  }
+
   public Replication at(Level level) {
     return withQuorum(new Quorum(quorum.n(), quorum.r(), quorum.w(), level));
   }

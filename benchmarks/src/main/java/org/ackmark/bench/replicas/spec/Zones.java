@@ -1,5 +1,6 @@
 package org.ackmark.bench.replicas.spec;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -34,9 +35,17 @@ public record Zones(List<String> ofReplicas, Map<Set<String>, Route> routes, boo
     return ZonesReader.named(nameOrPath, Path.of(""), null);
   }
 
-  /** Reads the zones of a profile: an example name, a path, or an inline definition. */
-  public static Zones read(YamlNode node) {
-    return ZonesReader.inProfile(node);
+  /**
+   * Reads a definition, or examples and paths. In an option, commas separate them unless such a
+   * file exists.
+   */
+  public static List<Zones> readAll(YamlNode node) {
+    if (node instanceof YamlNode.Scalar list
+        && list.place().line() == 0
+        && !Files.exists(Path.of(list.text()))) {
+      return Stream.of(list.text().split(",", -1)).map(name -> read(name.strip())).toList();
+    }
+    return List.of(ZonesReader.inProfile(node));
   }
 
   /** Returns each zone once, in the order of the replicas. */
@@ -50,12 +59,16 @@ public record Zones(List<String> ofReplicas, Map<Set<String>, Route> routes, boo
   }
 
   /**
-   * Reads the name of one of these zones.
+   * Reads the name of a zone in these networks, or several with commas between them.
    *
    * @throws IllegalArgumentException whose message continues a sentence that begins with the key
    */
-  public String named(String text) {
-    return ZonesReader.among(ofReplicas, text);
+  public static List<String> named(List<Zones> networks, String text) {
+    List<String> known = networks.stream().flatMap(it -> it.names().stream()).toList();
+    boolean whole = known.stream().anyMatch(name -> name.contains(","));
+    return (whole ? Stream.of(text) : Stream.of(text.split(",", -1)))
+        .map(name -> ZonesReader.among(known, name))
+        .toList();
   }
 
   /** Returns where the replicas of these zones run, unless namespaces are asked for. */

@@ -24,7 +24,7 @@ class LayoutsTest {
   private static final Zones REAL = new Zones(List.of("a", "b", "c"), Map.of(), false);
 
   private static Zones zones(String yaml) {
-    return Zones.read(YamlReader.read("z.yaml", "zones file", yaml));
+    return Zones.readAll(YamlReader.read("z.yaml", "zones file", yaml)).getFirst();
   }
 
   private static List<String> layouts(Zones zones, int w) {

@@ -8,22 +8,26 @@ import org.ackmark.results.report.view.RunView;
 
 /** Lists the charts of the HTML report and selects the charts that apply to a benchmark run. */
 public final class Charts {
+  /** The chart that opens the report of a sweep. */
+  public static final Chart<?> SWEEP = new SweepChart();
+
   /** All charts in report order. A comparison comes first, since the run was made for it. */
   public static final List<Chart<?>> ALL =
       List.of(
           new ForestChart(),
+          SWEEP,
           new KnobChart(),
           new TuneChart(),
           new BurstChart(),
           new HostsChart(),
           new ForecastChart(),
           new FaultChart(),
+          new LoadComparisonChart(),
           new LoadChart(),
           new SustainedChart(),
           new PercentileChart(),
           new HeatChart(),
           new ThroughputChart(),
-          new SurfaceChart(),
           new CostChart(),
           new DriftChart());
 

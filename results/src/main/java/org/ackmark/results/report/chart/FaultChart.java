@@ -166,7 +166,9 @@ final class FaultChart extends Chart<FaultChart.Panel> {
         !panel.hasComparablePhases()
             ? "throughput before or during the fault is unknown"
             : "throughput "
-                + (panel.left() < KEPT ? "fell to " : "stayed at ")
+                + (panel.left() < KEPT
+                    ? "fell to "
+                    : panel.left() > 1 / KEPT ? "rose to " : "stayed at ")
                 + panel.percentLeft();
     return silence > 0
         ? "acknowledged nothing for %s, and its %s"

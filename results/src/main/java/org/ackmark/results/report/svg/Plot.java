@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.DoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * An x-y line plot that labels each line at its end, without overlapping labels. Not thread-safe.
@@ -62,6 +63,20 @@ public final class Plot {
     this.names = names;
     this.across = across;
     this.up = up;
+  }
+
+  /** Returns the pixels that the names of these lines get in a place of this width. */
+  public static double roomFor(Stream<String> names, double width) {
+    return Math.min(0.4 * width, 22 + names.mapToDouble(Labels::width).max().orElse(0));
+  }
+
+  /** Draws a vertical interval with a cap at each end. */
+  public void whisker(SeriesStyle style, double at, double low, double high) {
+    SvgPath path = SvgPath.from(x(at), y(low)).to(x(at), y(high));
+    for (double end : new double[] {y(low), y(high)}) {
+      path.jump(x(at) - BIG, end).to(x(at) + BIG, end);
+    }
+    canvas.path("line thin " + style.colour(), path);
   }
 
   /** Returns another plot below this one, with the same x axis. */

@@ -13,6 +13,7 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.environment.Environment;
+import org.ackmark.results.sweep.Sweep;
 import org.ackmark.results.tradeoff.LossEvidence;
 import org.ackmark.results.tradeoff.PooledTails;
 import org.ackmark.results.tradeoff.Tradeoffs;
@@ -52,6 +53,15 @@ public record RunView(
     return Tradeoffs.of(observations, evidence(), new PooledTails(path));
   }
 
+  /**
+   * Returns the rows along what the user varied. If there is such a thing, blocks while it reads
+   * histograms.
+   */
+  public Optional<Sweep> sweep() {
+    return Sweep.of(run, Tradeoffs.of(observations, evidence(), PooledTails.NONE))
+        .flatMap(_ -> Sweep.of(run, tradeoffs()));
+  }
+
   public LossEvidence evidence() {
     return new LossEvidence(losses, replicaLosses, findings);
   }
@@ -85,16 +95,6 @@ public record RunView(
   /** Returns whether all points have an offered rate; each rate is then a block of its own. */
   public boolean offered() {
     return points.stream().allMatch(PointResult::offered);
-  }
-
-  /** Returns the variant behind a label of the profile, or the label itself if there is none. */
-  public String variantOf(String label) {
-    for (var setup : run.profile().path("variants")) {
-      if (setup.path("label").asText().equals(label)) {
-        return setup.path("variant").asText(label);
-      }
-    }
-    return label;
   }
 
   /** Returns the unreplicated points that have time series. */

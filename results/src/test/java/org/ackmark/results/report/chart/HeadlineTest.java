@@ -45,7 +45,7 @@ class HeadlineTest {
         message(chart, run).ifPresent(says -> check(chart.id, says, run, where + says));
       }
     }
-    for (String claim : List.of("percentiles", "load", "costs", "surface", "stalls")) {
+    for (String claim : List.of("percentiles", "load", "costs", "stalls")) {
       assertTrue(checked.getOrDefault(claim, 0) > 20, claim + " was hardly checked: " + checked);
     }
   }
@@ -61,7 +61,7 @@ class HeadlineTest {
       case "percentiles" -> claim(chart, TAIL, says, run, where, this::tail);
       case "load" -> claim(chart, HELD, says, run, where, this::held);
       case "costs" -> claim(chart, SHARED, says, run, where, this::shared);
-      case "surface" -> claim(chart, WAITING, says, run, where, this::waiting);
+
       case "stalls" -> claim(chart, STALL, says, run, where, this::stall);
       default -> assertFalse(says.isBlank(), where);
     }
@@ -133,26 +133,6 @@ class HeadlineTest {
         .filter(point -> point.point().guarantee() == Guarantee.POWER_LOSS)
         .map(point -> point.summary().cost().syncsPerCommit())
         .forEach(syncs -> assertTrue(syncs != null && (syncs == 0 || syncs >= 0.95), where));
-  }
-
-  private static final Pattern WAITING =
-      Pattern.compile(
-          "A longer delay does not help: with (.+?), none of the longer delays|With (.+?), a delay"
-              + " of (.+?) reduces");
-
-  private void waiting(Matcher claim, RunView run, String where) {
-    String load = claim.group(1) == null ? claim.group(2) : claim.group(1);
-    List<PointResult> delayed =
-        run.ofSingleLogs().stream()
-            .filter(point -> point.name().startsWith("wait-"))
-            .filter(point -> Words.loadInFull(point.point()).equals(load))
-            .filter(point -> point.summary().measured())
-            .toList();
-    assertTrue(delayed.stream().allMatch(HeadlineTest::isValid), where);
-    List<Long> p99Ns = delayed.stream().map(point -> point.summary().latency().p99Ns()).toList();
-    assertFalse(p99Ns.contains(null), where);
-    long least = p99Ns.stream().mapToLong(Long::longValue).min().orElseThrow();
-    assertEquals(claim.group(1) == null, least * 1.05 <= p99Ns.getFirst(), where);
   }
 
   private static final Pattern STALL =

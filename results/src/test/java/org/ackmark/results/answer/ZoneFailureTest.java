@@ -7,22 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
-import org.ackmark.results.RunStatus;
 import org.ackmark.results.Samples;
 import org.ackmark.results.Zoning;
-import org.ackmark.results.crash.ReplicaLosses;
+import org.ackmark.results.report.RunSections;
 import org.ackmark.results.table.ResultTable;
 import org.ackmark.results.text.TableStyle;
-import org.ackmark.results.verdict.SyncDoubts;
+import org.ackmark.results.tradeoff.LossEvidence;
 import org.junit.jupiter.api.Test;
 
-class ZoneAnswersTest {
+class ZoneFailureTest {
   private final List<Observation> observations = new ArrayList<>();
 
   /** Adds a block for each median; a null round trip stands for real hosts. */
@@ -34,18 +32,16 @@ class ZoneAnswersTest {
             .parameters());
     Point point = Samples.point("group", Guarantee.POWER_LOSS, 16).with(Parameters.of(settings));
     for (int block = 0; block < mediansUs.length; block++) {
-      observations.add(Samples.ok(point, block, 5_000, 1_000L * mediansUs[block]));
+      observations.add(
+          Samples.ok(point, block, 16_000_000 / mediansUs[block], 1_000L * mediansUs[block]));
     }
   }
 
   private String answer() {
-    return ZoneAnswers.of(
-            observations,
-            ReplicaLosses.NONE,
-            new AnswerJudge(RunStatus.COMPLETE, SyncDoubts.NONE, false))
-        .stream()
-        .flatMap(answer -> answer.lines().stream())
-        .collect(Collectors.joining(" "));
+    return RunSections.of(Samples.run(), observations, LossEvidence.NONE, null)
+        .document(false)
+        .render(TableStyle.plain())
+        .replaceAll("\\s+", " ");
   }
 
   private void assertSays(String words) {
@@ -56,24 +52,23 @@ class ZoneAnswersTest {
   void noiseDoesNotMoveTheLeader() {
     add(2, "far", null, 2_000_000L, 1_900, 2_300);
     add(2, "near", null, 1_000_000L, 2_000, 2_600);
-    assertSays("in emulated zones, with 16 writers, use the leader in near");
-    assertSays("In far: p50 2.10 ms, 0.9 times as long; not clearly slower in every block");
-    assertSays("not measured; --failures zone");
+    assertSays("consider group on 2 of 3 replicas (leader in near");
+    assertSays("too few measurements");
   }
 
   @Test
   void oneBlockDoesNotMakeALargeDifferenceNoise() {
     add(2, "far", null, 80_000_000L, 80_000);
     add(2, "near", null, 20_000_000L, 20_000);
-    assertSays("4.0 times as long; measured only once");
+    assertSays("0.25 times as fast with the leader in zone far");
+    assertSays("too few measurements");
   }
 
   @Test
   void shortRoundTripDoesNotHideANarrowLink() {
     add(2, "far", null, 2_000_000L, 2_200, 2_300);
     add(2, "near", null, 1_000_000L, 9_000, 9_100);
-    assertSays("use the leader in far");
-    assertFalse(answer().contains("ranked by round-trip time"), answer());
+    assertSays("consider group on 2 of 3 replicas (leader in far");
   }
 
   @Test
@@ -81,8 +76,7 @@ class ZoneAnswersTest {
     add(2, "a", null, null, 1_000);
     add(2, "a", "b", null, 5_000);
     add(2, "a", "c", null, 1_100);
-    assertSays("at worst p50 5.00 ms");
-    assertSays("with b down");
+    assertSays("0.20 times as fast with zone b down");
     assertSays(Zoning.ONE_PLACE);
     assertFalse(answer().contains("emulated") || answer().contains("be in one zone"), answer());
   }
@@ -103,5 +97,12 @@ class ZoneAnswersTest {
     String table = ResultTable.of(observations).render(TableStyle.plain());
     assertEquals(2, table.lines().filter(line -> line.contains(" central ")).count(), table);
     assertTrue(table.contains("europe") && table.contains("emulated"), table);
+  }
+
+  @Test
+  void fastOutageIsNotRecommended() {
+    add(2, "a", null, 1_000_000L, 5_000, 5_000);
+    add(2, "a", "c", 1_000_000L, 1_300, 1_300);
+    assertSays("consider group on 2 of 3 replicas (leader in a synced)");
   }
 }

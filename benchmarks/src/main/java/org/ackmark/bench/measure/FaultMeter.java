@@ -1,0 +1,79 @@
+package org.ackmark.bench.measure;
+
+import java.util.Optional;
+import org.ackmark.bench.machine.CpuCompetition;
+import org.ackmark.bench.replicas.Outage;
+import org.ackmark.results.FaultPhase;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Metric;
+import org.ackmark.results.Readings;
+import org.ackmark.results.latency.LatencyHistogram;
+
+/** Measures the time before, during and after a fault separately. Thread-safe. */
+final class FaultMeter implements Outage.Listener {
+  /** A shorter phase may see no acknowledgement by chance. */
+  private static final long MIN_PHASE_NS = 50_000_000;
+
+  private final TimeSeries series;
+  private final long stragglers;
+  private final Optional<CpuCompetition> competition;
+  private final Readings readings = new Readings();
+  private FaultPhase phase; // null between phases
+  private long beganNs;
+  private boolean over;
+
+  /**
+   * Creates a meter whose first phase has not begun.
+   *
+   * @param stragglers how many acknowledgements may still be on their way when a replica has died
+   * @param competition is read before the fault, which may end a process
+   */
+  FaultMeter(TimeSeries series, long stragglers, Optional<CpuCompetition> competition) {
+    this.series = series;
+    this.stragglers = stragglers;
+    this.competition = competition;
+  }
+
+  @Override
+  public synchronized void began(FaultPhase next) {
+    if (!over) {
+      var _ = series.cut();
+      phase = next;
+      beganNs = System.nanoTime();
+    }
+  }
+
+  @Override
+  public synchronized void ended() {
+    if (phase == null) {
+      return;
+    }
+    long ns = System.nanoTime() - beganNs;
+    LatencyHistogram times = series.cut();
+    if (ns >= MIN_PHASE_NS) {
+      boolean stopped = phase == FaultPhase.DURING && times.count() <= stragglers;
+      phase.put(
+          readings,
+          stopped ? 0 : times.count() * 1e9 / ns,
+          stopped ? Latency.none() : times.latency());
+    }
+    if (phase == FaultPhase.BEFORE) {
+      readings.put(
+          Metric.CPU_COMPETITION_PERCENT,
+          competition.flatMap(CpuCompetition::percent).orElse(null));
+    }
+    phase = null;
+  }
+
+  /**
+   * Ends the last phase. Call it when the writers stop, whose idle time would count as an outage.
+   */
+  synchronized void stop() {
+    ended();
+    over = true;
+  }
+
+  synchronized Readings readings() {
+    return new Readings(readings.values());
+  }
+}

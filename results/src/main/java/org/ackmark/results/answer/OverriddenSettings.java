@@ -1,0 +1,126 @@
+package org.ackmark.results.answer;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Replication;
+import org.ackmark.results.summary.Groups;
+import org.ackmark.results.summary.Summary;
+import org.ackmark.results.text.Phrases;
+
+/** Names the limits that keep a log from doing what its interval or its group delay says. Pure. */
+public final class OverriddenSettings {
+  /** The default, with which the default limits are meant to share the work. */
+  private static final long USUAL_INTERVAL_NS = 10_000_000;
+
+  /** A limit sets the pace if it starts a sync within this share of the interval. */
+  private static final double MUCH_SOONER = 0.75;
+
+  private static final int MAX_NAMED = 4;
+
+  // The libraries' constants, which results do not store.
+  private static final long MAX_UNSYNCED_SEGMENTS = 64;
+  private static final long SNAPSHOT_BYTES = 64 << 20;
+
+  private OverriddenSettings() {}
+
+  private record Limit(String words, double periodNs) {}
+
+  /**
+   * Returns a sentence for each limit; none if the settings apply, or are the defaults.
+   *
+   * @param variantOf returns the variant behind a log's label, or a text that begins with it
+   */
+  public static List<String> of(List<Observation> observations, UnaryOperator<String> variantOf) {
+    Map<String, Set<String>> rowsByCause = new TreeMap<>();
+    boolean chosen =
+        observations.stream()
+            .anyMatch(
+                it -> knob(it, "intervalNs") > 0 && knob(it, "intervalNs") != USUAL_INTERVAL_NS);
+    for (List<Observation> own : Groups.by(observations, Observation::point).values()) {
+      Summary row = Summary.of(own).getFirst();
+      String variant = variantOf.apply(row.point().variant());
+      if (row.cost().bytesPerCommit() == null) {
+        continue; // not a built-in log, or not measured
+      }
+      Observation settings = Summary.used(own).getFirst();
+      Optional<String> cause =
+          variant.matches("(mmap-)?async.*") && chosen
+              ? ofInterval(settings, row)
+              : variant.matches("(mmap-)?group.*") ? ofDelay(settings) : Optional.empty();
+      cause.ifPresent(
+          it -> rowsByCause.computeIfAbsent(it, _ -> new TreeSet<>()).add(row.point().variant()));
+    }
+    return rowsByCause.entrySet().stream()
+        .map(it ->
+            "%s. This affects %s."
+                .formatted(it.getKey(), Phrases.first(MAX_NAMED, ", ", List.copyOf(it.getValue()))))
+        .toList();
+  }
+
+  private static Optional<String> ofInterval(Observation settings, Summary row) {
+    if (row.point().guarantee() == Guarantee.POWER_LOSS) {
+      return Optional.of(
+          "async.interval has no effect at level synced, where each commit waits for a sync");
+    }
+    int replicas = Replication.of(row.point()).map(Replication::replicas).orElse(1);
+    double bytesPerNs =
+        row.cost().bytesPerCommit() * row.cost().commitsPerSecond() / replicas / 1e9;
+    long intervalNs = knob(settings, "intervalNs");
+    long lagNs = knob(settings, "lagNs");
+    long lagBytes = knob(settings, "lagBytes");
+    long segmentBytes = knob(settings, "segmentBytes");
+    boolean store =
+        row.point().benchmark().startsWith("store")
+            || row.point().params().value("operation").isPresent();
+    boolean snapshots = store && row.cost().syncsPerSecond() / replicas * intervalNs > 2e9;
+    Limit first =
+        Stream.of(
+                new Limit(
+                    "async.maxLag, at half of its " + Quantities.exactTime(lagNs), lagNs / 2.0),
+                new Limit(
+                    "async.maxLagBytes, at half of its " + Quantities.size(lagBytes),
+                    lagBytes / 2.0 / bytesPerNs),
+                new Limit(
+                    "a log keeps at most %s unsynced segments of %s (log.segmentBytes)"
+                        .formatted(MAX_UNSYNCED_SEGMENTS, Quantities.size(segmentBytes)),
+                    MAX_UNSYNCED_SEGMENTS * segmentBytes / bytesPerNs),
+                new Limit(
+                    "each snapshot of the store syncs its log",
+                    snapshots ? SNAPSHOT_BYTES / bytesPerNs : Double.MAX_VALUE))
+            .min(Comparator.comparingDouble(Limit::periodNs))
+            .orElseThrow();
+    if (first.periodNs < MUCH_SOONER * intervalNs && first.periodNs < settings.durationNs()) {
+      return Optional.of("Syncs start before async.interval is over: " + first.words);
+    }
+    if (settings.durationNs() < intervalNs) {
+      return Optional.of(
+          "A measurement is shorter than async.interval, so its latency misses the periodic sync");
+    }
+    return Optional.of(
+            "There are several syncs in each interval, one for each segment that was written")
+        .filter(_ -> bytesPerNs * intervalNs > 2.0 * segmentBytes);
+  }
+
+  private static Optional<String> ofDelay(Observation settings) {
+    long siblings = knob(settings, "groupSiblings");
+    return knob(settings, "groupDelayNs") > 0 && settings.point().writers() < siblings
+        ? Optional.of(
+            "group.maxDelay has no effect with fewer than %s writers (group.siblings)"
+                .formatted(siblings))
+        : Optional.empty();
+  }
+
+  private static long knob(Observation observation, String name) {
+    return observation.knobs().values().get(name) instanceof Long value ? value : 0;
+  }
+}

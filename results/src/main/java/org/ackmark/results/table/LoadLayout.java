@@ -1,0 +1,66 @@
+package org.ackmark.results.table;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.ackmark.results.Zoning;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.tradeoff.RowNames;
+import org.ackmark.results.tradeoff.Tradeoff;
+
+/** Groups the rows of one work by their load, and compares the logs under each. Immutable. */
+record LoadLayout(List<Tradeoff> all) implements RowLayout {
+  @Override
+  public Columns<Tradeoff> names(List<Tradeoff> rows) {
+    RowNames names = new RowNames(rows.stream().map(Tradeoff::point).toList());
+    Columns<Tradeoff> columns = Columns.of(rows).text("log", row -> row.point().variant());
+    if (names.replicated()) {
+      columns.text("quorum", Tradeoff::quorum);
+    }
+    optional(columns, "mode", row -> names.mode(Zoning.anywhere(row.point())));
+    optional(columns, "leader", row -> Zoning.of(row.point()).map(Zoning::leader).orElse(""));
+    optional(columns, "without", row -> Zoning.of(row.point()).map(Zoning::down).orElse(""));
+    optional(columns, "arm", row -> Objects.toString(row.arm(), ""));
+    return columns;
+  }
+
+  private void optional(Columns<Tradeoff> columns, String head, Function<Tradeoff, String> cell) {
+    if (all.stream().anyMatch(row -> !cell.apply(row).isEmpty())) {
+      columns.text(head, cell);
+    }
+  }
+
+  @Override
+  public Columns<Tradeoff> grouped(Columns<Tradeoff> table) {
+    Function<Tradeoff, String> load = row -> row.point().loadWords();
+    return all.stream().map(load).distinct().count() > 1
+        ? table.grouped(load)
+        : table.grouped(Tradeoff::quorum, _ -> "");
+  }
+
+  @Override
+  public List<String> metrics() {
+    return List.of("p50", "predicted p50", "p99", "p99.9", "syncs/commit", "requests/op");
+  }
+
+  @Override
+  public List<String> leastNeeded() {
+    return List.of(
+        "syncs/commit",
+        "p99.9",
+        "predicted p50",
+        "p50",
+        "guarantee",
+        "95% CI",
+        "ratio",
+        "1-writer p50",
+        "requests/op");
+  }
+
+  @Override
+  public Optional<String> ratioKey() {
+    return Optional.of("ratio: throughput relative to the first row, compared round by round.")
+        .filter(_ -> all.stream().anyMatch(TableKey::isPut));
+  }
+}

@@ -1,0 +1,259 @@
+package org.ackmark.results.sweep;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.Point;
+import org.ackmark.results.Replication;
+import org.ackmark.results.Run;
+import org.ackmark.results.Samples;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.results.report.RunSections;
+import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.tradeoff.LossEvidence;
+import org.ackmark.results.tradeoff.StoreRun;
+import org.junit.jupiter.api.Test;
+
+class SweepTest {
+  private static final long MS = 1_000_000;
+
+  private final List<Observation> observations = new ArrayList<>();
+  private final ObjectNode profile = JsonNodeFactory.instance.objectNode();
+
+  private static Point log(String name, int writers) {
+    return Samples.point(
+        name,
+        name.startsWith("async") ? Guarantee.PROCESS_CRASH : Guarantee.POWER_LOSS,
+        writers,
+        ThreadKind.CALLBACKS,
+        256,
+        Parameters.none());
+  }
+
+  private static Point replicated(int w, Map<String, ?> more) {
+    Map<String, Object> all =
+        new Replication("log", 3, 4 - w, w, "SYNCED", "processes").parameters();
+    all.putAll(more);
+    return log("group", 64).with(Parameters.of(all));
+  }
+
+  /** Adds six blocks, whose noise of 2 % has the other sign in the next row. */
+  private void add(Point point, long rate, UnaryOperator<Observation> change) {
+    int row = observations.size() / 6;
+    for (int block = 0; block < 6; block++) {
+      observations.add(
+          change.apply(
+              Samples.ok(point, block, rate * ((row + block) % 2 == 0 ? 102 : 98) / 100, MS)));
+    }
+  }
+
+  private void add(Point point, long rate) {
+    add(point, rate, it -> it);
+  }
+
+  private void addFault(int w, String kind, double during) {
+    add(
+        replicated(w, Map.of("fault", kind)),
+        7_000,
+        it ->
+            it.withMetrics(
+                new TreeMap<>(
+                    Map.of("beforeFaultPerSecond", 20_000.0, "duringFaultPerSecond", during))));
+  }
+
+  private void addInterval(long ms, long rate, long lagBytes) {
+    String label = "async-" + ms + "ms";
+    profile
+        .withArray("variants")
+        .addObject()
+        .put("label", label)
+        .put("variant", "async")
+        .putObject("async")
+        .put("intervalNs", ms * MS)
+        .put("maxLagNs", 2 * ms * MS);
+    add(
+        log(label, 64),
+        rate,
+        it ->
+            it.withKnobs(
+                Parameters.of(
+                    Map.of(
+                        "intervalNs",
+                        ms * MS,
+                        "lagNs",
+                        2 * ms * MS,
+                        "lagBytes",
+                        lagBytes,
+                        "segmentBytes",
+                        1 << 30))));
+  }
+
+  private RunSections sections(String options) {
+    Run run =
+        Run.started(
+            "run",
+            1,
+            "0.1.0",
+            "sweep",
+            profile,
+            42,
+            List.of(("run " + options).split(" ")),
+            null,
+            Samples.START);
+    return RunSections.of(run, observations, LossEvidence.NONE, null);
+  }
+
+  private List<String> sentences(String options) {
+    return sections(options).sweep().orElseThrow().sentences();
+  }
+
+  private String text(String options) {
+    String text = sections(options).document(false).render(TableStyle.plain().withWidth(80));
+    assertTrue(text.lines().allMatch(line -> line.length() <= 80), text);
+    return text.replaceAll("\\s+", " ");
+  }
+
+  private void addWriters(long... groupRates) {
+    for (int i = 0; i < groupRates.length; i++) {
+      add(log("sync", 1 << (2 * i)), 1_000);
+      add(log("group", 1 << (2 * i)), groupRates[i]);
+    }
+  }
+
+  @Test
+  void shouldSayFromHowManyWritersOneLogIsFaster() {
+    addWriters(1_000, 2_000, 8_000, 19_000);
+    assertEquals(
+        List.of(
+            "group is faster than sync from 4 writers on, and 19 times as fast with 64 writers."),
+        sentences("--writers 1,4,16,64"));
+  }
+
+  @Test
+  void shouldNotHideWhereTheWinnerIsSlower() {
+    addWriters(500, 2_000, 8_000);
+    assertTrue(
+        sentences("").getFirst().endsWith("it is 0.50 times as fast with 1 writer."), text(""));
+  }
+
+  @Test
+  void shouldNotClaimAThresholdForALeadThatEnds() {
+    addWriters(1_000, 2_000, 1_000);
+    assertEquals(
+        List.of(
+            "compared with sync, group is 2.0 times as fast with 4 writers; elsewhere the"
+                + " difference is not significant."),
+        sentences(""));
+  }
+
+  @Test
+  void shouldNotCallNoiseADifference() {
+    addWriters(1_005, 1_005);
+    assertTrue(
+        sentences("--writers 1,4").getFirst().startsWith("no significant difference was found"),
+        text(""));
+  }
+
+  @Test
+  void shouldNotAnswerFromDisturbedRows() {
+    addWriters(1_000, 2_000, 8_000, 19_000);
+    observations.replaceAll(it -> it.point().writers() == 64 ? it.disturbed("busy") : it);
+    assertTrue(
+        sentences("")
+            .getFirst()
+            .endsWith("with 16 writers; there is no reliable result with 64 writers."),
+        text(""));
+    observations.replaceAll(it -> it.disturbed("busy"));
+    assertTrue(sentences("").getFirst().startsWith("No answer"), text(""));
+  }
+
+  @Test
+  void shouldSortSettingsByQuantityAndIgnoreTheLagThatFollows() {
+    addInterval(1000, 4_000, 1L << 32);
+    addInterval(500, 3_000, 1L << 32);
+    addInterval(20, 2_000, 1L << 32);
+    add(log("group", 64), 1_000);
+    assertEquals(
+        List.of(
+            "async is 1.5 times as fast with interval 500 ms as with interval 20 ms and 2.0 times"
+                + " with interval 1 s; with interval 20 ms it is 2.0 times as fast as group."),
+        sentences("-p async.interval=1s,500ms,20ms"));
+    assertEquals(List.of(), sections("").overridden());
+  }
+
+  @Test
+  void shouldNameTheLimitThatOverridesAnInterval() {
+    addInterval(1000, 400_000, 4 << 20);
+    assertTrue(text("").contains("async.maxLagBytes, at half of its 4 MiB"), text(""));
+    addInterval(60_000, 100, 1L << 32);
+    assertTrue(text("").contains("shorter than async.interval"), text(""));
+  }
+
+  @Test
+  void shouldNotCountTheTimeBeforeAFault() {
+    addFault(3, "down", 0);
+    addFault(3, "slow", 3_000);
+    assertEquals(
+        List.of(
+            "On 3 of 3 replicas, group is 0.15 times as fast with one replica slow as without a"
+                + " fault; it acknowledges nothing with one replica down."),
+        sentences("--fault slow,down"));
+    assertTrue(text("").contains("down 20,000 0.00 - stops n/a n/a"), text(""));
+    assertFalse(text("").contains("7,000"), text(""));
+  }
+
+  @Test
+  void shouldWarnOfAnOlderRunThatMixesThePhasesOfAFault() {
+    add(replicated(3, Map.of()), 20_000);
+    add(replicated(3, Map.of("fault", "down")), 7_000);
+    assertEquals(Optional.empty(), sections("--fault none,down").sweep());
+    assertTrue(text("").contains("include the time without the fault"), text(""));
+  }
+
+  @Test
+  void shouldGiveEachValueOfASecondAxisAPanel() {
+    add(log("group", 64), 50_000);
+    for (int w : List.of(3, 2)) {
+      add(replicated(w, Map.of(Replication.DELAY, MS)), 10_000 / (w - 1));
+      add(replicated(w, Map.of()), 20_000);
+    }
+    assertEquals(
+        List.of(
+            "On 2 of 3 replicas, group is 0.50 times as fast with delay 1 ms as with delay 0.",
+            "On 3 of 3 replicas, group is 0.25 times as fast with delay 1 ms as with delay 0."),
+        sentences("--delay 0s,1ms"));
+    assertEquals(2, text("").split("commits/s CI", -1).length, text(""));
+  }
+
+  @Test
+  void shouldNotBlameOneAxisForTwoThatChangeTogether() {
+    add(log("group", 1).with(Parameters.of(Map.of("keys", 10))), 1_000);
+    add(log("group", 8).with(Parameters.of(Map.of("keys", 99))), 5_000);
+    assertEquals(Optional.empty(), sections("").sweep());
+  }
+
+  @Test
+  void shouldKeepTheOverviewUnlessTheUserVariesItsQuorums() {
+    observations.addAll(StoreRun.ofTwelveRows(1).observations);
+    assertEquals(Optional.empty(), sections("tradeoffs").sweep());
+    assertEquals("quorum", sections("tradeoffs --quorum=3,5").sweep().orElseThrow().axisName());
+  }
+
+  @Test
+  void shouldTellStoppedWritesFromLostData() {
+    String text = new StoreRun().add("group", 3, 1, 900).add("group", 3, 3, 500).text();
+    assertTrue(text.matches("(?s).*1 of 3[^\\n]*0 \\(loss\\).*3 of 3[^\\n]*0 \\(stop\\).*"), text);
+  }
+}
