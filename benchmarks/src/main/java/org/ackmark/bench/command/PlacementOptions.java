@@ -1,5 +1,6 @@
 package org.ackmark.bench.command;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -45,13 +46,13 @@ public final class PlacementOptions {
       description =
           "Limit the links between network namespaces to this rate in each direction, such as"
               + " 8MiB/s.")
-  List<String> bandwidths;
+  List<String> bandwidths = new ArrayList<>();
 
   @Option(
       names = "--delay",
       paramLabel = "TIME",
       description = "Delay each message between replicas by this time, such as 1ms.")
-  List<String> delays;
+  List<String> delays = new ArrayList<>();
 
   /**
    * Creates the options.
@@ -129,7 +130,7 @@ public final class PlacementOptions {
   }
 
   private static List<String> values(List<String> typed) {
-    return typed == null
+    return typed.isEmpty()
         ? List.of()
         : Change.of(String.join(",", typed), "", String.join(",", typed)).texts();
   }
@@ -137,8 +138,7 @@ public final class PlacementOptions {
   /** Returns the links, for a command that takes one value of each option. */
   public Link link() {
     return link(
-        OptionValues.single("--bandwidth", values(bandwidths)),
-        OptionValues.single("--delay", values(delays)));
+        OptionValues.single("--bandwidth", bandwidths), OptionValues.single("--delay", delays));
   }
 
   private static Link link(String bandwidth, String delay) {

@@ -57,7 +57,7 @@ class SharedOptionsTest {
       value = {
         "run --quorum 2/3 | ackmark: --quorum 2/3: ",
         "load --variant grop | ackmark: --variant grop: ",
-        "quorum run --delay 1ms | ackmark: --delay 1ms: ",
+        "quorum run --bandwidth 8MiB/s | ackmark: --bandwidth 8MiB/s: ",
         "tune --rate 1k/s --variant async | --variant leaves nothing to try; async: may lose",
         "tune --rate 1k/s --variant async,sync | async is not tried: may lose",
         "run --writers 2 -p workloads.writers=3 | --writers 2 has no effect: -p"

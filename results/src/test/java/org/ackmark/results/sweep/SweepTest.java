@@ -33,7 +33,8 @@ class SweepTest {
   private final ObjectNode profile = JsonNodeFactory.instance.objectNode();
 
   private static Point log(String name, int writers) {
-    return Samples.point(
+    return new Point(
+        "commit",
         name,
         name.startsWith("async") ? Guarantee.PROCESS_CRASH : Guarantee.POWER_LOSS,
         writers,
