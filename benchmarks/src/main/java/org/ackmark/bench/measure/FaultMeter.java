@@ -1,11 +1,9 @@
 package org.ackmark.bench.measure;
 
-import java.util.Optional;
-import org.ackmark.bench.machine.CpuCompetition;
+import java.util.function.LongFunction;
 import org.ackmark.bench.replicas.Outage;
 import org.ackmark.results.FaultPhase;
 import org.ackmark.results.Latency;
-import org.ackmark.results.Metric;
 import org.ackmark.results.Readings;
 import org.ackmark.results.latency.LatencyHistogram;
 
@@ -16,7 +14,7 @@ final class FaultMeter implements Outage.Listener {
 
   private final TimeSeries series;
   private final long stragglers;
-  private final Optional<CpuCompetition> competition;
+  private final LongFunction<Readings> conditions;
   private final Readings readings = new Readings();
   private FaultPhase phase; // null between phases
   private long beganNs;
@@ -26,12 +24,13 @@ final class FaultMeter implements Outage.Listener {
    * Creates a meter whose first phase has not begun.
    *
    * @param stragglers how many acknowledgements may still be on their way when a replica has died
-   * @param competition is read before the fault, which may end a process
+   * @param conditions returns what disturbed a first phase of this length. Later, the fault itself
+   *     ends processes, and makes the compilers work
    */
-  FaultMeter(TimeSeries series, long stragglers, Optional<CpuCompetition> competition) {
+  FaultMeter(TimeSeries series, long stragglers, LongFunction<Readings> conditions) {
     this.series = series;
     this.stragglers = stragglers;
-    this.competition = competition;
+    this.conditions = conditions;
   }
 
   @Override
@@ -58,9 +57,7 @@ final class FaultMeter implements Outage.Listener {
           stopped ? Latency.none() : times.latency());
     }
     if (phase == FaultPhase.BEFORE) {
-      readings.put(
-          Metric.CPU_COMPETITION_PERCENT,
-          competition.flatMap(CpuCompetition::percent).orElse(null));
+      conditions.apply(ns).values().forEach(readings::put);
     }
     phase = null;
   }

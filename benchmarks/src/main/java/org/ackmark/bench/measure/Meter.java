@@ -84,7 +84,8 @@ final class Meter {
     }
     boolean stops = fault && log.replication().losesQuorum();
     next.phases =
-        new FaultMeter(next.series, stops ? target.assignment().writers() : 0, next.competition);
+        new FaultMeter(
+            next.series, stops ? target.assignment().writers() : 0, ns -> conditions(next, ns));
     if (!fault
         || target.assignment().turns() != null) { // the turns of others would count as outages
       next.phases.stop();
@@ -104,6 +105,7 @@ final class Meter {
     group.writers().forEach(Writer::begin);
     now.atResume = workCounters();
     usage.resume();
+    now.allCompilersBefore = now.fault ? target.compilerTime() : Optional.empty();
     now.compilerBefore = compilerTime();
     if (now.hosts != null) {
       now.hosts.resume();
@@ -146,6 +148,25 @@ final class Meter {
     now.counted = now.counted == null ? counted : now.counted.plus(counted);
   }
 
+  /** Runs on another thread, while the writers work and this meter's own thread waits for them. */
+  private Readings conditions(Iteration now, long sinceResumeNs) {
+    Readings found =
+        new Readings()
+            .put(
+                Metric.CPU_COMPETITION_PERCENT,
+                now.competition.flatMap(CpuCompetition::percent).orElse(null));
+    try {
+      target
+          .compilerTime()
+          .flatMap(after -> now.allCompilersBefore.map(after::since))
+          .ifPresent(
+              time -> found.put(Metric.COMPILER_CORES, (double) time.runningNs() / sinceResumeNs));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return found;
+  }
+
   FaultMeter phases() {
     return iteration.phases;
   }
@@ -175,10 +196,15 @@ final class Meter {
       ended.counted.values().forEach(readings::put);
     }
     lone.values().forEach(readings::put);
-    ended.phases.readings().values().forEach(readings::put);
+
     double workedNs = Math.max(1, ended.work.activeNs());
     ended.compiler.ifPresent(
         time -> readings.put(Metric.COMPILER_CORES, time.runningNs() / workedNs));
+    ended.phases.readings().values().forEach(readings::put);
+    if (ended.fault
+        && log.replication().fault() != Fault.SLOW) { // that replica counts from 0 again
+      readings.put(Metric.WRITES, null).put(Metric.SYNCS, null).put(Metric.WRITTEN_BYTES, null);
+    }
     long writeBackStartNs = System.nanoTime();
     Usage used = usage.finish();
     // A log that nobody syncs is in the long run no faster than the device takes its pages.
@@ -296,6 +322,7 @@ final class Meter {
     Readings atResume;
     Readings counted; // null until the first pause
     Optional<CompilerTime> compilerBefore;
+    Optional<CompilerTime> allCompilersBefore;
     long allocatedBytes;
     Optional<FinalWriteBack> writeBack = Optional.empty(); // at the last pause
 

@@ -13,12 +13,6 @@ import org.ackmark.bench.replicas.spec.Fault;
 final class ProfileDefaults {
   private static final long MIN_FAULT_WINDOW_NS = 1_000_000_000;
 
-  /**
-   * So few points with faults get three blocks, and thus confidence intervals, within about five
-   * minutes.
-   */
-  private static final int MAX_REPEATED_POINTS = 2;
-
   /** A window should span so many intervals of a log that syncs in the background. */
   private static final int INTERVALS = 4;
 
@@ -60,8 +54,7 @@ final class ProfileDefaults {
     if (asked.keptWarmUpNs() + asked.rehearsalNs() == 0 && plain.blocks() > 1) {
       return List.of();
     }
-    Change blocks =
-        Change.of(name, "blocks", asked.points().size() <= MAX_REPEATED_POINTS ? "3" : "1");
+    Change blocks = Change.of(name, "blocks", asked.points().size() == 1 ? "3" : "1");
     return plain.limits().timeNs() < MIN_FAULT_WINDOW_NS
         ? List.of(blocks, Change.of(name, "observation.time", "1s"))
         : List.of(blocks);

@@ -5,19 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.ackmark.results.Breakdown;
 import org.ackmark.results.FaultPhase;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Metric;
+import org.ackmark.results.Readings;
 import org.junit.jupiter.api.Test;
 
 class FaultMeterTest {
   private final WriterGroup group = new WriterGroup(100, false);
   private final Writer writer = group.add();
   private final FaultMeter meter =
-      new FaultMeter(new TimeSeries(group, false, 1, true), 4, Optional.empty());
+      new FaultMeter(new TimeSeries(group, false, 1, true), 4, _ -> new Readings());
 
   private void commit(int count, long ns) {
     IntStream.range(0, count).forEach(_ -> writer.committed(0, ns));

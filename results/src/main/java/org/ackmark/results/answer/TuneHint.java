@@ -112,9 +112,12 @@ final class TuneHint {
                 "--quorum "
                     + points.map(TuneHint::quorum).distinct().collect(Collectors.joining(","))));
     parts.addAll(carried(typed, OF_REPLICAS));
-    List<String> zones = carried(typed, List.of("--zones ZONES"));
-    parts.addAll(
-        zones.size() > 1 || zones.toString().contains(",") ? List.of("--zones ZONES") : zones);
+    List<String> zones = typed.values("--zones");
+    if (!zones.isEmpty()) {
+      String network = zones.getLast().substring(zones.getLast().lastIndexOf(',') + 1);
+      parts.addAll(
+          carried(new TypedCommand(List.of("--zones", network)), List.of("--zones ZONES")));
+    }
     last.params()
         .value(Replication.DELAY)
         .ifPresent(ns -> parts.add("--delay " + Math.ceilDiv((Long) ns, 1000) + "us"));

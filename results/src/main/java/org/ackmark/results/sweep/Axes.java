@@ -186,7 +186,7 @@ final class Axes {
     if (zones == null) {
       return Replication.of(point).isPresent()
           ? Value.named(0, "no zones", "without zones")
-          : UNREPLICATED;
+          : Value.named(-1, "no replicas", UNREPLICATED.words());
     }
     String leader = zones.leader() + zones.networkAmong(all);
     double ns = Objects.requireNonNullElse(zones.roundTripNs(), 0L).doubleValue();
@@ -202,6 +202,6 @@ final class Axes {
         leader,
         single
             ? "with all replicas in " + leader
-            : "with the leader in zone " + zones.places() + zones.networkAmong(all));
+            : "across zones with the leader in " + zones.places() + zones.networkAmong(all));
   }
 }

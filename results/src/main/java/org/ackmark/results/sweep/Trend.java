@@ -8,22 +8,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
+import org.ackmark.results.Status;
 import org.ackmark.results.stats.PairedRatio;
 import org.ackmark.results.sweep.Sweep.Line;
 import org.ackmark.results.sweep.Sweep.Panel;
 import org.ackmark.results.sweep.Sweep.Step;
 import org.ackmark.results.text.Phrases;
+import org.ackmark.results.tradeoff.Tradeoff;
 
 /** Says how one log changes along the axis. Immutable. */
 final class Trend {
   private static final int MAX_NAMED = 4;
 
-  /** A tail is noisy, so a smaller change is not worth a mention. */
-  private static final double NOTABLE_TAIL = 2;
+  /** Latencies are noisy, so a smaller change is not worth a mention. */
+  private static final double NOTABLE_LATENCY = 2;
 
   private final Line line;
   private final Panel panel;
@@ -62,7 +65,7 @@ final class Trend {
                 ? ""
                 : "%s acknowledges nothing %s"
                     .formatted(ratios.isEmpty() ? line.name() : "it", places(stopped)),
-            ratios.isEmpty() ? "" : Phrases.joined("; ", tail(ratios.keySet()), otherLog()),
+            ratios.isEmpty() ? "" : remark(ratios.keySet()),
             unknown.isEmpty() ? "" : "there is no reliable result " + places(unknown)));
   }
 
@@ -98,18 +101,18 @@ final class Trend {
           changes.isEmpty()
               ? "%s is %s times as fast %s as %s"
                   .formatted(line.name(), factor, step.value().words(), base().value().words())
-              : "%s times %s".formatted(factor, step.value().words()));
+              : "%s times as fast %s".formatted(factor, step.value().words()));
     }
     List<Step> alike = isClear.get(false);
     if (alike.isEmpty()) {
-      return Phrases.listed("and", changes);
+      return joined(changes);
     }
     String span = PairedRatio.span(alike.stream().map(ratios::get).toList());
     return changes.isEmpty()
         ? "%s is not significantly faster or slower %s than %s (%s)"
             .formatted(line.name(), places(alike), base().value().words(), span)
         : "%s; there is no significant change %s (%s)"
-            .formatted(Phrases.listed("and", changes), places(alike), span);
+            .formatted(joined(changes), places(alike), span);
   }
 
   /** Of many steps, only the ends and the extremes are named. */
@@ -127,28 +130,41 @@ final class Trend {
     return steps.stream().filter(notable::contains).toList();
   }
 
-  private String tail(Collection<Step> steps) {
-    Long baseNs = base().row().p99Ns();
-    if (baseNs == null || !base().hasReliableRate()) {
-      return "";
-    }
-    ToDoubleFunction<Step> change =
-        step -> Math.abs(Math.log((double) step.row().p99Ns() / baseNs));
-    return steps.stream()
-        .filter(step ->
-            step.row().p99Ns() != null && change.applyAsDouble(step) >= Math.log(NOTABLE_TAIL))
-        .max(Comparator.comparingDouble(change))
-        .map(step ->
-            "its p99 goes from %s to %s %s"
-                .formatted(
-                    Quantities.time(baseNs),
-                    Quantities.time(step.row().p99Ns()),
-                    step.value().words()))
+  private static String joined(List<String> clauses) {
+    return clauses.size() == 2 ? String.join(", and ", clauses) : Phrases.listed("and", clauses);
+  }
+
+  /** One remark keeps the sentence readable. */
+  private String remark(Collection<Step> steps) {
+    return otherLog()
+        .or(() -> latency(steps, "a single writer's median latency", Tradeoff::loneP50Ns))
+        .or(() -> latency(steps, "its p99", Tradeoff::p99Ns))
         .orElse("");
   }
 
+  private Optional<String> latency(
+      Collection<Step> steps, String name, Function<Tradeoff, Long> ns) {
+    Long baseNs = ns.apply(base().row());
+    if (baseNs == null || base().row().status() != Status.OK) {
+      return Optional.empty();
+    }
+    ToDoubleFunction<Step> change =
+        step -> Math.abs(Math.log((double) ns.apply(step.row()) / baseNs));
+    return steps.stream()
+        .filter(step -> step.row().status() == Status.OK && ns.apply(step.row()) != null)
+        .filter(step -> change.applyAsDouble(step) >= Math.log(NOTABLE_LATENCY))
+        .max(Comparator.comparingDouble(change))
+        .map(step ->
+            "%s goes from %s to %s %s"
+                .formatted(
+                    name,
+                    Quantities.time(baseNs),
+                    Quantities.time(ns.apply(step.row())),
+                    step.value().words()));
+  }
+
   /** Compares the line's start with the fastest of the safest logs that lack the varied setting. */
-  private String otherLog() {
+  private Optional<String> otherLog() {
     Comparator<Line> best =
         Comparator.comparing((Line it) -> it.steps().getFirst().row().point().guarantee())
             .thenComparing(it -> it.steps().getFirst().row().perSecond());
@@ -161,8 +177,7 @@ final class Trend {
                 .filter(PairedRatio::toldApart)
                 .map(ratio ->
                     "%s it is %s times as fast as %s"
-                        .formatted(base().value().words(), ratio.factor(), other.name())))
-        .orElse("");
+                        .formatted(base().value().words(), ratio.factor(), other.name())));
   }
 
   private boolean isComparable(Step other) {

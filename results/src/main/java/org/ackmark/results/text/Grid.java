@@ -83,7 +83,8 @@ final class Grid {
     List<String> lines = new ArrayList<>();
     int start = margin.length();
     for (int i = 0; i < widths.length; i++) {
-      lines.add(" ".repeat(start) + columns.get(i).banner());
+      String banner = columns.get(i).banner();
+      lines.add(" ".repeat(Math.clamp(style.width() - banner.length(), 0, start)) + banner);
       start += widths[i] + (i < wideGaps ? GAP : 1);
     }
     lines.addAll(lines("", columns.stream().map(Column::above).toList()));

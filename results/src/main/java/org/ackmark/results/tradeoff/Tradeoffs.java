@@ -17,6 +17,7 @@ import org.ackmark.results.Fault;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
+import org.ackmark.results.ThreadKind;
 import org.ackmark.results.Zoning;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
@@ -75,12 +76,18 @@ public record Tradeoffs(
     return tables;
   }
 
-  /** Returns the comparison that a run is about: the largest, and of those the heaviest load. */
+  /**
+   * Returns the comparison that a run is about: the largest, and of those the heaviest load. A
+   * single writer is a thread.
+   */
   public static Optional<Tradeoffs> main(List<Tradeoffs> all) {
     return all.stream()
         .filter(Tradeoffs::comparesWrites)
         .max(
             Comparator.comparingInt((Tradeoffs it) -> it.rows.size())
+                .thenComparingInt(it -> it.load().writers())
+                .thenComparing(
+                    it -> it.load().writers() == 1 && it.load().threadKind() == ThreadKind.PLATFORM)
                 .thenComparing(Tradeoffs::load, BY_LOAD)
                 .thenComparingInt(it -> -it.work.params().values().size())
                 .thenComparingDouble(

@@ -60,7 +60,7 @@ class ZoneFailureTest {
   void oneBlockDoesNotMakeALargeDifferenceNoise() {
     add(2, "far", null, 80_000_000L, 80_000);
     add(2, "near", null, 20_000_000L, 20_000);
-    assertSays("0.25 times as fast with the leader in zone far");
+    assertSays("0.25 times as fast across zones with the leader in far");
     assertSays("too few measurements");
   }
 

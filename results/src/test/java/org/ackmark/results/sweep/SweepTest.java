@@ -188,8 +188,9 @@ class SweepTest {
     add(log("group", 64), 1_000);
     assertEquals(
         List.of(
-            "async is 1.5 times as fast with interval 500 ms as with interval 20 ms and 2.0 times"
-                + " with interval 1 s; with interval 20 ms it is 2.0 times as fast as group."),
+            "async is 1.5 times as fast with interval 500 ms as with interval 20 ms, and 2.0 times"
+                + " as fast with interval 1 s; with interval 20 ms it is 2.0 times as fast as"
+                + " group."),
         sentences("-p async.interval=1s,500ms,20ms"));
     assertEquals(List.of(), sections("").overridden());
   }
