@@ -56,7 +56,7 @@ public final class OverriddenSettings {
       Optional<String> cause =
           variant.matches("(mmap-)?async.*") && chosen
               ? ofInterval(settings, row)
-              : variant.matches("(mmap-)?group.*") ? ofDelay(settings) : Optional.empty();
+              : variant.matches("(mmap-)?group.*") ? ofDelay(settings, row) : Optional.empty();
       cause.ifPresent(
           it -> rowsByCause.computeIfAbsent(it, _ -> new TreeSet<>()).add(row.point().variant()));
     }
@@ -111,12 +111,20 @@ public final class OverriddenSettings {
         .filter(_ -> bytesPerNs * intervalNs > 2.0 * segmentBytes);
   }
 
-  private static Optional<String> ofDelay(Observation settings) {
+  private static Optional<String> ofDelay(Observation settings, Summary row) {
     long siblings = knob(settings, "groupSiblings");
-    return knob(settings, "groupDelayNs") > 0 && settings.point().writers() < siblings
+    long delayNs = knob(settings, "groupDelayNs");
+    if (delayNs > 0 && settings.point().writers() < siblings) {
+      return Optional.of(
+          "group.maxDelay has no effect with fewer than %s writers (group.siblings)"
+              .formatted(siblings));
+    }
+    // Commits that arrive evenly during a delay wait for half of it, and then for their sync.
+    Long p50Ns = row.latency().p50Ns();
+    return row.point().guarantee() == Guarantee.POWER_LOSS && p50Ns != null && 2 * p50Ns < delayNs
         ? Optional.of(
-            "group.maxDelay has no effect with fewer than %s writers (group.siblings)"
-                .formatted(siblings))
+            "With %s, most groups do not wait for group.maxDelay: they begin with fewer than %s commits (group.siblings), or reach group.maxBytes"
+                .formatted(row.point().loadWords(), siblings))
         : Optional.empty();
   }
 

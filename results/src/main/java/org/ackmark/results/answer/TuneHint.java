@@ -2,6 +2,7 @@ package org.ackmark.results.answer;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -66,10 +67,9 @@ final class TuneHint {
   }
 
   private static String objective(List<Tradeoff> rows) {
-    long p99Ns = rows.stream().mapToLong(Tradeoff::p99Ns).max().orElseThrow();
+    long limitNs = rows.stream().mapToLong(TuneHint::limitNs).max().orElseThrow();
     double perSecond = rows.stream().mapToDouble(Tradeoff::perSecond).min().orElseThrow();
-    long p99Ms =
-        roundNumbers().filter(it -> it * 1e6 >= HEADROOM * p99Ns).findFirst().orElseThrow();
+    long p99Ms = roundNumbers().filter(it -> it * 1e6 >= limitNs).findFirst().orElseThrow();
     long rate = roundNumbers().takeWhile(it -> HEADROOM * it <= perSecond).max().orElse(1);
     return "--slo 'p99<%sms' --rate %s/s%s"
         .formatted(
@@ -82,6 +82,15 @@ final class TuneHint {
   private static String time(long perSecond, int quorums) {
     long minutes = 5L * (quorums + 2) * Quantile.P99.minCount() * 3 / 2 / perSecond / 60;
     return minutes < 2 ? "" : " --time " + (5 + minutes) + "m";
+  }
+
+  /**
+   * A stall delays only the commits in flight in the table, but in a load test all that arrive
+   * meanwhile.
+   */
+  private static long limitNs(Tradeoff row) {
+    return Math.max(
+        HEADROOM * row.p99Ns(), Objects.requireNonNullElse(row.summary().latency().maxNs(), 0L));
   }
 
   private static LongStream roundNumbers() {

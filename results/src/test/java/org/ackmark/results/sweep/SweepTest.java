@@ -258,4 +258,15 @@ class SweepTest {
     String text = new StoreRun().add("group", 3, 1, 900).add("group", 3, 3, 500).text();
     assertTrue(text.matches("(?s).*1 of 3[^\\n]*0 \\(loss\\).*3 of 3[^\\n]*0 \\(stop\\).*"), text);
   }
+
+  @Test
+  void shouldSayIfMostGroupsSkipTheirDelay() {
+    for (long ms : List.of(1L, 10L)) {
+      add(
+          log("group-" + ms + "ms", 64),
+          1_000,
+          it -> it.withKnobs(Parameters.of(Map.of("groupDelayNs", ms * MS, "groupSiblings", 5))));
+    }
+    assertTrue(text("").contains("or reach group.maxBytes. This affects group-10ms."), text(""));
+  }
 }
