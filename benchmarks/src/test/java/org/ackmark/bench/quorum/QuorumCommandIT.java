@@ -69,10 +69,12 @@ class QuorumCommandIT {
       // Other tests may take the CPU, which leaves the rows without advice.
       assertTrue(
           run.out()
-              .matches("(?s).*(consider group on 1 of 2 replicas|\\n~ group +1 of 2 +synced).*"),
+              .matches(
+                  "(?s).*(consider group on 1 of 2 replicas|on 1 of 2 replicas \\S+\\n~ group"
+                      + " +synced).*"),
           run.out());
       assertFalse(run.out().contains(" 0 ns"), run.out());
-      assertTrue(Files.readString(out.resolve("report.html")).contains("class=\"tradeoffs\""));
+      assertTrue(Files.readString(out.resolve("report.html")).contains("id=\"sweep\""));
     }
   }
 
