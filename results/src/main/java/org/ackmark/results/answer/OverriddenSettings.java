@@ -123,8 +123,8 @@ public final class OverriddenSettings {
     Long p50Ns = row.latency().p50Ns();
     return row.point().guarantee() == Guarantee.POWER_LOSS && p50Ns != null && 2 * p50Ns < delayNs
         ? Optional.of(
-            "With %s, most groups do not wait for group.maxDelay: they begin with fewer than %s commits (group.siblings), or reach group.maxBytes"
-                .formatted(row.point().loadWords(), siblings))
+            "With %s, most commits skip group.maxDelay, which is only a maximum"
+                .formatted(row.point().loadWords()))
         : Optional.empty();
   }
 

@@ -267,6 +267,6 @@ class SweepTest {
           1_000,
           it -> it.withKnobs(Parameters.of(Map.of("groupDelayNs", ms * MS, "groupSiblings", 5))));
     }
-    assertTrue(text("").contains("or reach group.maxBytes. This affects group-10ms."), text(""));
+    assertTrue(text("").contains("only a maximum. This affects group-10ms."), text(""));
   }
 }
