@@ -147,14 +147,7 @@ final class SweepLayout implements RowLayout {
   @Override
   public List<String> leastNeeded() {
     return List.of(
-        "p50",
-        "guarantee",
-        "process crash",
-        "1-writer p50",
-        "95% CI",
-        "syncs/s",
-        "requests/op",
-        "power loss");
+        "p50", "process crash", "1-writer p50", "95% CI", "syncs/s", "requests/op", "p99");
   }
 
   @Override
