@@ -82,22 +82,20 @@ public record ReplicaTerms(
     }
     int asked = Integer.parseInt(matcher.group(1));
     int n = Math.clamp(asked, MIN_REPLICAS, Quorum.MOST_REPLICAS);
-    if (matcher.group(2) == null) {
-      if (n != asked) {
-        throw new IllegalArgumentException(
-            "must be from %s to %s, but is %s; did you mean %s?"
-                .formatted(MIN_REPLICAS, Quorum.MOST_REPLICAS, text, n));
-      }
-      return new ReplicaTerms(
-          n,
-          OptionalInt.empty(),
-          failures,
-          placement,
-          Optional.empty(),
-          others,
-          Link.PLAIN,
-          List.of(Level.values()));
+    if (matcher.group(2) == null && n != asked) {
+      throw new IllegalArgumentException(
+          "must be from %s to %s, but is %s; did you mean %s?"
+              .formatted(MIN_REPLICAS, Quorum.MOST_REPLICAS, text, n));
     }
+    OptionalInt w =
+        matcher.group(2) == null
+            ? OptionalInt.empty()
+            : OptionalInt.of(writeQuorum(matcher, n, text));
+    return new ReplicaTerms(
+        n, w, failures, placement, Optional.empty(), others, Link.PLAIN, List.of(Level.values()));
+  }
+
+  private static int writeQuorum(Matcher matcher, int n, String text) {
     int w = Math.clamp(Integer.parseInt(matcher.group(3)), 1, n);
     String nearest = n + "/" + (n - w + 1) + "/" + w;
     if (!nearest.equals(matcher.group())) {
@@ -105,15 +103,7 @@ public record ReplicaTerms(
           "can't be %s: N must be from %s to %s, W at most N, and R equal to N - W + 1; did you mean %s?"
               .formatted(text, MIN_REPLICAS, Quorum.MOST_REPLICAS, nearest));
     }
-    return new ReplicaTerms(
-        n,
-        OptionalInt.of(w),
-        failures,
-        placement,
-        Optional.empty(),
-        others,
-        Link.PLAIN,
-        List.of(Level.values()));
+    return w;
   }
 
   /**
