@@ -33,7 +33,7 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
    * A bounded store logs this much between snapshots, counting at least so many bytes beside each
    * value.
    */
-  private static final long SNAPSHOT_EVERY_BYTES = 64L << 20;
+  static final long SNAPSHOT_EVERY_BYTES = 64L << 20;
 
   private static final long MIN_BYTES_BESIDE_VALUE = 10;
 

@@ -2,6 +2,7 @@ package org.ackmark.bench.run;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.Point;
@@ -15,6 +16,9 @@ final class ProfileDefaults {
 
   /** A window should span so many intervals of a log that syncs in the background. */
   private static final int INTERVALS = 4;
+
+  /** Each window fills its store anew, which takes longer than the window above this size. */
+  private static final long MAX_STORE_BYTES = 256L << 20;
 
   private ProfileDefaults() {}
 
@@ -42,6 +46,10 @@ final class ProfileDefaults {
                         > asked.limits().timeNs())) {
       all.add(Change.of(name, "observation.time", "2s")); // a fast log then reaches its byte limit
     }
+    if (ProfileReader.embedded().contains(name)) {
+      fewerKeys(asked)
+          .ifPresent(keys -> all.add(Change.ofWorkloads(name, "keys", keys.toString())));
+    }
     return all.isEmpty()
         ? asked
         : ProfileReader.read(
@@ -58,5 +66,15 @@ final class ProfileDefaults {
     return plain.limits().timeNs() < MIN_FAULT_WINDOW_NS
         ? List.of(blocks, Change.of(name, "observation.time", "1s"))
         : List.of(blocks);
+  }
+
+  /**
+   * Returns the keys of the smallest store whose snapshots cost as much per put as a huge one's.
+   */
+  private static Optional<Long> fewerKeys(Profile asked) {
+    return asked.points().stream()
+        .filter(it -> asked.limits().sustains(it) && LogSpace.storedBytes(it) > MAX_STORE_BYTES)
+        .map(it -> Math.ceilDiv(LogSpace.SNAPSHOT_EVERY_BYTES, it.recordBytes()))
+        .min(Long::compare);
   }
 }

@@ -6,9 +6,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.bench.profile.Limits;
+import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.Recording;
@@ -31,6 +33,9 @@ final class Rehearsal {
 
   /** The compiler gains more from another round than from a longer window. */
   private static final long MAX_REHEARSED_NS = 250_000_000;
+
+  /** Such records make too few commits for the compiler, so small ones are rehearsed first. */
+  private static final long LARGE_RECORD_BYTES = 32 << 10;
 
   private static final long BESIDE_WINDOW_NS = 500_000_000;
 
@@ -95,26 +100,46 @@ final class Rehearsal {
         .console()
         .progress("warming up the JVM, usually for " + Quantities.duration(reuse.rehearsalNs()));
     long endNs = System.nanoTime() + reuse.rehearsalNs();
+    if (points.stream().noneMatch(Rehearsal::hasLargeRecords)
+        || rounds(points, Rehearsal::withSmallRecords, endNs - reuse.rehearsalNs() / 3)) {
+      var _ = rounds(points, UnaryOperator.identity(), endNs);
+    }
+  }
+
+  private static boolean hasLargeRecords(Point point) {
+    return point.recordBytes() >= LARGE_RECORD_BYTES && point.scenario().sizes() == null;
+  }
+
+  private static Point withSmallRecords(Point point) {
+    return hasLargeRecords(point)
+        ? point.with(Parameter.RECORD_BYTES, Parameter.RECORD_BYTES.defaultValue())
+        : point;
+  }
+
+  /** Returns false if a point has failed. */
+  private boolean rounds(List<Point> points, UnaryOperator<Point> change, long endNs)
+      throws IOException, InterruptedException {
     for (int i = 0, resting = 0;
         deadline.allows(0)
             && resting < points.size()
             && (i < points.size() || System.nanoTime() - endNs < 0);
         i++) {
-      PlannedObservation subject =
-          new PlannedObservation(0, 0, points.get(i % points.size()), null);
+      Point point = points.get(i % points.size());
+      PlannedObservation subject = new PlannedObservation(0, 0, change.apply(point), null);
       recording.console().overwrite("warming up: " + subject.title());
       TrialResult result = runner.unrecorded(subject);
       recording.throwIfStopped();
       if (result.failure() != null) {
-        failed.add(subject.point());
+        failed.add(point);
         recording
             .console()
             .notes()
             .println("the warm-up of " + subject.title() + " failed: " + result.failure());
-        return;
+        return false;
       }
       boolean warm = result.warmth().filter(WarmUpStats::warmedUp).isPresent();
       resting = warm ? resting + 1 : 0;
     }
+    return true;
   }
 }

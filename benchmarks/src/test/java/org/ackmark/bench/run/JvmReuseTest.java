@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.profile.Change;
+import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
@@ -91,5 +92,19 @@ class JvmReuseTest {
       String profile, MeasurementMethod method) {
     assertEquals(method, JvmReuse.of(ProfileReader.read(profile), List.of()).method());
     assertTrue(method.version() > 14);
+  }
+
+  @Test
+  void shouldNotFillAHugeStoreForEachWindowUnlessTheUserAsksForIt() {
+    assertEquals(1000, keys("workloads.recordBytes=64KiB"));
+    assertEquals(64, keys("workloads.recordBytes=1MiB"));
+    assertEquals(1000, keys("workloads.recordBytes=1MiB", "workloads.keys=1000"));
+  }
+
+  private static long keys(String... given) {
+    return ProfileDefaults.read("tradeoffs", Change.parse(List.of(given)), List.of())
+        .points()
+        .getLast()
+        .value(Parameter.KEYS);
   }
 }
